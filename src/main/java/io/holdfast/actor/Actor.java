@@ -1,5 +1,13 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.EntryEffects;
+import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.code.Outgoing;
+import io.holdfast.actor.scope.ActorScope;
+import io.holdfast.actor.scope.OperationScope;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
@@ -8,19 +9,21 @@ import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * How {@code actor.java} reaches the members of an {@link Actor}. They cannot be public, because in a nested subclass
  * they would hide the members of the classes around it.
  */
-final class ActorAccess {
+@ApiStatus.Internal
+public final class ActorAccess {
   /** Null unless this thread runs a factory. */
   static final ThreadLocal<Vertx> FOR_CONSTRUCTOR = new ThreadLocal<>();
 
   private ActorAccess() {
   }
 
-  static Actor<?> make(Supplier<Actor<?>> factory, Vertx vertx) {
+  public static Actor<?> make(Supplier<Actor<?>> factory, Vertx vertx) {
     FOR_CONSTRUCTOR.set(vertx);
     try {
       Actor<?> made = factory.get();
@@ -31,32 +34,32 @@ final class ActorAccess {
     }
   }
 
-  static void belongTo(Actor<?> actor, ActorScope scope) {
+  public static void belongTo(Actor<?> actor, ActorScope scope) {
     actor.belongTo(scope);
   }
 
-  static Object initial(Actor<?> actor) {
+  public static Object initial(Actor<?> actor) {
     return actor.initial();
   }
 
-  static StateModel.Upgrade upgradeOf(Actor<?> actor) {
+  public static StateModel.Upgrade upgradeOf(Actor<?> actor) {
     return actor::upgrade;
   }
 
-  static void refused(Actor<?> actor, ObjectCall call, HoldfastException error) {
+  public static void refused(Actor<?> actor, ObjectCall call, HoldfastException error) {
     actor.refused(call, error);
   }
 
-  static Map<String, ?> entriesOf(Actor<?> actor) {
+  public static Map<String, ?> entriesOf(Actor<?> actor) {
     return actor.declaredEntries();
   }
 
-  static Runnable enter(TaskAttempt attempt, ContextInternal context) {
+  public static Runnable enter(TaskAttempt attempt, ContextInternal context) {
     return attempt.enter(context);
   }
 
   /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */
-  static Actor<?> copy(Actor<?> instance, ClassValue<Field[]> references) {
+  public static Actor<?> copy(Actor<?> instance, ClassValue<Field[]> references) {
     Actor<?> copy = instance.shallowCopy();
     Field[] all = instance.declaredEntries().isEmpty() ? null : references.get(instance.getClass());
     try {

@@ -1,9 +1,23 @@
 package io.holdfast.actor;
 
-import io.holdfast.actor.ActorFact.EntriesCounted;
-import io.holdfast.actor.ActorFact.StateSet;
-import io.holdfast.actor.EntryScan.Asked;
-import io.holdfast.actor.EntryStore.Space;
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.java.JavaActorClass;
+import io.holdfast.actor.java.TaskClass;
+import io.holdfast.actor.run.ActorRepair;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.EntryBytes;
+import io.holdfast.actor.store.EntryScan.Asked;
+import io.holdfast.actor.store.EntryStore.Space;
+import io.holdfast.actor.store.KeyRange;
+import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;

@@ -1,5 +1,11 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.java.JavaActorClass;
+import io.holdfast.actor.java.TaskClass;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;

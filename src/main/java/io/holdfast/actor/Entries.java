@@ -1,5 +1,7 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.store.KeyRange;
 import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.outbox.Attempt;
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.journal.Journal;

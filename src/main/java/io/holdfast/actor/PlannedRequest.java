@@ -1,5 +1,8 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.Outgoing;
+import io.holdfast.actor.scope.Continuations;
+import io.holdfast.actor.scope.OperationScope;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.TypeModel;
 import java.lang.reflect.Type;

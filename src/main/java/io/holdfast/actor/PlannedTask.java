@@ -1,5 +1,7 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import java.time.Duration;
 import java.util.function.BiConsumer;

@@ -1,7 +1,7 @@
 package io.holdfast.host;
 
 import io.holdfast.access.Principal;
-import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.cluster.ClusterControl;

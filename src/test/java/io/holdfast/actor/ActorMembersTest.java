@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.java.HiddenMembers;
 import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,6 +2,12 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.run.ActorRepair;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;

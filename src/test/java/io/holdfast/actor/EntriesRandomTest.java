@@ -2,7 +2,15 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.StateCalls.EntryRead;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.run.ActorShard;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.EntryBytes;
+import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.holdfast.actor.ActorFact.EntriesCounted;
-import io.holdfast.actor.ActorFact.EntriesWritten;
 import io.holdfast.actor.Shelf.Post;
+import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.EntriesWritten;
+import io.holdfast.actor.store.EntryBytes;
+import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;

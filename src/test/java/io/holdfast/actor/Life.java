@@ -1,5 +1,7 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;

@@ -2,6 +2,17 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.run.ActorShard;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.JournalRecord;

@@ -2,9 +2,16 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.StateCalls.StateMend;
-import io.holdfast.actor.StateCalls.StateRead;
-import io.holdfast.actor.StateSearch.StateQuery;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.run.StateSearch;
+import io.holdfast.actor.run.StateSearch.StateQuery;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.StateMend;
+import io.holdfast.actor.state.StateCalls.StateRead;
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;

@@ -9,6 +9,7 @@ import io.holdfast.actor.Shop.NotingStockActor;
 import io.holdfast.actor.Shop.SecondStockActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
+import io.holdfast.actor.code.Effects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;

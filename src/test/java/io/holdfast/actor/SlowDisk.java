@@ -1,21 +1,22 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.store.ActorDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** A disk to which each idle actor goes at once, and which reads and writes only when the test says so. */
-final class SlowDisk {
-  boolean isFull;
-  long dataBytes;
+public final class SlowDisk {
+  public boolean isFull;
+  public long dataBytes;
   private final Queue<Runnable> reads = new ArrayDeque<>();
   private final Queue<Runnable> writes = new ArrayDeque<>();
   private final Queue<Runnable> later = new ArrayDeque<>();
   private int files;
   private int turn;
 
-  ActorDisk in(Path directory) {
+  public ActorDisk in(Path directory) {
     return new ActorDisk(new ActorDisk.Space() {
       @Override
       public Path newFile() {
@@ -37,25 +38,25 @@ final class SlowDisk {
   }
 
   /** What was planned for later becomes a write. @return false if there is nothing */
-  boolean passTime() {
+  public boolean passTime() {
     boolean hasAny = writes.addAll(later);
     later.clear();
     return hasAny;
   }
 
   /** Does so many tasks. Reads and writes overtake each other. */
-  void work(int tasks) {
+  public void work(int tasks) {
     for (int i = 0; i < tasks && !isIdle(); i++) {
       (reads.isEmpty() || !writes.isEmpty() && turn++ % 3 == 0 ? writes : reads).remove().run();
     }
   }
 
-  void finish() {
+  public void finish() {
     work(Integer.MAX_VALUE);
   }
 
   /** The next write fails amid the store: an interrupt closes its file. */
-  void breakNextWrite() {
+  public void breakNextWrite() {
     Thread.currentThread().interrupt();
     try {
       writes.remove().run();

@@ -2,6 +2,8 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.run.ActorRepair;
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;

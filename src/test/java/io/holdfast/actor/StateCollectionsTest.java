@@ -2,8 +2,9 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.ActorFact.SortedStateSet;
-import io.holdfast.actor.ActorFact.StateSet;
+import io.holdfast.actor.store.ActorFact.SortedStateSet;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.FactObject;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.SharedType;

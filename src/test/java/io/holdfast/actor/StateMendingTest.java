@@ -2,7 +2,9 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.StateCalls.StateMend;
+import io.holdfast.actor.state.StateCalls.StateMend;
+import io.holdfast.actor.state.StateMending;
+import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;

@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.run.StateReads;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;

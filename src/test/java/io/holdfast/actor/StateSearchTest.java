@@ -3,6 +3,8 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.run.StateSearch;
+import io.holdfast.actor.state.StateCondition;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.LongTest;

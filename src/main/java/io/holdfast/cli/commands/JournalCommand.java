@@ -2,7 +2,7 @@ package io.holdfast.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.holdfast.actor.StoredActor;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.cli.settings.AuthKey;
 import io.holdfast.cli.settings.Declaration;
 import io.holdfast.cli.settings.DeployedClasses;

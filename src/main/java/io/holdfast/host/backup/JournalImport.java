@@ -1,7 +1,7 @@
 package io.holdfast.host.backup;
 
-import io.holdfast.actor.StateNumbers;
-import io.holdfast.actor.StoredActor;
+import io.holdfast.actor.store.StateNumbers;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.ReplayedState;

@@ -1,9 +1,9 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.ActorClasses;
-import io.holdfast.actor.ActorHost;
-import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.ReplayedActors;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;

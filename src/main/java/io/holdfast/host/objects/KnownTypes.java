@@ -1,6 +1,6 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.StoredActor;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.Arguments;

@@ -1,7 +1,7 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.ActorClasses;
-import io.holdfast.actor.WorkerClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.link.Message;

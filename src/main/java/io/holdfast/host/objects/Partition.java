@@ -1,7 +1,7 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.ActorFileRepair;
-import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.run.ActorFileRepair;
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Ledger;
 import io.holdfast.host.session.Ledgers;

@@ -1,8 +1,8 @@
 package io.holdfast.host.objects;
 
-import io.holdfast.actor.ActorDisk;
-import io.holdfast.actor.ReplayedActors;
-import io.holdfast.actor.StoredActor;
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;

@@ -1,6 +1,6 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.StateCalls;
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;

@@ -1,6 +1,6 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.ActorRepair;
+import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;

@@ -1,11 +1,11 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Permission;
-import io.holdfast.actor.ActorRepair;
-import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.StateCalls.EntryRead;
-import io.holdfast.actor.StateCalls.StateMend;
-import io.holdfast.actor.StateCalls.StateRead;
+import io.holdfast.actor.run.ActorRepair;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.StateMend;
+import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;

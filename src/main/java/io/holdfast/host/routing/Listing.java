@@ -1,6 +1,6 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.Listed;

@@ -1,9 +1,9 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Principal;
-import io.holdfast.actor.ActorTable;
-import io.holdfast.actor.AskCall;
-import io.holdfast.actor.FactObject;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.run.AskCall;
+import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;

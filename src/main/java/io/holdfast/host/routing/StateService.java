@@ -1,12 +1,12 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.StateCalls;
-import io.holdfast.actor.StateCalls.EntryRead;
-import io.holdfast.actor.StateCalls.StateMend;
-import io.holdfast.actor.StateCalls.StateRead;
-import io.holdfast.actor.StateSearch;
-import io.holdfast.actor.StateSearch.FoundStates;
-import io.holdfast.actor.StateSearch.StateQuery;
+import io.holdfast.actor.run.StateSearch;
+import io.holdfast.actor.run.StateSearch.FoundStates;
+import io.holdfast.actor.run.StateSearch.StateQuery;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.StateMend;
+import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;

@@ -1,0 +1,50 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.model.ClassRevision;
+import io.holdfast.model.Warnings;
+import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.ActorRules;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A user's class of actors, as the host sees it. With {@link ActorCode} and {@link TaskCode}, this is all that the host
+ * knows of users' code, wherever that runs. Thread-safe.
+ */
+@ApiStatus.Internal
+public interface ActorClass {
+  /** Its operations. */
+  ObjectType type();
+
+  ActorRules rules();
+
+  Warnings warnings();
+
+  /** Returns the code for one actor, which lasts while that is loaded. */
+  ActorCode codeFor(ActorSite actor);
+
+  default String name() {
+    return type().name();
+  }
+
+  /** Whether it has a {@code refused} of its own. */
+  default boolean handlesRefusals() {
+    return rules().handlesRefusals();
+  }
+
+  /** Why it cannot take a state of this version. Empty if it can, or if only an operation can find that out. */
+  default Optional<String> refusalOfVersion(long version) {
+    return Optional.empty();
+  }
+
+  /** What the hosts of a cluster compare. Empty if all hosts reach the same code. */
+  default Optional<ClassRevision> revision() {
+    return Optional.empty();
+  }
+
+  /** The code of the tasks that come and go with this class. */
+  default List<TaskCode> tasks() {
+    return List.of();
+  }
+}

@@ -1,0 +1,169 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ClassRevision;
+import io.holdfast.model.TypeModel;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.Shareable;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The classes of actors that are deployed on a Vert.x instance. The deployments and the host meet here, so either may
+ * come first. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ActorClasses implements Shareable {
+  private static final String SHARED_MAP = "io.holdfast.actors";
+
+  private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
+  private final Map<Object, List<TaskCode>> deployedTasks = new LinkedHashMap<>(); // guarded by this
+  private Map<Map.Entry<Value, Value>, ActorClass> ofWorkers = Map.of(); // guarded by this
+  private List<TaskCode> offeredTasks = List.of(); // of those classes; guarded by this
+  private volatile Map<String, ActorClass> byType = Map.of();
+  private volatile Map<String, TaskCode> tasks = Map.of(); // by name
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+  public ActorClasses() {
+  }
+
+  public static ActorClasses of(Vertx vertx) {
+    return vertx.sharedData().<String, ActorClasses>getLocalMap(SHARED_MAP)
+        .computeIfAbsent(SHARED_MAP, first -> new ActorClasses());
+  }
+
+  public void add(Object deployment, List<ActorClass> classes) {
+    add(deployment, classes, List.of());
+  }
+
+  public synchronized void add(Object deployment, List<ActorClass> classes, List<TaskCode> ofTasks) {
+    deployments.put(deployment, classes);
+    Optional.ofNullable(deployedTasks.put(deployment, ofTasks)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
+    changed();
+  }
+
+  public synchronized void remove(Object deployment) {
+    deployments.remove(deployment);
+    Optional.ofNullable(deployedTasks.remove(deployment)).ifPresent(gone -> gone.forEach(TaskCode::replaced));
+    changed();
+  }
+
+  /**
+   * Replaces the classes whose code is in workers. A deployed class comes before one of these.
+   *
+   * @param reader makes a class of an entry of the types
+   * @param ignored hears of an entry that is none, and why
+   */
+  public synchronized void offered(DictValue types, int most, BiFunction<Value, Value, ActorClass> reader,
+      BiConsumer<Value, String> ignored) {
+    Map<Map.Entry<Value, Value>, ActorClass> now = new HashMap<>();
+    types.entries().entrySet().stream().limit(most).map(Map.Entry::copyOf).forEach(each -> {
+      try { // another instance would have all its actors loaded anew
+        now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : reader.apply(each.getKey(), each.getValue()));
+      } catch (RuntimeException e) {
+        ignored.accept(each.getKey(), e.getMessage());
+      }
+    });
+    ofWorkers = now;
+    changed();
+  }
+
+  /** How many types of workers there would be with these. */
+  public synchronized long countWith(DictValue types) {
+    return Stream.concat(ofWorkers.keySet().stream().map(Map.Entry::getKey), types.entries().keySet().stream())
+        .distinct().count();
+  }
+
+  /** Whether callers cannot use this operation of a type. */
+  public boolean lacks(String type, String operation) {
+    TypeModel model = model(type);
+    return model == null || model.find(operation) == null || operation.equals(Refusal.NOTICE);
+  }
+
+  private void changed() {
+    Map<String, ActorClass> now = new HashMap<>();
+    ofWorkers.values().forEach(one -> now.put(one.name(), one));
+    deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
+    byType = now;
+    Map<String, TaskCode> code = new HashMap<>();
+    ofWorkers.values().forEach(type -> type.tasks().forEach(made -> {
+      TaskCode known = tasks.get(made.name); // it knows which attempts run
+      code.put(made.name, known != null && known.atOnce == made.atOnce ? known : made);
+    }));
+    List<TaskCode> before = offeredTasks;
+    offeredTasks = List.copyOf(code.values());
+    deployedTasks.values().forEach(all -> all.forEach(one -> code.put(one.name, one)));
+    tasks = code;
+    before.stream().filter(one -> code.get(one.name) != one).forEach(TaskCode::replaced);
+    listeners.forEach(Runnable::run);
+  }
+
+  /**
+   * Runs the listener now, and after each deployment and undeployment.
+   *
+   * @return run it to end that
+   */
+  public synchronized Runnable whenChanged(Runnable listener) {
+    listeners.add(listener);
+    listener.run();
+    return () -> listeners.remove(listener);
+  }
+
+  /** Null if no class of the type is deployed. */
+  public ActorClass find(String type) {
+    return byType.get(type);
+  }
+
+  /** Null if this host has no code for the tasks of this name. */
+  public TaskCode tasks(String name) {
+    return tasks.get(name);
+  }
+
+  public static String missingTasks(String name) {
+    return "this host has no code for the tasks '" + HoldfastException.shortened(name) + "'; deploy it on every host, "
+        + "with 'serve --tasks' or Actors.withTasks, or start a worker that has it";
+  }
+
+  public List<String> problemsOfTasks() {
+    return tasks.values().stream().map(TaskCode::problem).filter(Objects::nonNull).toList();
+  }
+
+  /** The operations of a type; null if no class of it is deployed. */
+  public TypeModel model(String type) {
+    ActorClass found = find(type);
+    return found == null ? null : found.type().model();
+  }
+
+  /** The operations of all types, sorted by type. */
+  public List<TypeModel> models() {
+    return byType.values().stream().map(one -> one.type().model()).sorted(Comparator.comparing(TypeModel::name))
+        .toList();
+  }
+
+  /** The classes that run in this JVM, by type. */
+  public Map<String, ClassRevision> deployed() {
+    return byType.values().stream().filter(one -> one.revision().isPresent())
+        .collect(Collectors.toMap(ActorClass::name, one -> one.revision().orElseThrow()));
+  }
+
+  /** Says that no class of this type is deployed, which are, and what to do. */
+  public String missing(String type) {
+    List<String> known = models().stream().map(TypeModel::name).toList();
+    return "this host has no actors of the type '" + HoldfastException.shortened(type) + "'"
+        + (known.isEmpty() ? ", nor of any other" : ", but " + String.join(", ", known))
+        + "; deploy the class on every host, with 'serve --actors' or Actors.of, or start a worker that has it";
+  }
+}

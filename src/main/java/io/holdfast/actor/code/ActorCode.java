@@ -1,0 +1,73 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.SortedParts;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The user's code for one loaded actor. It stores and sends nothing itself. Call it on the actor's loop. */
+@ApiStatus.Internal
+public interface ActorCode {
+  /** Throws if the code cannot run at all, because the class cannot be made or cannot take the state. */
+  CodeTurn prepare(Activation activation);
+
+  /** Has the class check a mended state. Gives, on any thread, the fact with which an operation would store it. */
+  Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs);
+
+  /** Whether it enforces deadlines and the time limit itself, because only it knows when an operation really starts. */
+  boolean keepsTime();
+
+  /** The Vert.x context of its operations; null in a test kit. */
+  ContextInternal context();
+
+  /** One activation. The host calls {@link #run} and {@link #facts}, or else {@link #handle}; then {@link #end}. */
+  interface CodeTurn {
+    /** Runs the operation. The result comes on any thread. {@code Unavailable} means that the code has declined. */
+    Future<?> run() throws Throwable;
+
+    /** Returns what the successful operation wants to store. Throws a {@code HoldfastException} if it cannot. */
+    List<ActorFact> facts(Object result);
+
+    /** Handles a refusal without waiting, and throws what the user's code throws. {@code expected} may be null. */
+    List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected);
+
+    /** Called if {@link #run} has returned before its result. */
+    default void awaited() {
+    }
+
+    /** Nobody waits for the result any more. */
+    default void abandon() {
+    }
+
+    default void end(boolean tookEffect) {
+    }
+
+    /** False while the operation waits for a place to run. */
+    default boolean looksTaken(long ageMs) {
+      return true;
+    }
+
+    /** What an operator reads after the name of the operation. */
+    default String where() {
+      return "";
+    }
+
+    /** Whether a call that reads entries with this token, or with null, comes from this operation. */
+    default boolean readsWith(Value token) {
+      return false;
+    }
+
+    /** Whether another attempt after this failure could do harm. */
+    default boolean isHopeless(Failed failure) {
+      return false;
+    }
+  }
+}

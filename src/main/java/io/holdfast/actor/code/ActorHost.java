@@ -1,0 +1,70 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.object.CallMeter;
+import io.holdfast.object.ObjectLimits;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What actors need of their host. All of it is callable from any thread. */
+@ApiStatus.Internal
+public interface ActorHost {
+  Journal journal();
+
+  SessionLedger sessions();
+
+  ObjectLimits limits();
+
+  CallMeter meter(ObjectType type);
+
+  /** Why no actor may grow now, whatever its quotas; null if they may. */
+  String refusalOfGrowth();
+
+  /** Why the host takes no further object; null if it does. */
+  String refusalOfObject();
+
+  /** The quotas, and which names each covers. */
+  Map<QuotaAccount, Predicate<String>> quotas();
+
+  /** Whether an object that is no actor has this name. */
+  boolean hasObject(String name);
+
+  /** Whether an actor can call only those whose classes are deployed. In a test kit the others are stubs. */
+  default boolean needsClassOfTarget() {
+    return true;
+  }
+
+  /** The number of the partition that these actors are in. */
+  default int partition() {
+    return 0;
+  }
+
+  /** Which names are in which partition. */
+  default PartitionLayout layout() {
+    return PartitionLayout.UNDIVIDED;
+  }
+
+  /** Whether a new actor may have this name here. Not while the cluster decides which partition gets it. */
+  default boolean mayAdd(String name) {
+    return true;
+  }
+
+  /**
+   * Sends a message to its target, which may be an actor.
+   *
+   * @param onlyHere whether it fails with {@code Unavailable} rather than go to another node
+   */
+  void deliver(Call message, boolean onlyHere);
+
+  /** Calls an object that is no actor. Fails with {@code AskCall.changes} unless the operation only reads. */
+  Future<Value> read(CallData question);
+}

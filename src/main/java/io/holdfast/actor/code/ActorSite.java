@@ -1,0 +1,53 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.EntryStore;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.CallData;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectEnvironment;
+import io.holdfast.object.OperationContext;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.concurrent.Callable;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What the code of a loaded actor may use of its host. */
+@ApiStatus.Internal
+public interface ActorSite extends ObjectEnvironment {
+  String name();
+
+  String key();
+
+  long incarnation();
+
+  @Override
+  Loop clock();
+
+  /** Null if no class of its type is deployed. */
+  ActorClass actorClass();
+
+  ActorClasses classes();
+
+  ActorHost host();
+
+  /** What is stored. It does not change while an operation runs. */
+  ActorData data();
+
+  EntryStore entries();
+
+  /** Throws if code that runs for this cause must not call that actor, because its class is missing. */
+  String requireClassOf(String actor, Activation.Cause cause);
+
+  /** Calls an operation that only reads. */
+  Future<Value> ask(CallData question);
+
+  /** Completes later, on the loop, in the name of the operation. So its further calls are known as its own. */
+  <T> Future<T> inOperation(Future<T> awaited, OperationContext operation);
+
+  /** The error for code that has outlived its operation. Callable from any thread. */
+  IllegalStateException late();
+
+  /** Reports that the disk cannot be read, and returns the error for the call. */
+  Unavailable unreadable(Throwable why);
+}

@@ -1,0 +1,316 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.Deleted;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.EntriesWritten;
+import io.holdfast.actor.store.ActorFact.MessageDelivered;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.ReminderEnded;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SortedParts;
+import io.holdfast.model.StateModel;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What one operation of an actor wants to change and send. None of it is a fact before the operation has succeeded, so
+ * there is nothing to undo when it fails.
+ */
+@ApiStatus.Internal
+public final class Effects {
+  public static final int MOST_MESSAGES = 10_000;
+  public static final int MOST_OUTBOX_BYTES = 16 << 20;
+  public static final String OUTBOX_LIMIT = MOST_MESSAGES + " messages or " + MOST_OUTBOX_BYTES + " bytes";
+  public static final int MOST_REMINDERS = 1_000;
+  private static final int MOST_REMINDER_BYTES = 16 << 20;
+  /** Of a message or a reminder, as JSON. */
+  public static final int MOST_CALL_BYTES = 1 << 20;
+  /** Of an item for {@code ChangesTo}: the largest state, the names, and the most changes of entries. */
+  public static final int MOST_CHANGE_BYTES =
+      StateModel.MOST_BYTES + EntryEffects.MOST_BYTES + 64 * EntryEffects.MOST_CHANGES;
+  private static final int LONGEST_NAME = 200;
+  private static final long SHORTEST_PERIOD_MS = 100;
+  /** The year 2286. A later time is a mistake, such as one in microseconds. */
+  private static final long LATEST_MS = 9_999_999_999_999L;
+
+  private final ActorSite home;
+  private final ActorData data;
+  private ActorFact toStore; // null if the state needs no fact
+  private boolean isDeleted;
+  private EntryEffects entries; // null unless the operation may use some
+  private List<ActorFact> ofEntries; // null until they are needed
+  private final List<Outgoing> messages = new ArrayList<>(0);
+  private final Set<String> cancelled = new LinkedHashSet<>(0); // names of tasks
+  private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
+
+  public Effects(ActorSite home) {
+    this.home = home;
+    data = home.data();
+  }
+
+  // ---------------------------------------------------------------- what the actor does
+
+  public void store(StateSet state, SortedParts sorted) {
+    toStore = state.with(sorted, home.journal().protocol());
+  }
+
+  /** Call this before anything else is done. */
+  public void mayUse(EntryEffects own) {
+    entries = own;
+  }
+
+  /** Null unless it {@link #mayUse} some. */
+  public EntryEffects entries() {
+    return entries;
+  }
+
+  /** The operation has this result. Completes with it, on any thread, when the {@link #facts} can be made. */
+  public <T> Future<T> settle(T result) {
+    return entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
+  }
+
+  public void delete() {
+    isDeleted = true;
+    reminders.clear();
+    messages.forEach(Outgoing::drop);
+    if (entries != null) {
+      entries.delete();
+    }
+  }
+
+  /** @return what makes a request of it */
+  public Outgoing send(ObjectCall call, boolean toActor) {
+    if (call.object().isEmpty() || call.op().equals("drop") || call.op().startsWith("$")) {
+      throw new BadArguments("an actor cannot send '" + HoldfastException.shortened(call.op()) + "' to '"
+          + HoldfastException.shortened(call.object()) + "', because no object could remember that it has come; "
+          + "send calls of objects, other than drop");
+    }
+    return add(call, toActor);
+  }
+
+  private Outgoing add(ObjectCall call, boolean toActor) {
+    Arguments.of(call.args());
+    Outgoing outgoing = new Outgoing(message(call, toActor, MOST_CALL_BYTES));
+    messages.add(outgoing);
+    return outgoing;
+  }
+
+  /** @param call its object is the name of the task's code */
+  public Outgoing task(ObjectCall call, TaskTerms terms) {
+    return add(call, false).terms(terms);
+  }
+
+  /** The task takes the place of an earlier one with this name. */
+  public void name(Outgoing task, String name) {
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new BadArguments("the name of a task has 1 to " + LONGEST_NAME + " characters, not " + name.length());
+    }
+    task.name("");
+    cancelTask(name);
+    task.name(name);
+  }
+
+  public void cancelTask(String name) {
+    if (!name.isEmpty() && !cancelled.add(name)) { // each that has a name was noted there
+      messages.removeIf(outgoing -> outgoing.name().equals(name));
+    }
+  }
+
+  /** Without its number. @throws HoldfastException if the journal could not write it */
+  public static MessageSent message(ObjectCall call, boolean toActor, int mostBytes) {
+    return storable(new MessageSent(0, call, toActor), call, mostBytes);
+  }
+
+  /** After {@link #facts}: counts a message that the host will add to them. @param change null for none */
+  public void reserveFor(ObjectCall change) {
+    try {
+      if (change != null) {
+        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES)));
+      }
+    } catch (TooLarge e) {
+      throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
+          + "had no effect; change fewer entries at once");
+    }
+  }
+
+  public void remindEvery(String name, long atMs, long everyMs, ObjectCall call) {
+    if (everyMs < SHORTEST_PERIOD_MS) {
+      throw new BadArguments("the period of a reminder is " + SHORTEST_PERIOD_MS + " ms or more, not " + everyMs);
+    }
+    remind(name, atMs, everyMs, call);
+  }
+
+  public void remind(String name, long atMs, long everyMs, ObjectCall call) {
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new BadArguments("the name of a reminder has 1 to " + LONGEST_NAME + " characters, not "
+          + name.length());
+    } else if (atMs > LATEST_MS) {
+      throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
+    }
+    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call,
+        MOST_CALL_BYTES));
+  }
+
+  /** Null if there is none. */
+  public ReminderSet reminder(String name) {
+    return reminders.containsKey(name) ? reminders.get(name) : stored(name);
+  }
+
+  private ReminderSet stored(String name) {
+    return isDeleted ? null : data.reminders().get(name);
+  }
+
+  public void cancelReminder(String name) {
+    reminders.put(name, null);
+  }
+
+  /** The reminder has come. The operation that it calls may set it anew. */
+  public void came(ReminderSet due, long nowMs) {
+    reminders.put(due.name(), next(due, nowMs));
+  }
+
+  /** The reminder after it has come; null if it comes once. */
+  public static ReminderSet next(ReminderSet due, long nowMs) {
+    long everyMs = due.everyMs();
+    long lateMs = nowMs < due.earliestMs() ? nowMs - due.atMs() : Math.max(0, nowMs - due.atMs());
+    return everyMs == 0 ? null : new ReminderSet(due.name(),
+        due.atMs() + (Math.floorDiv(lateMs, everyMs) + 1) * everyMs, everyMs, due.op(), due.args());
+  }
+
+  /** What the journal cannot write would break the actor, so it is tried here. */
+  private static <F extends ActorFact> F storable(F fact, ObjectCall call, int mostBytes) {
+    long bytes = ActorData.weigh(fact);
+    try {
+      bytes = bytes > MOST_OUTBOX_BYTES ? bytes : FactObject.STORED.facts().encode(fact).length;
+    } catch (RuntimeException e) {
+      throw new BadArguments("the arguments for " + call.object() + "." + call.op() + " cannot be kept: "
+          + e.getMessage());
+    }
+    if (bytes > mostBytes) {
+      throw new TooLarge("the call of " + call.object() + "." + call.op() + " has " + bytes + " bytes, and the limit "
+          + "for a message or a reminder is " + MOST_CALL_BYTES + "; keep large data in a dict, and pass its key");
+    }
+    return fact;
+  }
+
+  // ---------------------------------------------------------------- what becomes of it
+
+  public boolean hasNoState() {
+    return isDeleted || data.state() == null;
+  }
+
+  /** The state says for the entries, too, that the actor exists, and which class is too old for it. */
+  public boolean needsStateForEntries() {
+    ofEntries = ofEntries != null ? ofEntries : entries == null ? List.of() : entries.facts();
+    return !ofEntries.isEmpty() && (hasNoState() || data.state().version() != entries.version());
+  }
+
+  /** The messages among them have no numbers yet. Throws if there would be too many reminders or entries. */
+  public List<ActorFact> facts() {
+    List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
+    if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
+      facts.add(new Deleted());
+    }
+    if (needsStateForEntries() && toStore == null) {
+      throw new BadArguments("changed entries need a stored state of the same version; correct the worker");
+    } else if (toStore != null) {
+      facts.add(toStore);
+    }
+    facts.addAll(ofEntries);
+    int count = isDeleted ? 0 : data.reminders().size();
+    long bytes = isDeleted ? 0 : data.reminderBytes();
+    for (Map.Entry<String, ReminderSet> changed : reminders.entrySet()) {
+      ReminderSet earlier = stored(changed.getKey());
+      bytes += ActorData.weigh(changed.getValue()) - ActorData.weigh(earlier);
+      if (changed.getValue() != null) {
+        facts.add(changed.getValue());
+        count += earlier == null ? 1 : 0;
+      } else if (earlier != null) {
+        facts.add(new ReminderEnded(changed.getKey()));
+        count--;
+      }
+    }
+    if (count > MOST_REMINDERS || bytes > MOST_REMINDER_BYTES) {
+      throw new TooLarge("an actor has at most " + MOST_REMINDERS + " reminders of " + MOST_REMINDER_BYTES + " bytes "
+          + "together, not " + count + " of " + bytes + "; cancel some, or keep the times in the state and set one "
+          + "reminder for the earliest");
+    }
+    for (String name : cancelled) {
+      OutcomeExpected stored = data.outcomes().named(name);
+      if (stored != null) { // a task that has not ended; else its outcome, or its failure
+        facts.add(stored.task().isPresent() && data.message(stored.number()) != null
+            ? new MessageDelivered(stored.number(), Optional.of("its actor has cancelled it")) : stored.drop());
+      }
+    }
+    messages.forEach(outgoing -> outgoing.addTo(facts));
+    return facts;
+  }
+
+  /**
+   * @param others the messages that they would join
+   * @param times how many outboxes it may fill
+   * @throws TooLarge if an empty outbox would have no room for the messages
+   */
+  public boolean hasRoomInOutbox(ActorData.Load others, int times) {
+    long bytes = 0;
+    for (Outgoing message : messages) {
+      bytes += message.bytes();
+    }
+    if (messages.size() > MOST_MESSAGES || bytes > MOST_OUTBOX_BYTES) {
+      throw new TooLarge("an operation of '" + home.name() + "' has sent " + messages.size() + " messages of " + bytes
+          + " bytes, and its outbox takes " + OUTBOX_LIMIT + "; send the rest in a later operation");
+    }
+    return messages.isEmpty() || others.count() + messages.size() <= times * MOST_MESSAGES
+        && others.bytes() + bytes <= (long) times * MOST_OUTBOX_BYTES;
+  }
+
+  /** What has failed is always kept, so the limit applies to what could fail next. */
+  public void requireRoomForFailures() {
+    if ((data.failed().size() >= MOST_MESSAGES || data.failedBytes() >= MOST_OUTBOX_BYTES) && (!messages.isEmpty()
+        || reminders.values().stream().anyMatch(set -> set != null && !data.reminders().containsKey(set.name())))) {
+      throw new TooLarge("'" + home.name() + "' keeps " + data.failed().size() + " failed messages. From "
+          + OUTBOX_LIMIT + " on, it cannot send or add a reminder, so the call had no effect; retry or discard them "
+          + "with 'holdfast failed'");
+    }
+  }
+
+  /** Whether these facts make the actor larger. */
+  public boolean grows(List<ActorFact> facts) {
+    long more = isDeleted ? -data.stateBytes() - data.entryBytes() - data.reminderBytes() : 0;
+    for (ActorFact fact : facts) {
+      if (StateSet.in(fact) != null) {
+        more += ActorData.weigh(StateSet.in(fact)) - (isDeleted ? 0 : data.stateBytes());
+      } else if (fact instanceof EntriesCounted counted) {
+        EntriesCounted earlier = isDeleted ? null : data.entries().get(counted.name());
+        more += counted.bytes() - (earlier == null ? 0 : earlier.bytes());
+      } else if (fact instanceof ReminderSet set) {
+        more += ActorData.weigh(fact) - ActorData.weigh(stored(set.name()));
+      } else if (fact instanceof ReminderEnded ended) {
+        more -= ActorData.weigh(stored(ended.name()));
+      } else if (fact instanceof MessageDelivered ended) {
+        more -= ActorData.weigh(data.message(ended.number()));
+      } else if (!(fact instanceof EntriesWritten || fact instanceof OutcomeExpected its && its.dropped())) {
+        more += ActorData.weigh(fact);
+      }
+    }
+    return more > 0;
+  }
+}

@@ -1,0 +1,58 @@
+package io.holdfast.actor.code;
+
+import io.holdfast.actor.store.EntryBytes;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.EntryModel;
+import io.holdfast.model.JavaValues;
+import io.holdfast.value.Value;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What a class in Java declares of its entries.
+ *
+ * @param upgrade null if values of earlier versions are read as they are
+ */
+@ApiStatus.Internal
+public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunction<Long, Object, ?> upgrade) {
+  private static final Set<Class<?>> KEYS = Set.of(String.class, Long.class, Integer.class, long.class, int.class);
+
+  /** @throws IllegalArgumentException if entries cannot be declared so */
+  public static EntryForm of(String name, Class<?> keys, Class<?> values) {
+    if (!EntryEffects.isName(name)) {
+      throw new IllegalArgumentException(EntryEffects.badName(name));
+    } else if (!KEYS.contains(keys)) {
+      throw new IllegalArgumentException("the keys of the entries '" + name + "' are of " + keys.getName() + "; use "
+          + "String, Long or Integer");
+    }
+    return new EntryForm(name, keys, EntryModel.of(values), null);
+  }
+
+  public boolean hasTextKeys() {
+    return keys == String.class;
+  }
+
+  /** @throws HoldfastException if no entry can have this key */
+  public byte[] key(Object key) {
+    Objects.requireNonNull(key, () -> "a key of the entries '" + name + "' is null");
+    return EntryBytes.key(hasTextKeys() ? Value.of((String) key) : Value.of(((Number) key).longValue()));
+  }
+
+  Object keyOf(byte[] key) {
+    return JavaValues.toJava(EntryBytes.keyOf(key), keys);
+  }
+
+  /** Throws what the user's class throws. @param version of the class */
+  Object read(byte[] stored, long version) {
+    long its = EntryBytes.versionOf(stored);
+    if (its > version) {
+      throw new IllegalStateException("it has version " + its + ", so this class is too old");
+    } else if (its < version && upgrade != null) {
+      return Objects.requireNonNull(upgrade.apply(its, JavaValues.toJava(EntryBytes.valueOf(stored))),
+          "the function of upgradeWith() has returned null");
+    }
+    return values.toJava(EntryBytes.valueOf(stored));
+  }
+}

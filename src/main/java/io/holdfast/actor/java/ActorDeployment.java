@@ -1,0 +1,78 @@
+package io.holdfast.actor.java;
+
+import io.holdfast.object.CallbackOrder;
+import io.holdfast.object.Loop;
+import io.netty.channel.EventLoop;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import java.util.HashMap;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * One deployment of {@code Actors}. On each event loop, their code has a context with its id, config, class loader and
+ * worker pool. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ActorDeployment {
+  private final Vertx vertx;
+  private final ContextInternal deployment; // null in a test kit
+  private final Map<EventLoop, OnLoop> loops = new HashMap<>(); // guarded by this
+  private volatile boolean isUndeployed;
+
+  /** The deployment on one event loop, which alone uses this. */
+  final class OnLoop {
+    final ContextInternal context;
+    private final CloseFuture resources = new CloseFuture();
+    private int awaited;
+
+    private OnLoop(EventLoop loop) {
+      context = deployment.toBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP).withEventLoop(loop)
+          .withWorkerPool(CallbackOrder.startingAfterCaller(deployment.workerPool()))
+          .withCloseFuture(resources).build();
+      context.config(); // it is copied at the first use, when the deployment may be gone
+    }
+
+    /** Counts the operations whose Futures are awaited. Without its timer, such an operation would hang for ever. */
+    void awaits(int more) {
+      awaited += more;
+      if (isUndeployed && awaited == 0) {
+        closeIfIdle();
+      }
+    }
+
+    private Future<Void> closeIfIdle() {
+      return Future.future(closed -> context.runOnContext(afterTurn ->
+          (awaited == 0 ? resources.close() : Future.<Void>succeededFuture()).onComplete(closed)));
+    }
+  }
+
+  public ActorDeployment(ContextInternal deployment) {
+    this.deployment = deployment;
+    vertx = deployment.owner();
+    deployment.closeFuture().add(closed -> close().onComplete(done -> closed.succeed()));
+  }
+
+  /** Of a test kit, whose actors run on no context. */
+  public ActorDeployment(Vertx vertx) {
+    this.vertx = vertx;
+    deployment = null;
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  /** Null in a test kit. */
+  synchronized OnLoop on(Loop loop) {
+    return deployment == null ? null : loops.computeIfAbsent(loop.context().nettyEventLoop(), OnLoop::new);
+  }
+
+  private synchronized Future<?> close() {
+    isUndeployed = true;
+    return Future.join(loops.values().stream().map(OnLoop::closeIfIdle).toList());
+  }
+}

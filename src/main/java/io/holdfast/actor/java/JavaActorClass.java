@@ -1,0 +1,187 @@
+package io.holdfast.actor.java;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.ActorAccess;
+import io.holdfast.actor.TimeLimit;
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.ChangesTo;
+import io.holdfast.model.ClassRevision;
+import io.holdfast.model.Internal;
+import io.holdfast.model.Names;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OnWorker;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.StateOutline;
+import io.holdfast.model.Strictness;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.Warnings;
+import io.holdfast.object.Failures;
+import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.ActorRules;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A class of actors in this JVM: its operations, the form of its state, and how to make an instance. Thread-safe. */
+@ApiStatus.Internal
+public final class JavaActorClass implements ActorClass {
+  private static final ClassValue<Boolean> OVERRIDES_REFUSED = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return type != Actor.class && (get(type.getSuperclass()) || Arrays.stream(type.getDeclaredMethods())
+          .anyMatch(method -> method.getName().equals("refused")
+              && List.of(method.getParameterTypes()).equals(List.of(ObjectCall.class, HoldfastException.class))));
+    }
+  };
+
+  public final StateModel state;
+  final HiddenMembers hidden;
+  private final ObjectType type;
+  private volatile boolean madeHandler; // a factory may make a subclass
+  private final Supplier<? extends Actor<?>> factory;
+  private final ActorDeployment deployment;
+  private final ActorRules rules;
+  private final Warnings warnings = new Warnings();
+
+  /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
+  public JavaActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory, ActorDeployment deployment) {
+    this.factory = factory;
+    this.deployment = deployment;
+    Class<?> declaration = TypeModel.declarationOf(implementation);
+    if (declaration == null) {
+      throw new IllegalArgumentException(implementation.getName() + " implements no interface marked @SharedType; "
+          + "declare its operations in one");
+    } else if (implementation.isAnnotationPresent(OnWorker.class)) {
+      throw new IllegalArgumentException(implementation.getName() + " is marked @OnWorker, but actors run on event "
+          + "loops; return the Future of vertx.executeBlocking from the operations that block");
+    }
+    TypeModel model = Recorder.model(declaration);
+    if (!ActorNames.TYPE.matcher(model.name()).matches()) {
+      throw new IllegalArgumentException(declaration.getName() + " is marked @SharedType(\"" + model.name() + "\"); "
+          + "use up to 100 lower-case letters, digits and underscores, a letter first");
+    }
+    requireMarksInInterface(implementation, model);
+    type = FactObject.STORED.withModel(model);
+    state = StateModel.ofActor(implementation, recordOf(implementation),
+        Strictness.of(implementation, declaration, warnings));
+    hidden = new HiddenMembers(implementation);
+    TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
+    if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
+      throw new IllegalArgumentException(implementation.getName() + " has a @TimeLimit of less than a millisecond; "
+          + "raise it, or remove it for no limit");
+    }
+    rules = new ActorRules(OVERRIDES_REFUSED.get(implementation),
+        Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
+        Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
+            .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
+        Optional.of(StateOutline.of(state.version(), recordOf(implementation))));
+  }
+
+  /** Clients could call an operation that has the mark only in the class. */
+  private static void requireMarksInInterface(Class<?> implementation, TypeModel model) {
+    for (Method method : implementation.getMethods()) {
+      OperationModel operation = model.find(Names.snakeCase(method.getName()));
+      if (method.isAnnotationPresent(Internal.class) && operation != null && !operation.isInternal()) {
+        throw new IllegalArgumentException(implementation.getName() + "." + method.getName() + " is marked @Internal "
+            + "in the class, where that has no effect; mark it in " + model.declaration().getName());
+      }
+    }
+  }
+
+  private static Class<?> recordOf(Class<?> implementation) {
+    JavaType[] declared = TypeFactory.defaultInstance().constructType(implementation).findTypeParameters(Actor.class);
+    if (declared.length == 0 || !declared[0].getRawClass().isRecord() || declared[0].hasGenericTypes()) {
+      throw new IllegalArgumentException(implementation.getName() + " must extend Actor<State>, where State is a "
+          + "record class without type parameters");
+    }
+    return declared[0].getRawClass();
+  }
+
+  /** @throws IllegalArgumentException if the class has no constructor without parameters */
+  public static Supplier<Actor<?>> constructorOf(Class<? extends Actor<?>> type) {
+    if (Modifier.isAbstract(type.getModifiers())) {
+      throw new IllegalArgumentException(type.getName() + " is abstract; give a class that can be instantiated");
+    }
+    Constructor<? extends Actor<?>> constructor;
+    try {
+      constructor = type.getDeclaredConstructor();
+    } catch (NoSuchMethodException e) {
+      throw new IllegalArgumentException(type.getName() + " has no constructor without parameters; add one, or give a "
+          + "factory: Actors.of(" + type.getSimpleName() + ".class, () -> new " + type.getSimpleName() + "(…))", e);
+    }
+    constructor.setAccessible(true);
+    return () -> {
+      try {
+        return constructor.newInstance();
+      } catch (ReflectiveOperationException e) {
+        throw Failures.of(e.getCause() == null ? e : e.getCause());
+      }
+    };
+  }
+
+  @Override
+  public ObjectType type() {
+    return type;
+  }
+
+  @Override
+  public ActorRules rules() {
+    return rules;
+  }
+
+  @Override
+  public Warnings warnings() {
+    return warnings;
+  }
+
+  @Override
+  public ActorCode codeFor(ActorSite actor) {
+    return new JavaCode(this, actor, deployment.on(actor.clock()));
+  }
+
+  @Override
+  public boolean handlesRefusals() {
+    return rules.handlesRefusals() || madeHandler;
+  }
+
+  @Override
+  public Optional<String> refusalOfVersion(long version) {
+    return Optional.of(version).filter(kept -> kept > state.version()).map(state::isOlderThan);
+  }
+
+  @Override
+  public Optional<ClassRevision> revision() {
+    return Optional.of(state.revision());
+  }
+
+  /** Throws what the factory throws. */
+  Actor<?> newInstance() {
+    hidden.warnings().forEach(warnings::add); // not earlier, because a class is also read only to be checked
+    Actor<?> made = ActorAccess.make(() -> Objects.requireNonNull(factory.get(),
+        () -> "the factory of " + this + " has returned null"), deployment.vertx());
+    if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
+      madeHandler = true;
+    }
+    return made;
+  }
+
+  @Override
+  public String toString() {
+    return state.type().getName();
+  }
+}

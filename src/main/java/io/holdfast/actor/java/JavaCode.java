@@ -1,0 +1,227 @@
+package io.holdfast.actor.java;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.ActorAccess;
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.EntryEffects;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.scope.ActorScope;
+import io.holdfast.actor.scope.OperationScope;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateMending;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Call;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.SortedParts;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.Strictness;
+import io.holdfast.object.CallbackOrder;
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import java.util.Objects;
+
+/** Runs the operations of one loaded actor in this JVM. Between them, it keeps the instance and the state's record. */
+final class JavaCode implements ActorCode, ActorScope {
+  private final JavaActorClass type;
+  private final StateModel form;
+  private final ActorSite home;
+  private final ActorDeployment.OnLoop deployment; // null in a test kit
+  private final Instances instances = new Instances();
+  private Written loaded; // as the latest operation has left it; null before the first, and after a failure
+  private volatile OperationScope open; // null unless the user's code runs; that may go on in another thread
+
+  JavaCode(JavaActorClass type, ActorSite home, ActorDeployment.OnLoop deployment) {
+    this.type = type;
+    this.home = home;
+    this.deployment = deployment;
+    form = type.state;
+  }
+
+  @Override
+  public CodeTurn prepare(Activation activation) {
+    assert open == null : home.clock().defect("two operations of '" + home.name() + "' overlap");
+    OperationModel operation = activation.operation();
+    Actor<?> actor = instances.next(type, this, operation == null ? Refusal.HANDLER : operation.name());
+    StateSet stored = home.data().state();
+    Written last = loaded;
+    loaded = null;
+    Written state = last == null ? null : form.forNext(last, stored != null && stored.version() == form.version());
+    OperationScope scope = new OperationScope(home, activation, form, state == null ? load(actor, stored) : state);
+    instances.fields().remember(actor);
+    open = scope;
+    return new JavaTurn(actor, activation);
+  }
+
+  private Written load(Actor<?> actor, StateSet stored) {
+    if (stored == null) {
+      Object initial = ActorAccess.initial(actor);
+      return form.writeFirst(() -> initial);
+    }
+    try {
+      Written state = read(actor, stored, home.data().sorted());
+      requireDeclared(actor);
+      return state;
+    } catch (HoldfastException unfit) {
+      home.stateIsUnfit(unfit.getMessage());
+      throw new Unavailable("'" + home.name() + "' cannot be used at this host: " + unfit.getMessage());
+    }
+  }
+
+  private Written read(Actor<?> actor, StateSet stored, SortedParts sorted) {
+    Object[] state = new Object[1];
+    form.read(stored.version(), stored.state(), sorted, ActorAccess.upgradeOf(actor), read -> state[0] = read);
+    return form.write(() -> state[0]);
+  }
+
+  /** Under a new name the entries would seem to be gone. */
+  private void requireDeclared(Actor<?> actor) {
+    for (EntriesCounted stored : home.data().entries().values()) {
+      if (stored.version() == form.version() && !ActorAccess.entriesOf(actor).containsKey(stored.name())) {
+        throw new Unavailable(type + " does not declare the entries '" + stored.name() + "', of which "
+            + stored.size() + " are stored; declare them under that name, or raise @StateVersion to do without them");
+      }
+    }
+  }
+
+  @Override
+  public Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs) {
+    Actor<?> actor = instances.next(type, this, StateCalls.MEND);
+    try {
+      Written written = form.requireStorable(read(actor, mended, sorted));
+      return Future.succeededFuture(new StateSet(form.version(), written.parts())
+          .with(written.sorted(), home.journal().protocol()));
+    } catch (Unavailable | Failed unfit) {
+      throw StateMending.unfit(home, unfit.getMessage().replace("the kept state", "a state"));
+    }
+  }
+
+  @Override
+  public boolean keepsTime() {
+    return false;
+  }
+
+  @Override
+  public ContextInternal context() {
+    return deployment == null ? home.clock().context() : deployment.context;
+  }
+
+  @Override
+  public ActorSite home() {
+    return home;
+  }
+
+  @Override
+  public Strictness strictness() {
+    return form.strictness();
+  }
+
+  @Override
+  public OperationScope operationOf(Object instance) {
+    OperationScope now = open;
+    if (now == null || !instances.isCurrent(instance)) {
+      throw home.late();
+    }
+    return now;
+  }
+
+  @Override
+  public void requireCancelIsMeant() {
+    type.hidden.requireCancelIsMeant();
+  }
+
+  private final class JavaTurn implements CodeTurn {
+    private final Actor<?> actor;
+    private final Activation activation;
+    private final OperationModel operation;
+    private Written written; // null until the facts are made
+    private boolean holdsDeployment;
+
+    JavaTurn(Actor<?> actor, Activation activation) {
+      this.actor = actor;
+      this.activation = activation;
+      operation = activation.operation();
+    }
+
+    @Override
+    public Future<?> run() throws Throwable {
+      Effects effects = activation.effects();
+      if (!ActorAccess.entriesOf(actor).isEmpty()) {
+        effects.mayUse(new EntryEffects(home, activation.context(), form.version(), operation.reads()));
+      }
+      Future<?> returned;
+      try {
+        returned = (Future<?>) operation.run(actor, activation.call().arguments());
+      } catch (Throwable failure) {
+        throw activation.waitsForCode() ? orUnreadable(failure, activation.call()) : failure;
+      }
+      Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
+          () -> type + "." + operation.method().getName() + " has returned null; return a Future"), home::run);
+      return effects.entries() == null ? result : result.compose(effects::settle);
+    }
+
+    /** Some version of the class has written these arguments, so the one that can read them may be deployed again. */
+    private Throwable orUnreadable(Throwable failure, Call call) {
+      try {
+        operation.check(call.arguments());
+        return failure;
+      } catch (RuntimeException unfit) {
+        return new Unavailable(call + " waits for a class that can read its arguments (" + unfit.getMessage()
+            + "); deploy one, or discard it with 'holdfast failed'");
+      }
+    }
+
+    @Override
+    public void awaited() {
+      instances.waits(form.strictness());
+      if (deployment != null) {
+        holdsDeployment = true;
+        deployment.awaits(1);
+      }
+    }
+
+    @Override
+    public List<ActorFact> facts(Object result) {
+      List<ActorFact> facts = close();
+      instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), result);
+      operation.checkResultArrives(result, form.strictness());
+      return facts;
+    }
+
+    @Override
+    public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
+      ActorAccess.refused(actor, refusal.call(), error);
+      return close();
+    }
+
+    private List<ActorFact> close() {
+      OperationScope scope = open;
+      open = null;
+      written = scope.storeState();
+      return scope.effects.facts();
+    }
+
+    @Override
+    public void end(boolean tookEffect) {
+      open = null;
+      if (tookEffect) {
+        loaded = written;
+      } else if (operation != null) { // to pass a refusal on is no reason to lose the caches
+        instances.forget();
+      }
+      if (holdsDeployment) {
+        deployment.awaits(-1);
+      }
+    }
+  }
+}

@@ -1,0 +1,400 @@
+package io.holdfast.actor.outbox;
+
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.Sender;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.Loop;
+import io.holdfast.overview.Overview.Event;
+import io.holdfast.system.Backoff;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Delivers the messages in the outboxes of all actors. Guarded by the lock of its {@link Outboxes}.
+ *
+ * <p><b>Once.</b> A message is a numbered call in the session {@link Sender.OwnOutbox}, so its target remembers the
+ * answer as it does a client's. The number is in the sender's fact, and is the same after a crash. Each call tells the
+ * target the lowest number that may still come to it, so the target forgets the answers below.
+ *
+ * <p><b>In order.</b> The messages of one sender to one target are a {@link Lane}. They leave in rounds, and the next
+ * round begins when the sender has stored the outcome of this one. Within a round, a message runs only if the one
+ * before it has changed the target. Any other may have to be repeated, and must not be overtaken.
+ *
+ * <p><b>To another partition,</b> a message travels like a client's call, in {@link Sender.OtherOutbox a session} of
+ * this partition, and a round has one message. The target cannot see this relay, so it keeps the answer until its
+ * partition has stored one of the {@link #floors}, and refuses what is below.
+ */
+@ApiStatus.Internal
+public final class MessageRelay {
+  private static final int LONGEST_ROUND = 256;
+  private static final Backoff BACKOFF = new Backoff(20, 1_000);
+  /** Targets that are looked at for the operator. */
+  private static final int MOST_LOOKED_AT = 10_000;
+  private static final Comparator<Lane> BY_AGE = Comparator.comparingLong(Lane::first);
+
+  /** A message that is not delivered, or whose sender has not stored that yet. */
+  final class Message extends Pending {
+    final MessageSent fact;
+    final OutcomeExpected expected; // as it was sent; null for a plain message
+    private final Lane lane;
+    private boolean isDurable;
+    private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
+
+    private Message(MessageSent fact, OutcomeExpected expected, TraceContext trace, Lane lane) {
+      super(lane.sender, fact.number(), trace, loop.nowMs());
+      this.fact = fact;
+      this.expected = expected;
+      this.lane = lane;
+    }
+
+    @Override
+    ObjectCall call() {
+      return fact.call();
+    }
+
+    @Override
+    void durable() {
+      isDurable = true;
+      offer(lane);
+    }
+
+    @Override
+    void dispatch() {
+      deliver(lane.target);
+    }
+
+    @Override
+    String trouble(AttemptFailed latest) {
+      return lane.messages.peek() == this && lane.target.trouble != null ? ActorFact.shown(lane.target.trouble) : "";
+    }
+
+    @Override
+    void retry() {
+      attempt = lane.isUnderWay ? attempt : null;
+      lane.target.isPausing = false;
+    }
+
+    @Override
+    PromisedCall withdraw() {
+      if (lane.messages.peek() == this) {
+        lane.unready();
+      }
+      if (attempt != null && !attempt.answer().isComplete()) {
+        attempt.isWithdrawn = true;
+      }
+      return attempt;
+    }
+
+    @Override
+    boolean isStopped() {
+      return attempt == null || attempt.answer().isComplete() && (!attempt.isFinal() || !lane.isUnderWay);
+    }
+
+    @Override
+    void endWithdrawal(boolean isDiscarded) {
+      if (isDiscarded && !lane.messages.isEmpty()) {
+        remove(lane, () -> lane.messages.remove(this));
+      }
+      offer(lane);
+    }
+  }
+
+  /** The messages of one sender to one target. There is at least one. */
+  private static final class Lane {
+    private final OutboxOwner sender;
+    private final Target target;
+    private final Deque<Message> messages = new ArrayDeque<>(2);
+    private int round = 4; // how many leave next; grows while all of them run
+    private Doors<Lane>.Door door; // where it was ready last; null if it never was
+    private boolean isUnderWay;
+
+    Lane(OutboxOwner sender, Target target) {
+      this.sender = sender;
+      this.target = target;
+    }
+
+    long first() {
+      return messages.element().number;
+    }
+
+    void unready() {
+      if (door != null) {
+        door.ready.remove(this);
+      }
+    }
+  }
+
+  /** An object for which there are messages. */
+  private static final class Target {
+    private final String name;
+    private final Map<OutboxOwner, Lane> lanes = new HashMap<>(2);
+    private final TreeSet<Lane> byAge = new TreeSet<>(BY_AGE);
+    private final Doors<Lane> doors = new Doors<>(BY_AGE);
+    private boolean isPausing;
+    private long pauses; // 0 if the latest round has delivered something
+    private String trouble; // why it has not
+
+    Target(String name) {
+      this.name = name;
+    }
+  }
+
+  private record Round(Lane lane, List<Attempt> attempts) {
+  }
+
+  private final Outboxes outboxes;
+  private final Loop loop;
+  private final Map<String, Target> targets = new LinkedHashMap<>();
+  private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // by other partitions
+
+  MessageRelay(Outboxes outboxes) {
+    this.outboxes = outboxes;
+    loop = outboxes.loop;
+  }
+
+  // ---------------------------------------------------------------- messages come
+
+  Pending add(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace) {
+    Target target = targets.computeIfAbsent(fact.call().object(), Target::new);
+    Lane lane = target.lanes.computeIfAbsent(sender, first -> new Lane(sender, target));
+    assert lane.messages.isEmpty() || lane.messages.getLast().number < fact.number()
+        : loop.defect("the messages of '" + sender.name + "' are out of order");
+    lane.messages.add(new Message(fact, expected, trace, lane));
+    if (lane.messages.size() == 1) {
+      target.byAge.add(lane);
+    }
+    sender.counts.waiting.incrementAndGet();
+    return lane.messages.getLast();
+  }
+
+  private void offer(Lane lane) {
+    Message next = lane.messages.peek();
+    if (!lane.isUnderWay && next != null && next.isDurable && !next.isWithdrawn) {
+      lane.door = lane.target.doors.of(next.call().op());
+      lane.door.ready.add(lane);
+    }
+  }
+
+  void forget(OutboxOwner sender, String target) {
+    Lane lane = laneOf(sender, target);
+    if (lane != null) {
+      remove(lane, lane.messages::clear);
+    }
+  }
+
+  /** Null if there is none. */
+  private Lane laneOf(OutboxOwner sender, String target) {
+    return targets.containsKey(target) ? targets.get(target).lanes.get(sender) : null;
+  }
+
+  /** Removes messages of a lane, and then what has none left. */
+  private void remove(Lane lane, Runnable removal) {
+    Target target = lane.target;
+    target.byAge.remove(lane);
+    lane.unready();
+    int before = lane.messages.size();
+    removal.run();
+    int count = before - lane.messages.size();
+    lane.sender.counts.waiting.addAndGet(-count);
+    lane.sender.messages -= count;
+    if (!lane.messages.isEmpty()) {
+      target.byAge.add(lane);
+    } else if (target.lanes.remove(lane.sender, lane) && target.lanes.isEmpty()) {
+      targets.remove(target.name);
+    }
+  }
+
+  // ---------------------------------------------------------------- and leave
+
+  private void deliver(Target target) {
+    List<Round> rounds;
+    synchronized (outboxes) {
+      rounds = outboxes.isOpen() && !target.isPausing ? nextRounds(target) : List.of();
+    }
+    for (Round round : rounds) {
+      round.attempts.stream().filter(attempt -> !attempt.answer().isComplete())
+          .forEach(attempt -> outboxes.host.deliver(attempt, attempt.before != null));
+      Future.join(round.attempts.stream().map(Attempt::answer).toList()).onComplete(answered -> outboxes.store(
+          round.lane.sender, () -> round.attempts.stream().takeWhile(Attempt::isFinal).map(Attempt::delivery).toList(),
+          delivered -> end(round, delivered)));
+    }
+  }
+
+  /** The earliest messages leave first: the target has to keep the answers of all later ones until then. */
+  private List<Round> nextRounds(Target target) {
+    List<Round> rounds = new ArrayList<>(0);
+    for (Lane lane = target.doors.next(); lane != null; lane = target.doors.next()) {
+      assert !lane.isUnderWay : loop.defect("two rounds of '" + lane.sender.name + "' overlap");
+      List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
+      long floor = target.byAge.first().first();
+      PartitionLayout layout = outboxes.host.layout();
+      Attempt latest = null;
+      for (Message message : lane.messages) {
+        if (!message.isDurable || message.isWithdrawn || attempts.size() == lane.round
+            || latest != null && (latest.leavesPartition() || latest.answer().isComplete())) {
+          break;
+        }
+        latest = message.attempt != null && latest == null ? message.attempt
+            : new Attempt(outboxes, message, floor, latest, layout);
+        message.attempt = latest;
+        attempts.add(latest);
+      }
+      lane.isUnderWay = true;
+      lane.door.underWay += attempts.size();
+      rounds.add(new Round(lane, attempts));
+    }
+    return rounds;
+  }
+
+  /** @param delivered of how many of its messages the sender has stored the outcome */
+  private void end(Round round, int delivered) {
+    Lane lane = round.lane;
+    Target target = lane.target;
+    synchronized (outboxes) {
+      lane.door.underWay -= round.attempts.size();
+      lane.isUnderWay = false;
+      if (!lane.messages.isEmpty()) { // else its sender was dropped
+        lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
+        long last = delivered == 0 ? 0 : round.attempts.get(delivered - 1).message.number();
+        remove(lane, () -> {
+          while (!lane.messages.isEmpty() && lane.messages.element().number <= last) { // some may be discarded
+            lane.messages.remove();
+          }
+        });
+        lane.messages.stream().limit(round.attempts.size()).filter(message -> message.attempt != null
+            && (message.attempt.failure() == null || !message.attempt.isFinal())) // a refusal is not asked for twice
+            .forEach(message -> message.attempt = null);
+        offer(lane);
+        if (delivered > 0) {
+          noteDelivered(round.attempts.get(0));
+          target.pauses = 0;
+          target.trouble = null;
+        } else {
+          pause(target, round.attempts.get(0));
+        }
+      }
+    }
+    deliver(target);
+  }
+
+  private void noteDelivered(Attempt attempt) {
+    if (attempt.leavesPartition()) {
+      latestDelivered.merge(attempt.layout.partitionOf(attempt.target().name()), attempt.message.number(), Math::max);
+    }
+  }
+
+  private void pause(Target target, Attempt first) {
+    HoldfastException why = first.failure(); // null if the target has taken it, and the sender could not store that
+    target.trouble = why == null || first.isWithdrawn ? null : !first.isFinal() ? why.toString()
+        : "It has failed, and is kept as failed when its sender's class can run and no host has version 0.3. " + why;
+    if (!target.isPausing && outboxes.isOpen()) {
+      target.isPausing = true;
+      loop.after(BACKOFF.pauseMs(target.pauses++), () -> {
+        synchronized (outboxes) {
+          target.isPausing = false;
+        }
+        deliver(target);
+      });
+    }
+  }
+
+  // ---------------------------------------------------------------- what others ask
+
+  Stream<Pending> earliestOfEachTarget() {
+    return targets.values().stream().map(target -> target.byAge.first().messages.element());
+  }
+
+  Stream<Message> waiting(OutboxOwner sender, Collection<MessageSent> outbox) {
+    return outbox.stream().map(message -> laneOf(sender, message.call().object())).filter(Objects::nonNull).distinct()
+        .filter(this::waits).flatMap(lane -> lane.messages.stream()).filter(message -> message.isDurable)
+        // one that was taken stays in its lane while a later one of its round waits at the target
+        .filter(message -> message.attempt == null || !message.attempt.answer().succeeded());
+  }
+
+  Stream<OutboxOwner> sendersThatWait() {
+    return targets.values().stream().flatMap(target -> target.byAge.stream()).filter(this::waits)
+        .map(lane -> lane.sender);
+  }
+
+  private boolean waits(Lane lane) {
+    return lane.target.trouble != null || loop.nowMs() - lane.messages.element().sinceMs >= Pending.NOTABLE_MS;
+  }
+
+  /** Why the latest message for this object has to be tried again; empty if none has. */
+  String troubleAt(String object) {
+    synchronized (outboxes) {
+      Target target = targets.get(object);
+      return target == null || target.trouble == null ? "" : target.trouble;
+    }
+  }
+
+  /**
+   * For each partition that has got messages since this was last asked: the number below which no leader of this
+   * partition will send one again. It is never above a durable number, because the next leader goes on from those.
+   */
+  public Map<Integer, Long> floors() {
+    synchronized (outboxes) {
+      if (latestDelivered.isEmpty()) {
+        return Map.of();
+      }
+      long earliest = targets.values().stream().mapToLong(target -> target.byAge.first().first()).min()
+          .orElse(Long.MAX_VALUE);
+      Map<Integer, Long> floors = new TreeMap<>();
+      latestDelivered.forEach((partition, latest) -> floors.put(partition, Math.min(earliest, latest + 1)));
+      latestDelivered.values().removeIf(latest -> latest < earliest);
+      return floors;
+    }
+  }
+
+  /** Whether a message for this object may still come, or come again. */
+  public boolean hasMessagesFor(String object) {
+    synchronized (outboxes) {
+      return targets.containsKey(object);
+    }
+  }
+
+  /** False also for a message of an earlier leader that was long under way. Its target may have forgotten it. */
+  public boolean hasSent(Call call) {
+    return !outboxes.isClosed() && call instanceof Attempt attempt && attempt.outboxes == outboxes;
+  }
+
+  /** For each type of sender, the message that has waited longest. */
+  public Map<ActorCounts, Event> longestWaiting() {
+    synchronized (outboxes) {
+      Map<ActorCounts, Message> oldest = new HashMap<>();
+      targets.values().stream().limit(MOST_LOOKED_AT).map(target -> target.byAge.first().messages.element())
+          .forEach(message -> oldest.merge(message.sender.counts, message,
+              (one, other) -> one.sinceMs <= other.sinceMs ? one : other));
+      Map<ActorCounts, Event> shown = new HashMap<>();
+      oldest.forEach((type, message) -> {
+        Target target = message.lane.target;
+        shown.put(type, new Event(loop.nowMs() - message.sinceMs, "A message of '" + message.sender.name
+            + "' waits for " + target.name + "." + message.fact.call().op()
+            + (target.trouble == null ? "" : ": " + ActorFact.shown(target.trouble))));
+      });
+      return shown;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.holdfast.actor.outbox;
+
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.object.Loop;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** An actor as the sender of messages and tasks. It may be unloaded while they are on their way. */
+@ApiStatus.Internal
+public abstract class OutboxOwner {
+  /**
+   * What an attempt has brought.
+   *
+   * @param error null if there is a result
+   * @param retry null unless another attempt of this task follows. Otherwise the message ends
+   */
+  public record Delivery(MessageSent message, Value result, HoldfastException error, AttemptFailed retry) {
+  }
+
+  public final String name;
+  public final long incarnation;
+  public final ActorCounts counts;
+  /** How many messages and tasks refer to this. It and the next are written under the lock of {@link Outboxes}. */
+  public volatile int messages;
+  /** Of the results of its tasks that it has not stored yet. */
+  volatile long resultBytes;
+
+  protected OutboxOwner(String name, long incarnation, ActorCounts counts) {
+    this.name = name;
+    this.incarnation = incarnation;
+    this.counts = counts;
+  }
+
+  protected abstract Loop loop();
+
+  /** Stores these in one turn, up to the first that has to wait, and gives how many are durable. Runs on its loop. */
+  protected abstract Future<Integer> store(List<Delivery> deliveries);
+}

@@ -1,0 +1,224 @@
+package io.holdfast.actor.outbox;
+
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.journal.Journal;
+import io.holdfast.model.Call;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.Loop;
+import io.holdfast.overview.FailedMessage;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The outboxes of the actors of one table, with the rules that messages and tasks share: they leave when their turn is
+ * durable, they stay until their sender has stored their end, and an operator can retry or discard them. {@link
+ * MessageRelay} and {@link TaskRelay} make the attempts. Thread-safe: its lock guards both relays.
+ */
+@ApiStatus.Internal
+public final class Outboxes {
+  /** How long an operator waits for a target to give up a message. */
+  private static final long LONGEST_WITHDRAWAL_MS = 2_000;
+  /** So many targets are called at the start before others on the event loop get their turn. */
+  private static final int AT_ONCE = 256;
+
+  final ActorHost host;
+  final ActorClasses classes;
+  final Journal journal;
+  final Loop loop;
+  public final MessageRelay messages;
+  private final TaskRelay tasks;
+  private boolean hasStarted;
+  private volatile boolean closed;
+
+  public Outboxes(ActorHost host, ActorClasses classes, Journal journal, FailureLog failureLog, Loop loop) {
+    this.host = host;
+    this.classes = classes;
+    this.journal = journal;
+    this.loop = loop;
+    messages = new MessageRelay(this);
+    tasks = new TaskRelay(this, failureLog);
+  }
+
+  /** Numbers a new message. It is noted in the same step, or a later one could tell the target too high a floor. */
+  public synchronized Pending add(OutboxOwner sender, MessageSent unnumbered, OutcomeExpected expected,
+      TraceContext trace) {
+    long number = host.journal().newNumber();
+    return note(sender, new MessageSent(number, unnumbered.call(), unnumbered.toActor()),
+        expected == null ? null : expected.numbered(number), trace, null);
+  }
+
+  /** Notes the outbox of an actor from the journal. */
+  public synchronized void restore(OutboxOwner sender, ActorData data) {
+    data.outbox().forEach(fact -> note(sender, fact, data.outcomes().of(fact.number()), data.traces().of(fact),
+        data.outcomes().failureOf(fact.number())).durable());
+  }
+
+  private Pending note(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace,
+      AttemptFailed latest) {
+    return expected != null && expected.task().isPresent() ? tasks.add(sender, fact, expected, trace, latest)
+        : messages.add(sender, fact, expected, trace);
+  }
+
+  /** All messages of the journal are known, so the floors are true. */
+  public void start() {
+    List<Pending> earliest;
+    synchronized (this) {
+      hasStarted = true;
+      earliest = messages.earliestOfEachTarget().toList();
+    }
+    dispatch(earliest.iterator());
+    classesChanged();
+  }
+
+  private void dispatch(Iterator<Pending> rest) {
+    for (int left = AT_ONCE; left > 0 && rest.hasNext(); left--) {
+      rest.next().dispatch();
+    }
+    if (rest.hasNext() && !closed) {
+      loop.run(() -> dispatch(rest));
+    }
+  }
+
+  /** Tasks may have got their code. */
+  public void classesChanged() {
+    tasks.classesChanged();
+  }
+
+  /** The turns that have sent these are durable. */
+  public void release(List<Pending> sent) {
+    change(sent, Pending::durable);
+  }
+
+  private void change(List<Pending> all, Consumer<Pending> how) {
+    synchronized (this) {
+      all.forEach(how);
+    }
+    all.forEach(Pending::dispatch);
+  }
+
+  /** Has the sender store the deliveries, on its loop. Then tells how many of them are durable. */
+  void store(OutboxOwner sender, Supplier<List<Delivery>> deliveries, IntConsumer then) {
+    sender.loop().run(() -> {
+      List<Delivery> news = closed || journal.refusal(true) != null ? List.of() : deliveries.get(); // a term may end
+      (news.isEmpty() ? Future.succeededFuture(0) : sender.store(news))
+          .onComplete(stored -> then.accept(stored.succeeded() ? stored.result() : 0));
+    });
+  }
+
+  /** The sender was dropped, and its outbox with it; or it has cancelled these tasks. */
+  public void forget(OutboxOwner sender, Collection<MessageSent> outbox) {
+    List<Call> running = new ArrayList<>(0);
+    synchronized (this) {
+      for (MessageSent fact : outbox) {
+        if (!tasks.forget(fact.number(), running::add)) {
+          messages.forget(sender, fact.call().object());
+        }
+      }
+    }
+    running.forEach(Call::cancel);
+  }
+
+  /** Whether attempts may begin. Needs the lock. */
+  boolean isOpen() {
+    return hasStarted && !closed;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** The next leader runs the tasks again, so those that run here are stopped. */
+  public void close() {
+    closed = true;
+    tasks.close();
+  }
+
+  // ---------------------------------------------------------------- an operator looks at them
+
+  /** Those of the outbox that are not simply on their way. */
+  public synchronized List<Pending> waiting(OutboxOwner sender, Collection<MessageSent> outbox) {
+    return Stream.concat(messages.waiting(sender, outbox), tasks.waiting(outbox)).toList();
+  }
+
+  /** Tells the name of each actor that has such messages. */
+  public synchronized void sendersThatWait(Consumer<String> taker) {
+    Stream.concat(messages.sendersThatWait(), tasks.sendersThatWait()).forEach(sender -> taker.accept(sender.name));
+  }
+
+  /** @param latest the attempt of a task that has failed last; null for none */
+  public synchronized FailedMessage shown(Pending one, AttemptFailed latest) {
+    return new FailedMessage(one.sender.name, Long.toString(one.number), true, Optional.empty(), one.call(),
+        loop.nowMs() - one.sinceMs, 0, one.trouble(latest), "");
+  }
+
+  /** Whether an attempt of this task runs. */
+  public synchronized boolean runs(MessageSent task) {
+    return tasks.runs(task.number());
+  }
+
+  /** The names of the tasks that wait for code which this host does not have. */
+  public synchronized List<String> tasksWithoutCode() {
+    return tasks.withoutCode();
+  }
+
+  /** Tries these now, also those whose refusals could not be stored. */
+  public void retry(List<Pending> waiting) {
+    change(waiting, Pending::retry);
+  }
+
+  /**
+   * Stops these messages, and cancels those that wait at their targets. They keep their places until {@link
+   * #endWithdrawal}: the next leader sends them again, unless their end is durable.
+   *
+   * @return those that can be discarded. The others have arrived, or their targets are still at work on them
+   */
+  public Future<List<Pending>> withdraw(List<Pending> waiting) {
+    List<Pending> own;
+    List<PromisedCall> underWay;
+    synchronized (this) {
+      own = waiting.stream().filter(one -> !one.isWithdrawn).toList();
+      own.forEach(one -> one.isWithdrawn = true);
+      underWay = own.stream().map(Pending::withdraw)
+          .filter(attempt -> attempt != null && !attempt.answer().isComplete()).toList();
+    }
+    underWay.forEach(Call::cancel);
+    Promise<Void> quiet = Promise.promise();
+    Future.join(underWay.stream().map(PromisedCall::answer).toList()).onComplete(answered -> quiet.tryComplete());
+    loop.after(LONGEST_WITHDRAWAL_MS, quiet::tryComplete);
+    return quiet.future().map(now -> {
+      Map<Boolean, List<Pending>> stopped;
+      synchronized (this) {
+        stopped = own.stream().collect(Collectors.partitioningBy(Pending::isStopped));
+      }
+      endWithdrawal(stopped.get(false), false);
+      return stopped.get(true);
+    });
+  }
+
+  /** @param areDiscarded whether the journal has their end */
+  public void endWithdrawal(List<Pending> withdrawn, boolean areDiscarded) {
+    change(withdrawn, one -> {
+      one.isWithdrawn = false;
+      one.endWithdrawal(areDiscarded);
+    });
+  }
+}

@@ -1,0 +1,493 @@
+package io.holdfast.actor.outbox;
+
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.code.TaskRun.Completion;
+import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.TaskCounts;
+import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Origin;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.Clock;
+import io.holdfast.object.Loop;
+import io.holdfast.system.Backoff;
+import io.holdfast.value.ValueJson;
+import io.holdfast.value.Weight;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Gives the tasks of all actors to their {@link TaskCode}, until an attempt is final. Tasks have no order, and each
+ * pauses by itself. Guarded by the lock of its {@link Outboxes}.
+ *
+ * <pre>
+ * Made ─► Ready ─► Offered ─► Running ─► Storing ─► Ended
+ *           ▲         │          │          │
+ *           └──── Pausing ◄──────┴──────────┘
+ * </pre>
+ *
+ * A task pauses if its code declines, if an attempt has failed, or if its sender cannot store the outcome yet. That
+ * outcome then goes from Ready to Storing, so code does not run again for a full disk. A new leader may begin with
+ * Pausing. A task that is cancelled, discarded or dropped goes to Ended from any phase.
+ */
+final class TaskRelay {
+  private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
+  private static final Made MADE = new Made();
+  private static final Ready READY = new Ready(null);
+  private static final Ended ENDED = new Ended();
+
+  private sealed interface TaskPhase {
+    /** The attempt that is under way, or null. */
+    default Run run() {
+      return null;
+    }
+
+    /** What the sender has yet to store, or null. */
+    default Delivery outcome() {
+      return null;
+    }
+  }
+
+  /** The turn that has made it is not durable yet. */
+  private record Made() implements TaskPhase { }
+
+  private record Ready(Delivery outcome) implements TaskPhase { }
+
+  /** It waits for a place at its code. */
+  private record Offered(Run run) implements TaskPhase { }
+
+  private record Running(Run run) implements TaskPhase { }
+
+  private record Storing(Delivery outcome) implements TaskPhase { }
+
+  private record Pausing(Delivery outcome, long untilMs) implements TaskPhase { }
+
+  private record Ended() implements TaskPhase { }
+
+  private final Outboxes outboxes;
+  private final Loop loop;
+  private final FailureLog failureLog;
+  private final Map<Long, Task> byNumber = new LinkedHashMap<>();
+  private final Map<String, Kind> kinds = new LinkedHashMap<>();
+  private final TreeSet<Task> pausing = new TreeSet<>(Comparator.comparingLong(Task::untilMs)
+      .thenComparingLong(task -> task.number));
+  private Clock.Timer pauseTimer; // one serves all; null if none is set
+
+  TaskRelay(Outboxes outboxes, FailureLog failureLog) {
+    this.outboxes = outboxes;
+    this.failureLog = failureLog;
+    loop = outboxes.loop;
+  }
+
+  // ---------------------------------------------------------------- the phases
+
+  private static boolean mayFollow(TaskPhase last, TaskPhase next) {
+    if (next instanceof Ready) {
+      return last instanceof Made || last instanceof Pausing;
+    } else if (next instanceof Offered) {
+      return last instanceof Ready && last.outcome() == null;
+    } else if (next instanceof Running) {
+      return last instanceof Offered;
+    } else if (next instanceof Storing) {
+      return last instanceof Running || last instanceof Ready && last.outcome() != null;
+    } else if (next instanceof Pausing) {
+      return last instanceof Made || last instanceof Storing || last.run() != null;
+    }
+    return next instanceof Ended && !(last instanceof Ended);
+  }
+
+  /** The only place where a task changes its phase. All lines and counts follow from the phases. */
+  private void move(Task task, TaskPhase next) {
+    assert Thread.holdsLock(outboxes) && mayFollow(task.phase, next)
+        : loop.defect("the task " + task.number + " cannot go from " + task.phase + " to " + next);
+    count(task, -1);
+    task.phase = next;
+    count(task, 1);
+    if (next instanceof Pausing && pausing.first() == task) {
+      setPauseTimer();
+    } else if (next instanceof Ended) {
+      byNumber.remove(task.number);
+      task.kind.open--;
+      task.counts.open.decrementAndGet();
+      task.sender.messages--;
+      assert task.sender.messages > 0 || task.sender.resultBytes == 0 : loop.defect("a result has outlived its task");
+    }
+  }
+
+  private void count(Task task, int sign) {
+    TaskPhase phase = task.phase;
+    if (phase instanceof Ready) {
+      include(task.door.ready, task, sign > 0 && !task.isWithdrawn);
+    } else if (phase instanceof Pausing) {
+      include(pausing, task, sign > 0);
+      task.counts.pausing.addAndGet(sign);
+    } else if (phase instanceof Running) {
+      task.counts.running.addAndGet(sign);
+    }
+    task.door.underWay += phase.run() != null || phase instanceof Storing ? sign : 0;
+    if (task.hasResult()) {
+      task.sender.resultBytes += sign * Weight.of(phase.outcome().result(), Effects.MOST_CALL_BYTES);
+    }
+  }
+
+  private static void include(Set<Task> line, Task task, boolean isIn) {
+    if (isIn) {
+      line.add(task);
+    } else {
+      line.remove(task);
+    }
+  }
+
+  /** @param latest its failed attempt under an earlier leader; null for none */
+  Pending add(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace,
+      AttemptFailed latest) {
+    Task task = new Task(sender, fact, expected, trace);
+    byNumber.put(task.number, task);
+    task.kind.open++;
+    task.counts.open.incrementAndGet();
+    if (latest != null) {
+      task.failures = latest.failures();
+      task.counts.waits(loop.nowMs() - Math.max(0, loop.wallMs() - latest.atMs()),
+          "The task " + task + " has failed: " + latest.error());
+      move(task, new Pausing(null, loop.nowMs() + latest.leftMs(loop.wallMs())));
+    }
+    return task;
+  }
+
+  /** Begins what is ready. Call this without the lock. */
+  private void offer(Kind kind) {
+    List<Runnable> steps = new ArrayList<>(1);
+    synchronized (outboxes) {
+      TaskCode code = outboxes.isOpen() ? outboxes.classes.tasks(kind.name) : null;
+      for (Task next = code == null ? null : kind.doors.next(); next != null; next = kind.doors.next()) {
+        Task task = next;
+        Delivery outcome = task.phase.outcome();
+        Run run = outcome == null ? new Run(task, task.call()) : null;
+        move(task, outcome == null ? new Offered(run) : new Storing(outcome));
+        steps.add(outcome == null ? () -> code.run(run) : () -> store(task, outcome));
+      }
+    }
+    steps.forEach(Runnable::run);
+  }
+
+  /** Returns what the sender has to store, or null for nothing. */
+  private Delivery completed(Task task, Run run, Completion how) {
+    if (task.phase.run() != run) {
+      return null; // it was cancelled
+    } else if (how instanceof Completion.Declined declined) {
+      task.trouble = run.isCancelled() ? null : declined.reason().getMessage();
+      if (declined.reason() instanceof Unavailable why) {
+        task.counts.waits(loop.nowMs(), "The task " + task + " waits: " + why.getMessage());
+      }
+      move(task, new Pausing(null, loop.nowMs() + WITHOUT_CODE.pauseMs(task.waits++)));
+      return null;
+    }
+    task.trouble = null;
+    move(task, new Storing(how instanceof Completion.Threw threw
+        ? new Delivery(run.message, null, threw.error(), threw.isFinal() ? null : new AttemptFailed(task.number,
+            run.number, loop.wallMs(), task.terms.pauseMs(run.number), ActorFact.shown(threw.error())))
+        : new Delivery(run.message, ((Completion.Done) how).result(), null, null)));
+    return task.phase.outcome();
+  }
+
+  private void store(Task task, Delivery outcome) {
+    outboxes.store(task.sender, () -> List.of(outcome), count -> {
+      synchronized (outboxes) {
+        if (task.phase instanceof Storing) { // else it has ended meanwhile
+          stored(task, outcome, count > 0);
+        }
+      }
+      offer(task.kind);
+    });
+  }
+
+  private void stored(Task task, Delivery outcome, boolean isDurable) {
+    if (!isDurable) {
+      move(task, new Pausing(outcome, loop.nowMs() + WITHOUT_CODE.firstMs()));
+    } else if (outcome.retry() == null) {
+      move(task, ENDED);
+    } else {
+      task.waits = 0;
+      task.failures = outcome.retry().failures();
+      move(task, new Pausing(null, loop.nowMs() + outcome.retry().pauseMs()));
+    }
+  }
+
+  private void setPauseTimer() {
+    if (pauseTimer != null) {
+      pauseTimer.stop();
+    }
+    pauseTimer = outboxes.isClosed() || pausing.isEmpty() ? null : loop.after(pausing.first().untilMs() - loop.nowMs(),
+        () -> endPauses(all -> all.takeWhile(task -> task.untilMs() <= loop.nowMs()).limit(Doors.MOST_UNDER_WAY)));
+  }
+
+  /** Call this without the lock. */
+  void classesChanged() {
+    endPauses(all -> all.filter(task -> task.trouble != null));
+  }
+
+  private void endPauses(UnaryOperator<Stream<Task>> choice) {
+    List<Kind> open;
+    synchronized (outboxes) {
+      choice.apply(pausing.stream()).toList().forEach(Task::retry);
+      setPauseTimer();
+      kinds.values().removeIf(kind -> kind.open == 0);
+      open = List.copyOf(kinds.values());
+    }
+    open.forEach(this::offer);
+  }
+
+  /** Ends the task, and hands over an attempt that has to be cancelled. Returns false if there is no such task. */
+  boolean forget(long number, Consumer<Call> underWay) {
+    Task task = byNumber.get(number);
+    if (task != null) {
+      Optional.ofNullable(task.phase.run()).ifPresent(underWay);
+      move(task, ENDED);
+    }
+    return task != null;
+  }
+
+  /** Call this without the lock. */
+  void close() {
+    List<Run> underWay;
+    synchronized (outboxes) {
+      underWay = byNumber.values().stream().map(task -> task.phase.run()).filter(Objects::nonNull).toList();
+      setPauseTimer();
+    }
+    underWay.forEach(Call::cancel);
+  }
+
+  // ---------------------------------------------------------------- for the operator
+
+  Stream<? extends Pending> waiting(Collection<MessageSent> outbox) {
+    return outbox.stream().map(fact -> byNumber.get(fact.number())).filter(task -> task != null && task.waits());
+  }
+
+  Stream<OutboxOwner> sendersThatWait() {
+    return byNumber.values().stream().filter(Task::waits).map(task -> task.sender);
+  }
+
+  boolean runs(long number) {
+    return byNumber.containsKey(number) && byNumber.get(number).phase instanceof Running;
+  }
+
+  List<String> withoutCode() {
+    return kinds.values().stream().filter(kind -> kind.open > 0 && kind.lacksCode()).map(kind -> kind.name).toList();
+  }
+
+  /** The tasks of one {@link TaskCode}. */
+  private final class Kind {
+    private final String name;
+    private final Doors<Task> doors = new Doors<>(Comparator.comparingLong(task -> task.number));
+    private int open;
+
+    Kind(String name) {
+      this.name = name;
+    }
+
+    boolean lacksCode() {
+      return outboxes.classes.tasks(name) == null;
+    }
+  }
+
+  private final class Task extends Pending {
+    private final Kind kind;
+    private final Doors<Task>.Door door;
+    private final byte[] arguments; // as values they would take five times the heap
+    private final TaskTerms terms;
+    private final TaskCounts counts;
+    private final boolean wantsResult;
+    private TaskPhase phase = MADE;
+    private int failures;
+    private int losses; // only its attempts use this, on the sender's loop
+    private int waits; // how often in a row its code has declined
+    private String trouble; // why it has the last time; null if it has not
+
+    Task(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace) {
+      super(sender, fact.number(), trace, loop.nowMs());
+      kind = kinds.computeIfAbsent(fact.call().object(), Kind::new);
+      door = kind.doors.of(fact.call().op());
+      arguments = ValueJson.toBytes(fact.call().args());
+      terms = expected.task().orElseThrow();
+      counts = sender.counts.tasks(kind.name);
+      wantsResult = expected.wantsResult();
+    }
+
+    long untilMs() {
+      return ((Pausing) phase).untilMs;
+    }
+
+    boolean hasResult() {
+      return phase.outcome() != null && phase.outcome().error() == null;
+    }
+
+    boolean waits() {
+      return !(phase instanceof Made) && !hasResult()
+          && (kind.lacksCode() || trouble != null || failures > 0 || loop.nowMs() - sinceMs >= NOTABLE_MS);
+    }
+
+    @Override
+    ObjectCall call() {
+      return new ObjectCall(kind.name, door.operation, ValueJson.fromBytes(arguments));
+    }
+
+    @Override
+    void durable() {
+      if (phase instanceof Made) {
+        move(this, READY);
+      }
+    }
+
+    @Override
+    void dispatch() {
+      offer(kind);
+    }
+
+    @Override
+    String trouble(AttemptFailed latest) {
+      String why = kind.lacksCode() ? ActorClasses.missingTasks(kind.name) : trouble;
+      return why != null ? ActorFact.shown(why) : latest == null ? ""
+          : "attempt " + latest.failures() + " of " + terms.attempts() + " has failed: " + latest.error();
+    }
+
+    @Override
+    void retry() {
+      if (phase instanceof Pausing) {
+        move(this, new Ready(phase.outcome()));
+      }
+    }
+
+    @Override
+    PromisedCall withdraw() {
+      door.ready.remove(this);
+      return phase.run();
+    }
+
+    @Override
+    boolean isStopped() {
+      return phase.run() == null && !(phase instanceof Storing && phase.outcome().retry() == null);
+    }
+
+    @Override
+    void endWithdrawal(boolean isDiscarded) {
+      if (isDiscarded && !(phase instanceof Ended)) {
+        move(this, ENDED);
+      } else if (phase instanceof Ready) {
+        door.ready.add(this);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return kind.name + "." + door.operation + " of '" + sender.name + "'";
+    }
+  }
+
+  private final class Run extends TaskRun {
+    private final Task task;
+    private final MessageSent message;
+
+    Run(Task task, ObjectCall call) {
+      super(new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()), Caller.anonymous(),
+          NO_DEADLINE, null, null, task.trace), task.terms, task.failures + 1);
+      this.task = task;
+      message = new MessageSent(task.number, call, false);
+    }
+
+    @Override
+    public Loop loop() {
+      return task.sender.loop();
+    }
+
+    @Override
+    public ActorHost host() {
+      return outboxes.host;
+    }
+
+    @Override
+    public Origin originOfCalls() {
+      return Origin.of(task.sender.name, task.sender.incarnation, 0, null);
+    }
+
+    @Override
+    public boolean wantsResult() {
+      return task.wantsResult;
+    }
+
+    @Override
+    public int countLoss() {
+      return ++task.losses;
+    }
+
+    /** Results wait in the heap until their actor has stored them. */
+    @Override
+    public String whyNotNow() {
+      return task.sender.resultBytes <= Effects.MOST_OUTBOX_BYTES ? outboxes.journal.refusal(true)
+          : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";
+    }
+
+    @Override
+    public void began() {
+      synchronized (outboxes) {
+        if (task.phase.run() == this) {
+          move(task, new Running(this));
+        }
+      }
+    }
+
+    @Override
+    protected void end(Completion how) {
+      if (isAnswered()) {
+        return;
+      }
+      Delivery outcome;
+      synchronized (outboxes) {
+        outcome = completed(task, this, how);
+      }
+      if (how instanceof Completion.Done done) {
+        succeed(done.result());
+      } else if (how instanceof Completion.Threw threw) {
+        String sentence = "Attempt " + number + " of " + terms.attempts() + " of the task " + task + " has failed: "
+            + ActorFact.shown(threw.error());
+        task.counts.failed(loop.nowMs(), sentence);
+        failureLog.warn(task.sender.counts.type + " task " + this, sentence, Refusal.stackOf(threw.error()));
+        fail(threw.error());
+      } else {
+        fail(((Completion.Declined) how).reason());
+      }
+      if (outcome == null) {
+        offer(task.kind);
+      } else {
+        store(task, outcome);
+      }
+    }
+  }
+}

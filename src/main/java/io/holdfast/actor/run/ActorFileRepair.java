@@ -1,0 +1,81 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.store.ActorFile;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.StoredActor;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Dropped;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Looks for damage in an {@link ActorFile}, and rebuilds the file of a running table. All methods block. */
+@ApiStatus.Internal
+public final class ActorFileRepair {
+  private static final long LONGEST_TURN_SECONDS = 30;
+
+  private ActorFileRepair() {
+  }
+
+  /** See {@link Replica#verifyFiles}. */
+  public static void verify(ReplayedActors actors, LongConsumer pace) {
+    actors.file.verify(pace);
+  }
+
+  /** See {@link Replica#verifyFiles}. */
+  public static void verify(ActorTable table, LongConsumer pace) {
+    table.file().verify(pace);
+  }
+
+  /**
+   * Makes the file anew from the journal, if it is damaged. The actors go on meanwhile, as with a slow disk.
+   *
+   * <p>No flush runs during the rebuild. So an actor that changes stays in the heap, and the heap keeps each change of
+   * an entry. Both take precedence over the file. For everything else, the journal has what the file had.
+   */
+  public static void rebuild(ActorTable table, Replica.StoredRecords journal) {
+    ActorFile file = table.file();
+    if (!file.isLost()) {
+      return;
+    }
+    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host()::layout, file.disk(), Map.of());
+    try {
+      file.replace(() -> {
+        // A turn that has changed the file may not have given its record to the journal yet.
+        table.afterRunningTurns().toCompletionStage().toCompletableFuture()
+            .orTimeout(LONGEST_TURN_SECONDS, TimeUnit.SECONDS).join();
+        copy.fillFile(() -> journal.replay(record -> {
+          table.requireOpen();
+          replay(record, copy);
+        }));
+        // What is left is broken, and the file lacks it. That must not pass for an actor that does not exist.
+        copy.handOver().stream().filter(actor -> !table.isInHeap(actor.name())).forEach(StoredActor::requireWhole);
+        return copy.file;
+      });
+      table.isReadableAgain();
+    } finally {
+      copy.close();
+    }
+  }
+
+  /** The copy ignores the later records of objects whose creation it was not given. */
+  private static void replay(StoredRecord record, ReplayedActors copy) {
+    if (copy.file.trouble() != null) { // else the actors would gather in the heap
+      throw new BadJournal(copy.file.trouble());
+    }
+    Made made = record instanceof Kept kept ? kept.made() : record instanceof Made own ? own : null;
+    if (record instanceof Dropped
+        || record instanceof StoredRecord.Turn turn && turn.facts().stream().anyMatch(FactCodec::isEnd)) {
+      copy.remove(record.incarnation());
+    } else if (record instanceof StoredRecord.Turn || record instanceof StoredRecord.KeptFacts
+        || made != null && made.type().equals(StoredActor.type().name())) {
+      copy.replay(record);
+    }
+  }
+}

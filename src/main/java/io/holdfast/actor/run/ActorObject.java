@@ -1,0 +1,213 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.Activation.Cause;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.outbox.Attempt;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateMending;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.Failures;
+import io.holdfast.overview.Who;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Takes an actor through the phases of one operation after the other. If the operation's code succeeds, its effects are
+ * committed in the same turn as the answer. Runs on the actor's loop.
+ *
+ * <pre>
+ * Idle ─► Running ─► Returned ─► Idle    the code has its result at once
+ *                └─► Awaited  ─► Idle    the result comes later, and no other turn runs meanwhile
+ * Idle ─► Mending ─────────────► Idle    an operator changes the state
+ * </pre>
+ */
+final class ActorObject extends FactObject {
+  private static final Idle IDLE = new Idle();
+
+  private sealed interface OperationPhase { }
+
+  private record Idle() implements OperationPhase { }
+
+  /** The user's code has the loop. */
+  private record Running(RunningOperation operation) implements OperationPhase { }
+
+  private record Returned(RunningOperation operation, Future<?> result) implements OperationPhase { }
+
+  private record Awaited(RunningOperation operation, Future<?> result) implements OperationPhase { }
+
+  private record Mending(Future<List<ActorFact>> facts) implements OperationPhase { }
+
+  private final LoadedActor home;
+  private OperationPhase phase = IDLE;
+
+  ActorObject(LoadedActor home) {
+    this.home = home;
+  }
+
+  /** Returns the phase that has ended. */
+  private OperationPhase become(OperationPhase next) {
+    OperationPhase last = phase;
+    assert (next instanceof Returned || next instanceof Awaited) == last instanceof Running
+        && (last instanceof Idle || last instanceof Running || next instanceof Idle)
+        : home.clock().defect("'" + home.name() + "' cannot go from " + last + " to " + next);
+    phase = next;
+    return last;
+  }
+
+  @Override
+  protected Object perform(OperationModel operation, Arguments arguments) {
+    Call call = running();
+    if (operation == StateMending.OPERATION) {
+      Mending mending = new Mending(new StateMending(home, call).facts(home.code(), home.stateNumber()));
+      become(mending);
+      return mending.facts.map(Value.none());
+    }
+    ReminderSet due = call instanceof ReminderCall reminder ? reminder.due() : null;
+    if (due != null && data().reminders().get(due.name()) != due
+        || call instanceof Attempt message && !message.arrivesAt(data())) {
+      return Value.none(); // it was replaced or cancelled while its call was queued
+    }
+    boolean waitsForCode = due != null ? !home.actorClass().handlesRefusals() : Attempt.waitsForCode(call);
+    Activation activation = new Activation(causeOf(call), operation, call, waitsForCode, operationContext(), origin(),
+        call.traceOfEffects(), new Effects(home));
+    if (due != null) {
+      activation.effects().came(due, wallMs());
+    }
+    RunningOperation now = new RunningOperation(home, activation, home.code().prepare(activation));
+    become(new Running(now));
+    Future<?> result = now.run();
+    if (result.isComplete()) {
+      become(new Returned(now, result));
+    } else {
+      result = now.await(result);
+      become(new Awaited(now, result));
+    }
+    return result;
+  }
+
+  /** The one place that tells the kinds of calls apart. */
+  static Cause causeOf(Call call) {
+    if (call.sender() instanceof Sender.Outbox) {
+      return call instanceof Attempt && call.operation().equals(Refusal.NOTICE) ? Cause.REFUSAL : Cause.MESSAGE;
+    }
+    return call instanceof ReminderCall ? Cause.REMINDER : call instanceof AskCall ? Cause.QUESTION : Cause.CLIENT;
+  }
+
+  @Override
+  protected HoldfastException ran(OperationModel operation) {
+    OperationPhase last = become(IDLE);
+    if (last instanceof Returned returned) {
+      return finish(returned.operation, returned.result);
+    } else if (last instanceof Awaited awaited) {
+      return finish(awaited.operation, awaited.result);
+    }
+    return last instanceof Mending mending ? finish(mending) : null; // else no code has run
+  }
+
+  /** Returns why nothing was committed, or null if all was. */
+  private HoldfastException finish(RunningOperation operation, Future<?> result) {
+    HoldfastException stopped = operation.end();
+    HoldfastException failure = result.failed() ? Failures.of(result.cause()) : stopped;
+    try {
+      if (failure == null) {
+        new Commit(home, operation.call, operation.activation.trace())
+            .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result());
+      }
+    } catch (HoldfastException refused) {
+      failure = refused;
+    } finally {
+      operation.turn.end(failure == null);
+    }
+    if (failure != null && !(failure instanceof Unavailable) && operation.call instanceof ReminderCall reminder) {
+      new Settlement(home, reminder, operation.activation.trace())
+          .reminderFailed(reminder, failure, operation.isHopeless(failure));
+    }
+    return failure;
+  }
+
+  private HoldfastException finish(Mending mending) {
+    home.renewCode(); // the next operation loads the state anew, in an instance without the earlier caches
+    try {
+      if (mending.facts.succeeded() && !mending.facts.result().isEmpty()) {
+        new Commit(home, running(), running().traceOfEffects()).ofMending(mending.facts.result());
+      }
+      return null;
+    } catch (HoldfastException refused) {
+      return refused;
+    }
+  }
+
+  /** Lets the body run the class's handler of refusals, between two operations. */
+  boolean inHandler(TraceContext trace, Predicate<Activation> body) {
+    Runnable leave = enter(Refusal.HANDLER);
+    try {
+      return body.test(new Activation(Cause.REFUSAL, null, running(), false, operationContext(), origin(), trace,
+          new Effects(home)));
+    } finally {
+      leave.run();
+    }
+  }
+
+  /** Only {@link Commit} calls this and the next. */
+  void add(ActorFact fact) {
+    assert phase instanceof Idle : home.clock().defect("'" + home.name() + "' changes in the phase " + phase);
+    commit(fact);
+  }
+
+  void requireAllReadable(List<ActorFact> facts) {
+    facts.forEach(this::requireReadable);
+  }
+
+  /** Null unless the Future of an operation is awaited. */
+  RunningOperation awaited() {
+    return phase instanceof Awaited awaited ? awaited.operation : null;
+  }
+
+  @Override
+  protected OperationModel ofHost(String operation) {
+    return operation.equals(StateCalls.MEND) ? StateMending.OPERATION : null;
+  }
+
+  @Override
+  protected void describe(BiConsumer<String, Value> details) {
+    details.accept("key", Value.of(home.key()));
+    data().describe(wallMs(), home.outboxes()::runs, details);
+    if (awaited() != null) {
+      details.accept("running", Value.of(awaited().label()));
+      details.accept("running_ms", Value.of(awaited().ageMs()));
+    }
+  }
+
+  @Override
+  protected Who whoAwaits(int most) {
+    return awaited() == null ? null : awaited().who(awaited().label(), most, queued());
+  }
+
+  @Override
+  protected boolean keepsDeadlines() {
+    return home.code().keepsTime();
+  }
+
+  @Override
+  protected void closed() {
+    if (become(IDLE) instanceof Awaited awaited) {
+      awaited.operation.turn.abandon();
+      awaited.operation.end();
+      awaited.operation.turn.end(false);
+    }
+  }
+}

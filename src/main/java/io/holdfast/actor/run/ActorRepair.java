@@ -1,0 +1,187 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.outbox.Pending;
+import io.holdfast.actor.run.ReminderCall.Retry;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact.MessageFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.MessagePage;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What an operator does with the actors of one table: lists, retries and discards their failed and waiting messages,
+ * and aborts operations. Callable from any thread; the futures complete on any.
+ */
+@ApiStatus.Internal
+public final class ActorRepair {
+  /** Before its name, in the id of a reminder that waits. */
+  private static final String REMINDER = "reminder:";
+  /** Loaded for one page. */
+  private static final int MOST_ACTORS = 100;
+
+  private final ActorTable table;
+
+  public ActorRepair(ActorTable table) {
+    this.table = table;
+  }
+
+  /** Of one actor: what has an id, or all. */
+  private record Chosen(List<MessageFailed> failed, List<Pending> messages, List<Retry> reminders) {
+    /** @param waiting whether an empty id also means what waits */
+    static Chosen of(LoadedActor actor, String id, boolean waiting) {
+      ActorData data = actor.data();
+      Predicate<Object> hasId = own -> id.equals(own.toString());
+      Predicate<Object> waits = id.isEmpty() ? own -> waiting : hasId;
+      return new Chosen(data.failed().stream().filter(one -> id.isEmpty() || hasId.test(one.number())).toList(),
+          actor.outboxes().waiting(actor.cell, data.outbox()).stream()
+              .filter(message -> waits.test(message.number)).toList(),
+          actor.cell.retries.values().stream().filter(retry -> waits.test(REMINDER + retry.due().name())
+              && retry.due().equals(data.reminders().get(retry.due().name()))).toList());
+    }
+
+    /** The reminders begin anew, if they are still there. */
+    void endPauses(ActorCell cell) {
+      Map<String, Retry> others = new HashMap<>(cell.retries);
+      others.values().removeAll(reminders);
+      cell.shard.retry(cell, others);
+      cell.shard.planReminder(cell);
+    }
+
+    int size() {
+      return failed.size() + messages.size() + reminders.size();
+    }
+  }
+
+  // ---------------------------------------------------------------- listing
+
+  /** @param after the {@link FailedMessage#position} behind which the page begins */
+  public Future<MessagePage> list(String prefix, String after, int limit) {
+    String actor = after.indexOf('\0') < 0 ? after : after.substring(0, after.indexOf('\0'));
+    String from = actor.compareTo(prefix) > 0 ? actor : prefix;
+    TreeSet<String> names = new TreeSet<>();
+    Consumer<String> note = name -> {
+      if (name.startsWith(prefix) && name.compareTo(from) >= 0 && names.add(name) && names.size() > MOST_ACTORS + 1) {
+        names.pollLast();
+      }
+    };
+    Stream.of(table.totals().failed.navigableKeySet(), table.retrying())
+        .forEach(sorted -> sorted.tailSet(from).stream().limit(MOST_ACTORS + 1).forEach(note));
+    table.outboxes().sendersThatWait(note);
+    boolean hasMore = names.size() > MOST_ACTORS;
+    List<FailedMessage> shown = new ArrayList<>();
+    Future<Void> collected = Future.succeededFuture();
+    for (String name : names.stream().limit(MOST_ACTORS).toList()) { // one beyond the limit shows that more follow
+      collected = collected.compose(earlier -> shown.size() > limit ? Future.succeededFuture()
+          : table.withActor(name, null, loaded -> {
+            collect(loaded, after, limit + 1L - shown.size(), shown);
+            return loaded.runtime.lastKept().mapEmpty();
+          }));
+    }
+    Optional<String> end = hasMore ? Optional.of(names.last() + '\0') : Optional.empty();
+    return collected.map(all -> MessagePage.merge(List.of(new MessagePage(shown, end)), limit));
+  }
+
+  /** Adds at least the first {@code most} behind that position. They are not sorted. */
+  private void collect(LoadedActor actor, String after, long most, List<FailedMessage> shown) {
+    Chosen all = Chosen.of(actor, "", true);
+    long wallMs = actor.clock().wallMs();
+    Predicate<Object> isBehind = id -> FailedMessage.position(actor.name(), id.toString()).compareTo(after) > 0;
+    all.failed.stream().filter(one -> isBehind.test(one.number())).limit(most)
+        .forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false, one.reminder(),
+            one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
+    all.messages.stream().sorted(Comparator.comparingLong(message -> message.number))
+        .filter(message -> isBehind.test(message.number)).limit(most)
+        .forEach(message -> shown.add(table.outboxes().shown(message,
+            actor.data().outcomes().failureOf(message.number))));
+    all.reminders.stream().sorted(Comparator.comparing(retry -> retry.due().name()))
+        .filter(retry -> isBehind.test(REMINDER + retry.due().name())).limit(most).forEach(retry -> {
+          Refusal why = Refusal.of(actor.name(), retry.due(), retry.error());
+          shown.add(new FailedMessage(actor.name(), REMINDER + retry.due().name(), true, why.reminder(), why.call(),
+              Math.max(0, wallMs - retry.due().atMs()), 0, why.error(), why.stack()));
+        });
+  }
+
+  // ---------------------------------------------------------------- mending
+
+  /** A failed reminder comes back as a message to its actor. @param id empty for all @return how many */
+  public Future<Integer> retry(String name, String id) {
+    return table.withActor(name, 0, actor -> inTurn(actor, () -> {
+      Chosen chosen = Chosen.of(actor, id, true);
+      new Settlement(actor, null, null).retry(chosen.failed);
+      table.outboxes().retry(chosen.messages);
+      chosen.endPauses(actor.cell);
+      return chosen.size();
+    }));
+  }
+
+  /** @param id empty for all that have failed, and with {@code waiting} also all that wait @return how many */
+  public Future<Integer> discard(String name, String id, boolean waiting) {
+    return table.withActor(name, List.<Pending>of(), actor ->
+        table.outboxes().withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
+        table.withActor(name, 0, actor -> inTurn(actor, () -> {
+          Chosen chosen = Chosen.of(actor, id, waiting);
+          List<MessageSent> messages = stopped.stream().map(message -> actor.data().message(message.number))
+              .filter(Objects::nonNull).toList();
+          new Settlement(actor, null, null)
+              .discard(chosen.failed, messages, chosen.reminders.stream().map(Retry::due).toList());
+          chosen.endPauses(actor.cell);
+          return chosen.failed.size() + messages.size() + chosen.reminders.size();
+        })).andThen(done -> table.outboxes().endWithdrawal(stopped, done.succeeded())));
+  }
+
+  /** @param change throws only before it has committed anything */
+  private Future<Integer> inTurn(LoadedActor actor, Supplier<Integer> change) {
+    RunningOperation running = actor.object().awaited();
+    if (running != null && running.ageMs() >= StallWatch.NOTABLE_MS) {
+      throw new Unavailable("'" + actor.name() + "' runs " + running.label() + ", and changes nothing else meanwhile; "
+          + "try again later, or end that with 'holdfast abort'");
+    }
+    Promise<Integer> count = Promise.promise();
+    return actor.runtime.inKeptTurn(() -> {
+      try {
+        String refusal = table.journal().refusal(true);
+        if (refusal != null) {
+          throw new Unavailable("'" + actor.name() + "' was not changed: " + refusal);
+        }
+        count.complete(change.get());
+      } catch (HoldfastException refused) {
+        count.fail(refused);
+      }
+    }).compose(kept -> count.future().isComplete() ? count.future() : Future.failedFuture(actor.runtime.whyEnded()));
+  }
+
+  /**
+   * Spares an operation that has just begun: the one that was meant has finished then, or this call is a repeat.
+   *
+   * @return the operation; empty if none has run for a second
+   */
+  public Future<Optional<String>> abort(String name) {
+    RunningOperation blocked = table.blocked(name);
+    if (blocked != null) {
+      return Future.succeededFuture(blocked.abortBlocked() ? Optional.of(blocked.call.operation()) : Optional.empty());
+    }
+    return table.withActor(name, Optional.empty(), actor -> {
+      RunningOperation running = actor.object().awaited();
+      boolean hasEnded = running != null && running.ageMs() >= StallWatch.NOTABLE_MS && running.abort();
+      return Future.succeededFuture(hasEnded ? Optional.of(running.call.operation()) : Optional.empty());
+    });
+  }
+}

@@ -1,0 +1,557 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.run.ReminderCall.Retry;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateChanges;
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.StoredActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Dropped;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Sender;
+import io.holdfast.model.TypeModel;
+import io.holdfast.object.Clock;
+import io.holdfast.object.JointTurn;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectOperations;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.OperationContext;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.object.WallClockWatch;
+import io.holdfast.value.IntValue;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The actors of one event loop. It loads them for their calls, reminders and messages, and unloads the idle ones. All
+ * of that happens on the loop, so no call can meet an actor that is being unloaded. One timer serves all of them.
+ * Its {@link ActorSpill} moves unloaded ones to disk and back.
+ */
+@ApiStatus.Internal
+public final class ActorShard {
+  /** An actor is unloaded when nobody has used it for so long. */
+  public static final long IDLE_MS = 5_000;
+  /** With more, those that were used longest ago are unloaded sooner. */
+  private static final int MOST_LOADED = 16_384;
+  private static final int LEAST_LOADED = 256;
+  /** Somebody may set the wall clock, so look at it again after this time. */
+  private static final long LONGEST_SLEEP_MS = 10_000;
+  /** So many actors are looked at before others on the event loop get their turn. */
+  private static final int AT_ONCE = 256;
+  /** Actors with reminders that are soon due, when the host is short of memory. */
+  private static final int MOST_DUE = 1_024;
+  /** One call of so many, a power of two, is timed. */
+  private static final int TIMED_OF = 16;
+
+  private final ActorTable table;
+  private final Loop loop;
+  private final ActorSpill spill;
+  private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
+  private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
+      .thenComparingLong(cell -> cell.incarnation));
+  private final ReminderSlots reminded = new ReminderSlots();
+  private final StallWatch stalls;
+  private final StateReads reads;
+  private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
+  private final WallClockWatch watch = new WallClockWatch();
+  private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
+  private Clock.Timer timer; // null if none is set
+  private long timerMs;
+  private int calls;
+
+  ActorShard(ActorTable table, Loop loop) {
+    this.table = table;
+    this.loop = loop;
+    spill = new ActorSpill(this);
+    stalls = new StallWatch(loop);
+    reads = new StateReads(this, loop);
+  }
+
+  /** From another thread, it may be a moment old. */
+  int calls() {
+    return calls;
+  }
+
+  StateReads reads() {
+    return reads;
+  }
+
+  /** Completes when what was just read is known to be current, and the removals before it are durable. Any thread. */
+  Future<Void> confirmRead() {
+    return ActorTable.on(this, () -> lastRemoval).compose(removed -> removed)
+        .compose(durable -> table.journal().confirmRead()).map(confirmed -> {
+          table.requireOpen();
+          return null;
+        });
+  }
+
+  StallWatch stalls() {
+    return stalls;
+  }
+
+  ActorTable table() {
+    return table;
+  }
+
+  Loop loop() {
+    return loop;
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  void call(Call call) {
+    String name = call.target().name();
+    if (call.operation().equals(StateCalls.READ)) {
+      reads.read(call);
+    } else if (call.operation().equals(StateCalls.ENTRIES)) {
+      reads.readEntries(call);
+    } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
+      spill.bring(call);
+    } else {
+      callInHeap(call);
+    }
+  }
+
+  boolean isAway(String name) {
+    return spill.mayHave(name) && !table.isInHeap(name);
+  }
+
+  /** Completes when the actor is in the heap, if it exists. */
+  Future<Void> bring(String name) {
+    return table.isOpen() && isAway(name) ? spill.bring(name) : Future.succeededFuture();
+  }
+
+  /** The disk does not have the actor, unless the heap has it, too. */
+  void callInHeap(Call call) {
+    LoadedActor actor;
+    try {
+      table.requireOpen();
+      LoadedActor there = loaded.get(call.target().name());
+      actor = there != null ? use(there) : load(table.findOrAdd(call.target().name(), this));
+      requireAllowed(call, actor);
+    } catch (HoldfastException refused) {
+      call.fail(refused);
+      return;
+    }
+    OperationContext.trace(actor.codeContext(), call, actor.runtime.type());
+    actor.meter().called(call.operation());
+    if ((++calls & TIMED_OF - 1) != 0) {
+      actor.runtime.call(call);
+    } else {
+      long began = System.nanoTime();
+      actor.runtime.call(call);
+      actor.meter().timed(call.operation(), System.nanoTime() - began);
+    }
+    if (call.guard() != null) { // its token may be all that the actor has
+      actor.runtime.inKeptTurn(actor::changed);
+    }
+  }
+
+  private void requireAllowed(Call call, LoadedActor actor) {
+    boolean isOfActor = ActorObject.causeOf(call).isTriedAgain();
+    OperationModel common = isOfActor && call.operation().equals(ObjectRuntime.CANCEL) ? null
+        : ObjectOperations.MODEL.find(call.operation());
+    Caller caller = call.caller();
+    if (call.operation().equals(JointTurn.OPERATION)) {
+      throw FactObject.refusalOfBatch(actor.name());
+    } else if (call.operation().equals("expire_after")) {
+      throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
+          + "calls delete()");
+    } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
+        && !call.operation().equals(StateCalls.MEND)) {
+      throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
+    } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
+      throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
+          + "another operation");
+    } else if (common != null && !common.reads() && call instanceof AskCall) {
+      throw AskCall.changes(call.data());
+    } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
+        && table.host().sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed
+      throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
+          + "answer, so it was not run. Use a new number for each call");
+    }
+    if (call.operation().equals("drop") && actor.runtime.whyEnded() == null) {
+      StateChanges.requireMayDrop(actor);
+    }
+    if (call.sender() instanceof Sender.OtherOutbox) {
+      requireMessageFits(call, actor, common);
+    }
+    if (call.guard() != null) { // its token is a fact
+      if (table.journal().protocol() < ActorFact.PROTOCOL) {
+        throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
+            + "cluster have; 'holdfast cluster status' lists them");
+      }
+      actor.requireRoom(() -> !actor.cell.exists());
+      actor.store();
+    }
+  }
+
+  /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
+  private static boolean cancelsCall(Call call) {
+    return call.sender() instanceof Sender.Client && call.arguments().size() == 1
+        && call.arguments().value(0) instanceof IntValue;
+  }
+
+  private static boolean isInternal(Call call, LoadedActor actor) {
+    TypeModel model = actor.runtime.type().model();
+    OperationModel operation = model.internal().isEmpty() ? null : model.find(call.operation());
+    return operation != null && operation.isInternal();
+  }
+
+  private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {
+    table.host().sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
+    if (common == null && actor.code() != null && actor.runtime.type().model().find(message.operation()) == null) {
+      throw new Unavailable(message + " did not run: the class at this host has no such operation; deploy the later "
+          + "class on every host");
+    }
+  }
+
+  // ---------------------------------------------------------------- loading and unloading
+
+  /** The actor with its runtime, and with the class that is deployed now. */
+  LoadedActor load(ActorCell cell) {
+    LoadedActor there = loaded.get(cell.name);
+    return there != null ? use(there) : load(cell, lastRemoval.succeeded() ? Future.succeededFuture() : lastRemoval);
+  }
+
+  private LoadedActor load(ActorCell cell, Future<Void> earlier) {
+    spill.withdraw(cell);
+    if (loaded.size() >= Math.min(table.shareOfShard(table.file().disk().mostLoaded()),
+        Math.max(LEAST_LOADED, MOST_LOADED / table.host().layout().count()))) {
+      unloadEldest(2, Long.MAX_VALUE);
+    }
+    LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
+    actor.usedMs = loop.nowMs();
+    loaded.put(cell.name, actor);
+    cell.loaded = actor;
+    cell.counts.loaded.incrementAndGet();
+    wakeIn(IDLE_MS);
+    return actor;
+  }
+
+  private LoadedActor use(LoadedActor actor) {
+    actor.usedMs = loop.nowMs();
+    if (actor.actorClass() == table.classes().find(actor.cell.counts.type) || actor.isBusy()) {
+      return actor;
+    }
+    Future<Void> earlier = actor.runtime.lastKept();
+    unload(actor, actor.capture());
+    return load(actor.cell, earlier);
+  }
+
+  private void unload(LoadedActor actor, Captured state) {
+    actor.cell.idle = actor.cell.isStored ? state : null;
+    forget(actor.cell);
+    actor.runtime.end(new Unavailable("another class of '" + actor.name() + "' was deployed; repeat the call"));
+  }
+
+  private void forget(ActorCell cell) {
+    cell.loaded = null;
+    if (loaded.remove(cell.name) != null) {
+      cell.counts.loaded.decrementAndGet();
+    }
+  }
+
+  /** Looks at so many actors that were last used before that time. @return whether there may be more */
+  private boolean unloadEldest(int most, long beforeMs) {
+    for (int left = Math.min(most, loaded.size()); left > 0; left--) {
+      LoadedActor eldest = loaded.values().iterator().next();
+      if (eldest.usedMs >= beforeMs) {
+        return false;
+      }
+      if (eldest.isIdle() && eldest.runtime.references().stream().noneMatch(Names::isAnonymous)) {
+        rest(eldest); // the host keeps anonymous objects only for the references of loaded ones
+      } else {
+        loaded.get(eldest.name()).usedMs = loop.nowMs(); // now it is the last
+      }
+    }
+    return !loaded.isEmpty();
+  }
+
+  /** Unloads an idle actor. One that has nothing is removed, as soon as nobody can repeat a call that it remembers. */
+  private void rest(LoadedActor actor) {
+    ActorCell cell = actor.cell;
+    SessionLedger sessions = table.host().sessions();
+    boolean getsMessages = table.outboxes().messages.hasMessagesFor(cell.name);
+    Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
+        Sender.of(session) instanceof Sender.OwnOutbox ? getsMessages : sessions.mayRepeat(session, latest));
+    unload(actor, state);
+    if (!cell.isStored) {
+      remove(cell, lastRemoval);
+    } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
+      remove(cell, table.journal().append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
+    } else if (state.facts().length == 0) {
+      plan(cell, loop.wallMs() + ActorCounts.LONGEST_RETRY_MS);
+    } else {
+      settle(cell);
+    }
+  }
+
+  /** Lets the actor go to disk, unless something needs it in the heap. Whatever that is calls this when it ends. */
+  void settle(ActorCell cell) {
+    if (mayLeave(cell)) {
+      spill.offer(cell);
+    }
+  }
+
+  boolean mayLeave(ActorCell cell) {
+    Captured idle = cell.idle;
+    return table.file().disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
+        && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
+        && table.isInHeap(cell);
+  }
+
+  /** The file has the actor as it is. */
+  void leave(ActorCell cell) {
+    due.remove(cell);
+    withoutClass.remove(cell);
+    cell.counts.onDisk.incrementAndGet();
+    table.left(cell);
+  }
+
+  /** @param durable completes when the journal has the end of the actor */
+  void remove(ActorCell cell, Future<Void> durable) {
+    lastRemoval = durable;
+    cell.isRemoved = true;
+    forget(cell);
+    due.remove(cell);
+    withoutClass.remove(cell);
+    spill.removed(cell);
+    retry(cell, Map.of());
+    cell.count(Summary.NOTHING);
+    table.remove(cell);
+    reads.changed(cell.name);
+  }
+
+  /** The host is short of memory. */
+  void unloadAll() {
+    unloadEldest(loaded.size(), Long.MAX_VALUE);
+  }
+
+  /** The actor for a snapshot; empty if the journal does not have it. */
+  Optional<Captured> capture(ActorCell cell) {
+    if (cell.isRemoved || !cell.isStored) {
+      return Optional.empty();
+    }
+    return Optional.of(cell.idle != null ? cell.idle : loaded.get(cell.name).capture());
+  }
+
+  /** Adds the names of the objects that loaded actors refer to. */
+  void references(Map<String, Set<String>> byActor) {
+    for (LoadedActor actor : loaded.values()) {
+      if (!actor.runtime.references().isEmpty()) {
+        byActor.put(actor.name(), actor.runtime.references());
+      }
+    }
+  }
+
+  /** Ends the calls that wait, for this reason. */
+  void close(HoldfastException reason) {
+    if (timer != null) {
+      timer.stop();
+    }
+    List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
+    spill.close(reason);
+    reads.close(reason);
+    loaded.clear();
+    due.clear();
+    withoutClass.clear();
+  }
+
+  // ---------------------------------------------------------------- reminders
+
+  /**
+   * Takes over actors from the journal. One that has nothing is loaded once, in order to be removed. One that refers to
+   * an anonymous object is loaded so that the host keeps that.
+   */
+  void begin(Iterator<ActorCell> cells) {
+    for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
+      ActorCell cell = cells.next();
+      if (table.isOpen() && table.isInHeap(cell)) {
+        plan(cell, cell.exists() ? cell.summary().dueMs(loop.wallMs()) : loop.wallMs());
+        if (StoredActor.mayReferToAnonymous(cell.idle)) {
+          load(cell);
+        }
+        settle(cell);
+      }
+    }
+    if (cells.hasNext() && table.isOpen()) {
+      loop.run(() -> begin(cells));
+    }
+  }
+
+  /** The reminders of the actor may have changed. */
+  void planReminder(ActorCell cell) {
+    plan(cell, cell.summary().dueMs(loop.wallMs()));
+  }
+
+  /** Looks at the actor at that time, at the latest. Most reminders are put off again and again: that costs nothing. */
+  private void plan(ActorCell cell, long atMs) {
+    if (atMs < cell.dueMs && !cell.isRemoved && !reminded.has(cell)) {
+      due.remove(cell);
+      cell.dueMs = atMs;
+      due.add(cell);
+      wakeIn(atMs - watch.wallMs(loop.nowMs(), loop.wallMs()));
+    }
+  }
+
+  void classesChanged() {
+    withoutClass.forEach(this::planReminder);
+    withoutClass.clear();
+  }
+
+  private void wakeIn(long delayMs) {
+    long ms = Math.max(1, Math.min(delayMs, LONGEST_SLEEP_MS));
+    long atMs = loop.nowMs() + ms;
+    if ((timer == null || atMs < timerMs) && table.isOpen()) {
+      if (timer != null) {
+        timer.stop();
+      }
+      timerMs = atMs;
+      timer = loop.after(ms, () -> {
+        timer = null;
+        work();
+      });
+    }
+  }
+
+  private void work() {
+    if (!table.isOpen()) {
+      return;
+    }
+    long wallMs = watch.wallMs(loop.nowMs(), loop.wallMs());
+    if (watch.takeWentBack()) {
+      long nowMs = loop.wallMs();
+      due.stream().filter(cell -> cell.summary().dueMs(nowMs) < cell.dueMs).toList().forEach(this::planReminder);
+    }
+    for (int left = AT_ONCE; left > 0 && !due.isEmpty() && due.first().dueMs <= wallMs; left--) {
+      ActorCell cell = due.pollFirst();
+      cell.dueMs = ActorData.NEVER;
+      look(cell, wallMs);
+    }
+    if (!due.isEmpty()) {
+      wakeIn(due.first().dueMs - wallMs);
+    } else if (reminded.isEmpty()) {
+      watch.forget();
+    }
+    if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
+      wakeIn(1);
+    } else if (!loaded.isEmpty()) {
+      wakeIn(Math.max(IDLE_MS / 10, loaded.values().iterator().next().usedMs + IDLE_MS - loop.nowMs()));
+    }
+  }
+
+  /** Whether more actors with due reminders would only fill the heap. */
+  boolean isBehindWithReminders() {
+    return !due.isEmpty() && due.first().dueMs <= loop.wallMs()
+        || due.size() > MOST_DUE && table.host().refusalOfGrowth() != null
+        && due.first().dueMs <= loop.wallMs() + ActorCounts.LONGEST_RETRY_MS;
+  }
+
+  /** The same of single types. */
+  List<String> typesBehindWithReminders() {
+    return reminded.behind();
+  }
+
+  private void look(ActorCell cell, long wallMs) {
+    if (!cell.exists()) {
+      load(cell);
+    } else if (cell.summary().dueMs(loop.wallMs()) > wallMs) {
+      retry(cell, Map.of()); // an operation has cancelled or replaced them
+      planReminder(cell);
+      settle(cell);
+    } else if (table.classes().find(cell.counts.type) == null) {
+      withoutClass.add(cell);
+    } else if (reminded.take(cell)) {
+      remind(cell, wallMs);
+    }
+  }
+
+  /** The actor has a slot. It may have waited for that, and may be gone by now. */
+  private void remind(ActorCell cell, long wallMs) {
+    ActorData data = cell.isRemoved || !table.isOpen() ? new ActorData() : load(cell).data();
+    List<ReminderCall> calls = data.reminders().values().stream().filter(reminder -> nextMs(cell, reminder) <= wallMs)
+        .sorted(Comparator.comparingLong(ReminderSet::atMs))
+        .map(reminder -> new ReminderCall(cell.name, reminder, data.traces().of(reminder), retryOf(cell, reminder)))
+        .toList();
+    calls.forEach(this::call);
+    Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
+      ActorCell next = reminded.release(cell);
+      if (!cell.isRemoved && table.isOpen()) {
+        reminded(cell, calls);
+      }
+      if (next != null) {
+        remind(next, watch.wallMs(loop.nowMs(), loop.wallMs()));
+      }
+    }));
+  }
+
+  private static Retry retryOf(ActorCell cell, ReminderSet reminder) {
+    Retry retry = cell.retries.get(reminder.name());
+    return retry != null && retry.due().equals(reminder) ? retry : null;
+  }
+
+  /** When the reminder is to be called, on the wall clock. */
+  private long nextMs(ActorCell cell, ReminderSet reminder) {
+    Retry retry = retryOf(cell, reminder);
+    if (retry != null) {
+      return retry.atMs() <= loop.nowMs() ? 0 : loop.wallMs() + retry.atMs() - loop.nowMs();
+    }
+    return loop.wallMs() < reminder.earliestMs() ? 0 : reminder.atMs();
+  }
+
+  /** Those that could not run, or have failed, are still there. The others do not wait for them. */
+  private void reminded(ActorCell cell, List<ReminderCall> calls) {
+    if (cell.retries.isEmpty() && calls.stream().allMatch(call -> call.answer().succeeded())) {
+      planReminder(cell);
+      settle(cell);
+      return;
+    }
+    Map<String, ReminderSet> all = load(cell).data().reminders();
+    Map<String, Retry> retries = new HashMap<>(cell.retries);
+    for (ReminderCall call : calls) {
+      if (call.answer().failed() && !call.madeFacts()) {
+        Retry retry = call.retry(loop.nowMs());
+        retries.put(call.due().name(), retry);
+        cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name()
+            + "' of '" + cell.name + "' cannot run: " + ActorFact.shown(retry.error()));
+      }
+    }
+    retries.values().removeIf(retry -> !retry.due().equals(all.get(retry.due().name())));
+    retry(cell, retries);
+    plan(cell, all.values().stream().mapToLong(reminder -> nextMs(cell, reminder)).min().orElse(ActorData.NEVER));
+  }
+
+  /** From now on, these are the reminders of the actor that are tried again. */
+  void retry(ActorCell cell, Map<String, Retry> retries) {
+    if (!retries.isEmpty()) {
+      table.retrying().add(cell.name);
+    } else if (!cell.retries.isEmpty()) {
+      table.retrying().remove(cell.name);
+      cell.counts.caughtUp();
+    }
+    cell.retries = Map.copyOf(retries);
+  }
+}

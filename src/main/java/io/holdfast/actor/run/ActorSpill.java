@@ -1,0 +1,238 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFile;
+import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.IdleActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Call;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Moves the idle actors of one {@link ActorShard} to disk when they take too much heap, and brings them back. Runs on
+ * the shard's loop, and never waits for the disk. An actor leaves the heap only when the file has it as it is. While it
+ * is being read, all its calls wait here in their order, so nothing can change it meanwhile.
+ */
+final class ActorSpill {
+  /** Actors in one write. The loop has to look at each. */
+  private static final int LONGEST_BATCH = 32_768;
+  private static final int MOST_WAITING_CALLS = 65_536;
+  private static final int REMOVAL_BYTES = 200;
+  private static final long RETRY_MS = 1_000;
+
+  /** An actor on its way from the disk. */
+  private record Arrival(List<Call> calls, Promise<Void> done) {
+  }
+
+  private final ActorShard shard;
+  private final ActorTable table;
+  private final ActorFile file;
+  private final Map<ActorCell, Long> resting = new LinkedHashMap<>(); // with their bytes; the eldest first
+  private final Map<String, Arrival> arrivals = new LinkedHashMap<>();
+  private final List<String> postponed = new ArrayList<>(); // arrivals that wait until the disk has caught up
+  private long restingBytes;
+  private long removalBytes;
+  private int waitingCalls;
+  private Map<ActorCell, Captured> writing; // null if no write is under way
+
+  ActorSpill(ActorShard shard) {
+    this.shard = shard;
+    table = shard.table();
+    file = table.file();
+  }
+
+  // ---------------------------------------------------------------- to the disk
+
+  /** The actor is not loaded, and may leave the heap. */
+  void offer(ActorCell cell) {
+    if (!file.disk().exists() || resting.containsKey(cell)) {
+      return;
+    }
+    byte[] read = cell.asRead;
+    cell.asRead = null;
+    if (read != null && Arrays.equals(read, new IdleActor(cell.idle, cell.summary()).encode())) {
+      shard.leave(cell);
+    } else {
+      long bytes = IdleActor.weigh(cell.idle);
+      resting.put(cell, bytes);
+      restingBytes += bytes;
+      writeIfDue();
+    }
+  }
+
+  /** It is in use again, or gone. */
+  void withdraw(ActorCell cell) {
+    Long bytes = resting.remove(cell);
+    restingBytes -= bytes == null ? 0 : bytes;
+  }
+
+  void removed(ActorCell cell) {
+    withdraw(cell);
+    if (cell.onDisk || cell.isStored && file.mayHaveAll()) {
+      file.remove(cell.name, cell.incarnation);
+      cell.onDisk = false;
+      removalBytes += REMOVAL_BYTES;
+      writeIfDue();
+    }
+  }
+
+  private boolean isFull() {
+    return restingBytes + removalBytes > table.shareOfShard(file.disk().idleBytes());
+  }
+
+  private void writeIfDue() {
+    if (writing != null || !isFull() || !table.isOpen()) {
+      return;
+    }
+    writing = new LinkedHashMap<>();
+    removalBytes = 0;
+    Iterator<Map.Entry<ActorCell, Long>> eldest = resting.entrySet().iterator();
+    while (eldest.hasNext() && writing.size() < LONGEST_BATCH) {
+      Map.Entry<ActorCell, Long> next = eldest.next();
+      ActorCell cell = next.getKey();
+      restingBytes -= next.getValue();
+      eldest.remove();
+      file.put(new IdleActor(cell.idle, cell.summary()));
+      cell.onDisk = true;
+      writing.put(cell, cell.idle);
+    }
+    flush();
+  }
+
+  private void flush() {
+    if (table.isOpen()) {
+      file.inBackground(() -> {
+        file.flush();
+        return null;
+      }).onComplete(done -> shard.loop().run(() -> flushed(done.succeeded())));
+    }
+  }
+
+  private void flushed(boolean succeeded) {
+    if (!table.isOpen()) {
+      return;
+    } else if (succeeded) {
+      writing.forEach((cell, written) -> {
+        if (cell.idle == written && shard.mayLeave(cell)) { // else it was used meanwhile, or is about to be
+          shard.leave(cell);
+        }
+      });
+      writing = null;
+      writeIfDue();
+    } else {
+      shard.loop().after(RETRY_MS, this::flush);
+    }
+    List<String> names = List.copyOf(postponed);
+    postponed.clear();
+    names.forEach(this::read);
+  }
+
+  // ---------------------------------------------------------------- and back
+
+  /** Whether an actor that the heap does not have may be on disk. */
+  boolean mayHave(String name) {
+    ActorCounts type = file.isUsed() ? table.totals().byType.get(ActorNames.type(name)) : null;
+    return type != null && type.onDisk.get() > 0 || arrivals.containsKey(name);
+  }
+
+  /** Runs the call when its actor is in the heap, or is known not to exist. */
+  void bring(Call call) {
+    String name = call.target().name();
+    Arrival known = arrivals.get(name);
+    if (waitingCalls >= MOST_WAITING_CALLS) {
+      call.fail(new Unavailable(call + " did not run: " + waitingCalls + " calls wait for actors that are read from "
+          + "disk; try again later"));
+    } else if (known == null && isFull() && file.trouble() != null && table.host().refusalOfGrowth() != null) {
+      call.fail(new Unavailable(call + " did not run: the host is short of memory, and " + file.trouble()));
+    } else {
+      waitingCalls++;
+      (known != null ? known : expect(name)).calls.add(call);
+    }
+  }
+
+  /** Completes when the actor is in the heap, or is known not to exist. */
+  Future<Void> bring(String name) {
+    Arrival known = arrivals.get(name);
+    return (known != null ? known : expect(name)).done.future();
+  }
+
+  private Arrival expect(String name) {
+    Arrival arrival = new Arrival(new ArrayList<>(1), Promise.promise());
+    arrivals.put(name, arrival);
+    if (writing != null && isFull() && file.trouble() == null) { // else actors could come faster than they leave
+      postponed.add(name);
+    } else {
+      read(name);
+    }
+    return arrival;
+  }
+
+  private void read(String name) {
+    file.soon(() -> file.find(name)).onComplete(found -> shard.loop().run(() -> arrived(name, found)));
+  }
+
+  private void arrived(String name, AsyncResult<List<IdleActor>> found) {
+    Arrival arrival = arrivals.remove(name);
+    if (arrival == null) { // the table is closed
+      return;
+    }
+    waitingCalls -= arrival.calls.size();
+    ActorCell cell;
+    try {
+      table.requireOpen();
+      if (found.failed()) {
+        throw table.unreadable(found.cause());
+      }
+      cell = found.result().isEmpty() ? null : enter(found.result());
+    } catch (RuntimeException | Error e) {
+      fail(arrival, e instanceof HoldfastException known ? known : table.unreadable(e));
+      return;
+    }
+    arrival.calls.forEach(shard::callInHeap);
+    arrival.done.complete();
+    if (cell != null) {
+      shard.planReminder(cell);
+      shard.settle(cell);
+    }
+  }
+
+  private ActorCell enter(List<IdleActor> found) {
+    IdleActor actor = found.get(0);
+    byte[] read = actor.encode();
+    ActorCell cell = table.add(actor.state(), actor.summary(), true);
+    cell.asRead = read;
+    cell.counts.onDisk.addAndGet(-found.size());
+    for (IdleActor earlier : found.subList(1, found.size())) {
+      file.remove(earlier.name(), earlier.incarnation());
+      EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
+      table.totals().add(earlier.name(), earlier.summary(), Summary.NOTHING);
+    }
+    return cell;
+  }
+
+  private static void fail(Arrival arrival, HoldfastException reason) {
+    arrival.calls.forEach(call -> call.fail(reason));
+    arrival.done.fail(reason);
+  }
+
+  /** Ends the calls that wait, for this reason. */
+  void close(HoldfastException reason) {
+    List<Arrival> all = List.copyOf(arrivals.values());
+    arrivals.clear();
+    resting.clear();
+    writing = null;
+    all.forEach(arrival -> fail(arrival, reason));
+  }
+}

@@ -1,0 +1,596 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.outbox.FailureLog;
+import io.holdfast.actor.outbox.Outboxes;
+import io.holdfast.actor.store.ActorCheckpoint;
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFile;
+import io.holdfast.actor.store.ActorTotals;
+import io.holdfast.actor.store.ActorTotals.Share;
+import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.IdleActor;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.StoredActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.object.Loop;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.object.UnfitStates;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.Overview.Event;
+import io.holdfast.system.StopSteps;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.io.UncheckedIOException;
+import java.util.AbstractMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The actors of one partition, for as long as this host leads it. A host that leads again has another table, so
+ * nothing of an earlier term can run in a later one. The name of an actor decides its {@link ActorShard}.
+ * Thread-safe.
+ */
+@ApiStatus.Internal
+public final class ActorTable {
+  private static final Logger log = LoggerFactory.getLogger(ActorTable.class);
+
+  private final ActorHost host;
+  private final ActorClasses classes;
+  private final Journal journal;
+  private final List<ActorShard> shards;
+  private final Outboxes outboxes;
+  private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
+  private final ActorFile file;
+  private final DiskReminders reminders;
+  private final ActorTotals totals;
+  private final Map<String, ActorCounts> counts;
+  private final UnfitStates unfit = new UnfitStates();
+  private final FailureLog failureLog;
+  private final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
+  private final Runnable stopListening;
+  private volatile String unreadable; // why the latest read of an actor has failed; null if it has not
+  private volatile HoldfastException closed; // null while it is open
+
+  /** Takes over the actors of a journal. Their reminders run and their messages leave from now on. */
+  public ActorTable(ActorHost host, ActorClasses classes, List<? extends Loop> loops, ReplayedActors stored) {
+    this.host = host;
+    this.classes = classes;
+    journal = host.journal().current();
+    journal.skipNumbers(stored.highestNumber);
+    file = stored.file;
+    file.entries().lead(loops.get(0));
+    totals = stored.totals;
+    counts = totals.byType;
+    failureLog = new FailureLog(loops.get(0));
+    reminders = new DiskReminders(this, loops.get(0));
+    shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
+    outboxes = new Outboxes(host, classes, journal, failureLog, loops.get(0));
+    Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
+    for (StoredActor actor : stored.handOver()) {
+      ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
+      actor.withOutbox(data -> outboxes.restore(cell, data));
+      toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
+    }
+    totals.book(true);
+    if (file.isUsed()) { // the quotas may be others than at the beginning of the replay
+      file.disk().writer().execute(this::recount);
+    } else {
+      recount();
+    }
+    toLookAt.forEach((shard, own) -> shard.loop().run(() -> shard.begin(own.iterator())));
+    stopListening = classes.whenChanged(() -> {
+      unfit.clear();
+      shards.forEach(shard -> shard.loop().run(shard::classesChanged));
+      loops.get(0).run(reminders::classesChanged);
+      loops.get(0).run(outboxes::classesChanged);
+    });
+    loops.get(0).run(outboxes::start);
+    loops.get(0).run(reminders::look);
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  /** Whether the name is of a type whose class is deployed, that has actors, or that the partitions know. */
+  public boolean covers(String name) {
+    String type = ActorNames.type(name);
+    ActorCounts known = type == null ? null : counts.get(type);
+    return known != null && known.actors.get() > 0 || type != null && classes.find(type) != null
+        || host.layout().spreadsActor(name);
+  }
+
+  /** Whether this actor is in the heap, and has a state, a reminder or a message. */
+  public boolean has(String name) {
+    ActorCell cell = cells.get(name);
+    return cell != null && cell.exists();
+  }
+
+  /** Whether an actor of this type has a state, a reminder or a message. */
+  public boolean hasActorsOf(String type) {
+    ActorCounts known = counts.get(type);
+    return known != null && known.actors.get() > 0;
+  }
+
+  /** Runs a call of a name that this table {@link #covers}. Calls of one thread run in their order. */
+  public void call(Call call) {
+    ActorShard shard = shardOf(call.target().name());
+    RunningOperation blocked = call.operation().equals("who") || call.operation().equals("describe")
+        ? blocked(call.target().name()) : null;
+    if (blocked != null && call.guard() == null && isOpen()) {
+      blocked.answerBlocked(call);
+    } else {
+      shard.loop().run(() -> shard.call(call));
+    }
+  }
+
+  /** The operation of this actor, if its loop is blocked; else null. */
+  RunningOperation blocked(String name) {
+    return shardOf(name).stalls().blocked().stream().filter(one -> one.home.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** Whether the call is a message that this table has sent. */
+  public boolean hasSent(Call call) {
+    return outboxes.messages.hasSent(call);
+  }
+
+  Future<Value> ask(CallData question) {
+    String name = question.target().name();
+    if (!covers(name) || host.hasObject(name)) {
+      return host.read(question);
+    }
+    AskCall call = new AskCall(question);
+    call(call);
+    return call.answer();
+  }
+
+  private ActorShard shardOf(String name) {
+    return shards.get(Math.floorMod(name.hashCode(), shards.size()));
+  }
+
+  // ---------------------------------------------------------------- for the shards
+
+  ActorHost host() {
+    return host;
+  }
+
+  ActorClasses classes() {
+    return classes;
+  }
+
+  Journal journal() {
+    return journal;
+  }
+
+  public Outboxes outboxes() {
+    return outboxes;
+  }
+
+  UnfitStates unfit() {
+    return unfit;
+  }
+
+  FailureLog failureLog() {
+    return failureLog;
+  }
+
+  /** The names of the actors that have {@link ActorCell#retries}. */
+  NavigableSet<String> retrying() {
+    return retrying;
+  }
+
+  public ActorFile file() {
+    return file;
+  }
+
+  ActorTotals totals() {
+    return totals;
+  }
+
+  /** What each shard gets of an amount that is meant for the whole host. */
+  long shareOfShard(long amount) {
+    return amount / shards.size() / host.layout().count();
+  }
+
+  /** Why no actor may grow now, whatever its quotas; null if they may. */
+  String refusalOfGrowth() {
+    String ofDisk = file.trouble();
+    return ofDisk != null ? ofDisk : host.refusalOfGrowth();
+  }
+
+  /** Tells the operator. @return the error for the calls of an actor that could not be read */
+  Unavailable unreadable(Throwable why) {
+    String what = "idle actors and entries cannot be read from disk (" + why.getMessage() + "); try again in a moment. "
+        + "The host rebuilds a damaged file from its journal, and 'holdfast top' says if it cannot";
+    if (unreadable == null && !file.isLost()) { // the journal reports a lost file, and its repair
+      log.warn(what, why);
+      unreadable = what;
+    }
+    return new Unavailable("the call did not run: " + what);
+  }
+
+  void isReadableAgain() {
+    unreadable = null;
+  }
+
+  boolean remindsFromDisk(long atMs, long wallMs) {
+    return reminders.isAhead(atMs, wallMs);
+  }
+
+  Future<Void> bring(String name) {
+    ActorShard shard = shardOf(name);
+    return on(shard, () -> shard.bring(name)).compose(brought -> brought);
+  }
+
+  Future<Boolean> isBehindWithReminders() {
+    return Future.all(shards.stream().map(shard -> on(shard, shard::isBehindWithReminders)).toList())
+        .map(all -> all.list().contains(true));
+  }
+
+  Future<Set<String>> typesBehindWithReminders() {
+    return Future.all(shards.stream().map(shard -> on(shard, shard::typesBehindWithReminders)).toList())
+        .map(all -> all.<List<String>>list().stream().flatMap(List::stream).collect(Collectors.toSet()));
+  }
+
+  boolean isOpen() {
+    return closed == null;
+  }
+
+  void requireOpen() {
+    if (closed != null) {
+      throw closed;
+    }
+  }
+
+  /**
+   * @param waits whether the caller can wait for a type that is not known at all
+   * @throws HoldfastException if no class of that actor is deployed
+   */
+  String requireClassOf(String actor, boolean waits) {
+    if (classes.find(ActorNames.type(actor)) == null && host.needsClassOfTarget()) {
+      String why = "'" + actor + "' cannot be called: " + classes.missing(ActorNames.type(actor));
+      throw waits || covers(actor) ? new Unavailable(why) : new NoSuchObject(why);
+    }
+    return actor;
+  }
+
+  /** @throws BadArguments if no key has this name */
+  ActorCell findOrAdd(String name, ActorShard shard) {
+    ActorCell there = cells.get(name);
+    if (there != null) {
+      return there;
+    }
+    ActorNames.key(name);
+    ActorCell added = add(new ActorCell(name, host.journal().newNumber(), shard, Summary.NOTHING));
+    if (!host.mayAdd(name)) { // afterwards: whoever decides says so first, and then looks for actors
+      remove(added);
+      throw new Unavailable("'" + name + "' is being given to a partition; try again in a moment");
+    }
+    return added;
+  }
+
+  /** Adds an actor that the journal has, and the totals have counted. */
+  ActorCell add(Captured state, Summary summary, boolean onDisk) {
+    String name = state.made().object();
+    ActorCell cell = new ActorCell(name, state.made().incarnation(), shardOf(name), summary);
+    cell.idle = state;
+    cell.isStored = true;
+    cell.onDisk = onDisk;
+    unreadable = null;
+    return add(cell);
+  }
+
+  private ActorCell add(ActorCell cell) {
+    cells.put(cell.name, cell);
+    cell.joined();
+    return cell;
+  }
+
+  /** Null if it is not in the heap. */
+  public ActorCell cell(String name) {
+    return cells.get(name);
+  }
+
+  Iterable<ActorCell> cellsFrom(String name, boolean inclusive) {
+    return cells.tailMap(name, inclusive).values();
+  }
+
+  /** As {@link ActorShard#confirmRead}, for all shards. */
+  Future<?> confirmRead() {
+    return Future.all(shards.stream().map(ActorShard::confirmRead).toList());
+  }
+
+  /** About how many calls have run here. It wraps around. */
+  int calls() {
+    return shards.stream().mapToInt(ActorShard::calls).sum();
+  }
+
+  Loop firstLoop() {
+    return shards.get(0).loop();
+  }
+
+  public boolean isInHeap(String name) {
+    return cells.containsKey(name);
+  }
+
+  boolean isInHeap(ActorCell cell) {
+    return cells.get(cell.name) == cell;
+  }
+
+  /** It is only on disk now. */
+  void left(ActorCell cell) {
+    cells.remove(cell.name, cell);
+  }
+
+  void remove(ActorCell cell) {
+    cells.remove(cell.name, cell);
+    unfit.note(cell.counts.type, cell.name, null);
+  }
+
+  // ---------------------------------------------------------------- for the host
+
+  /** See {@code MessageRelay.floors}. */
+  public Map<Integer, Long> floorsOfMessages() {
+    return outboxes.messages.floors();
+  }
+
+  public SessionLedger sessions() {
+    return host.sessions();
+  }
+
+  /** How many actors have a state, a reminder or a message. */
+  public int size() {
+    return totals.size();
+  }
+
+  /**
+   * The names from this one on, in order: more than so many, unless there are no more. Each comes with its actor as a
+   * listing shows it, or with null. Completes on any thread.
+   */
+  public Future<Iterator<Map.Entry<String, Made>>> from(String name, boolean inclusive, int most) {
+    Iterator<Map.Entry<String, Made>> inHeap = inHeapFrom(name, inclusive);
+    TreeMap<String, Made> found = new TreeMap<>();
+    while (inHeap.hasNext() && found.size() <= most) { // first: one that leaves the heap is on disk before
+      Map.Entry<String, Made> one = inHeap.next();
+      found.put(one.getKey(), one.getValue());
+    }
+    Supplier<Iterator<Map.Entry<String, Made>>> all = () -> {
+      for (ActorFile.Named one : file.names(name, inclusive, most + 1)) {
+        if (!found.containsKey(one.name())) {
+          found.put(one.name(), one.incarnation() == null ? null
+              : new Made(one.name(), one.incarnation(), ActorNames.type(one.name()), FactObject.NO_OPTIONS));
+        }
+      }
+      return found.entrySet().stream().limit(most + 1L).iterator();
+    };
+    return !file.isUsed() ? Future.succeededFuture(found.entrySet().iterator())
+        : file.soon(all).recover(e -> Future.failedFuture(isOpen() ? unreadable(e) : closed));
+  }
+
+  /** As {@link #from}, of the actors in the heap. */
+  public Iterator<Map.Entry<String, Made>> inHeapFrom(String name, boolean inclusive) {
+    Iterator<ActorCell> rest = cells.tailMap(name, inclusive).values().iterator();
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return rest.hasNext();
+      }
+
+      @Override
+      public Map.Entry<String, Made> next() {
+        ActorCell cell = rest.next();
+        return new AbstractMap.SimpleEntry<>(cell.name,
+            cell.exists() ? new Made(cell.name, cell.incarnation, cell.counts.type, FactObject.NO_OPTIONS) : null);
+      }
+    };
+  }
+
+  /** All types that have a class or actors, sorted. */
+  public List<ActorUse> use() {
+    classes.models().forEach(model -> counts.computeIfAbsent(model.name(), ActorCounts::new));
+    Map<ActorCounts, Event> waiting = outboxes.messages.longestWaiting();
+    long nowMs = shards.get(0).loop().nowMs();
+    Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls().stalls().stream())
+        .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
+    return counts.values().stream()
+        .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type),
+            Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of())))
+        .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
+        .sorted(Comparator.comparing(ActorUse::type)).toList();
+  }
+
+  /** A sentence for each type whose actors this host cannot run, or not all of them. */
+  public List<String> problems() {
+    Map<String, String> problems = new TreeMap<>(unfit.sentences());
+    counts.forEach((type, known) -> {
+      ActorClass code = classes.find(type);
+      String problem = code != null ? known.problemOf(code::refusalOfVersion) : known.actors.get() == 0 ? null
+          : "The " + known.actors + " actors of the type " + type + " are unavailable: " + classes.missing(type) + ".";
+      if (problem != null) {
+        problems.put(type, problem);
+      }
+    });
+    outboxes.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
+        + ActorClasses.missingTasks(task) + "."));
+    classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
+    return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
+        .filter(what -> !file.isLost()) // the journal reports that, with its repair
+        .map(what -> "I" + what.substring(1) + ".")).toList();
+  }
+
+  /** The host may have other quotas. Only for a new one does this look at every actor, also on disk. Blocks. */
+  public void recount() {
+    file.whileUnchanged(() -> {
+      List<Share> before = totals.shares();
+      List<Share> added = totals.adopt(host.quotas());
+      if (totals.shares() == before) {
+        return;
+      }
+      Set<Long> counted = new HashSet<>();
+      for (ActorCell cell : cells.values()) {
+        if (cell.recount() && file.isUsed()) {
+          counted.add(cell.incarnation);
+        }
+      }
+      if (!added.isEmpty()) {
+        countOnDisk(added, counted);
+      }
+    });
+  }
+
+  private void countOnDisk(List<Share> shares, Set<Long> except) {
+    try {
+      file.forEach(except, actor -> shares.forEach(share -> share.add(actor.name(), Summary.NOTHING, actor.summary())));
+    } catch (UncheckedIOException e) {
+      if (isOpen()) {
+        log.warn("new quotas do not count all actors, which cannot be read from disk; restart this host", e);
+      }
+    }
+  }
+
+  /** Unloads the actors that are not busy. */
+  public Future<?> unloadAll() {
+    return onEachShard(ActorShard::unloadAll);
+  }
+
+  /** Adds the names of the objects that loaded actors refer to. @param byActor thread-safe */
+  public Future<?> references(Map<String, Set<String>> byActor) {
+    return onEachShard(shard -> shard.references(byActor));
+  }
+
+  Future<?> afterRunningTurns() {
+    return onEachShard(shard -> { });
+  }
+
+  private Future<?> onEachShard(Consumer<ActorShard> task) {
+    return Future.join(shards.stream().map(shard -> on(shard, () -> {
+      task.accept(shard);
+      return null;
+    })).toList());
+  }
+
+  static <T> Future<T> on(ActorShard shard, Supplier<T> task) {
+    return Future.future(done -> shard.loop().run(() -> {
+      try {
+        done.complete(task.get());
+      } catch (RuntimeException | Error e) {
+        done.fail(e);
+      }
+    }));
+  }
+
+  /** Loads the actor, also from disk, and runs the task on its loop. @param absent the result if there is none */
+  public <T> Future<T> withActor(String name, T absent, Function<LoadedActor, Future<T>> task) {
+    ActorShard shard = shardOf(name);
+    return on(shard, () -> shard.bring(name).compose(inHeap -> { // on the loop, before it can leave again
+      requireOpen();
+      ActorCell cell = cells.get(name);
+      return cell == null ? Future.succeededFuture(absent) : task.apply(shard.load(cell));
+    })).compose(result -> result);
+  }
+
+  /** For a test kit, whose loop runs nothing else while it looks at the result. */
+  public Future<ActorData> dataOf(String name) {
+    ActorShard shard = shardOf(name);
+    return on(shard, () -> shard.load(findOrAdd(name, shard)).data());
+  }
+
+  /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
+  public Replica.Capture capture() {
+    List<ActorCell> inHeap = List.copyOf(cells.values());
+    Iterator<ActorCell> all = inHeap.iterator();
+    boolean hasFile = file.isUsed(); // afterwards: one that leaves the heap is on disk before
+    Supplier<List<IdleActor>> pages = file.pages(!hasFile ? Set.of()
+        : inHeap.stream().map(cell -> cell.incarnation).collect(Collectors.toSet()));
+    Deque<IdleActor> page = new ArrayDeque<>();
+    Supplier<Future<Optional<Captured>>> onDisk = () -> (!page.isEmpty() || !hasFile ? Future.succeededFuture()
+        : file.inBackground(() -> page.addAll(pages.get())))
+        .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
+    // A turn whose entries were read may still run. The snapshot waits for its record only if the journal has that.
+    return () -> next(all).compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
+        .compose(one -> one.isEmpty() ? onEachShard(shard -> { }).map(one) : Future.succeededFuture(one)).map(actor -> {
+          requireOpen(); // else some may have been left out
+          return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat))
+              .map(state -> EntryFacts.withEntries(state, file.entries()));
+        });
+  }
+
+  /** The same for a checkpoint, without sessions. */
+  public Replica.InHeap inHeap() {
+    Iterator<ActorCell> all = List.copyOf(cells.values()).iterator();
+    return new Replica.InHeap(List.of(), () -> next(all).map(actor -> {
+      requireOpen();
+      return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
+    }), (checkpoint, requireWanted) -> {
+      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+      return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
+    });
+  }
+
+  private Future<Optional<Captured>> next(Iterator<ActorCell> all) {
+    while (all.hasNext()) {
+      ActorCell cell = all.next();
+      Captured idle = cell.idle; // what changes from now on is in the log behind the snapshot
+      if (idle != null) {
+        return Future.succeededFuture(Optional.of(idle));
+      } else if (cell.isStored) {
+        return on(cell.shard, () -> isOpen() ? cell.shard.capture(cell) : Optional.<Captured>empty())
+            .compose(state -> state.isPresent() || !isOpen() ? Future.succeededFuture(state) : next(all));
+      }
+    }
+    return Future.succeededFuture(Optional.empty());
+  }
+
+  /** Ends all actors here: their calls fail with this reason. Nothing is sent or reminded any more. */
+  public Future<?> close(HoldfastException reason) {
+    closed = reason;
+    return new StopSteps().run(outboxes::close).run(stopListening).run(() -> firstLoop().run(reminders::close))
+        .await(() -> onEachShard(shard -> shard.close(reason))).await(file::close).done();
+  }
+
+  /**
+   * Takes the actors of a closed table out of their quotas, and lets go of them: a message that waits in a queue may
+   * refer to the table for long.
+   */
+  public void uncount() {
+    totals.book(false);
+    onEachShard(shard -> { }).onComplete(quiet -> cells.clear()); // no call that runs may miss its actor
+  }
+}

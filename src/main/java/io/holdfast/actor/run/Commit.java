@@ -1,0 +1,161 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.Activation.Cause;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.outbox.FullOutbox;
+import io.holdfast.actor.state.StateChanges;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.Deleted;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.MessageDelivered;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.ActorFact.StateNumbered;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.ActorFact.Traced;
+import io.holdfast.actor.store.ActorTraces;
+import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.StateNumbers;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TraceContext;
+import io.holdfast.overview.ChangedEntries;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the facts of one turn of an actor, and commits them with all that follows from them. Use it in that turn. */
+final class Commit {
+  private final LoadedActor home;
+  private final ActorData data;
+  private final Call call; // null in a turn without one
+  private final TraceContext trace; // of its messages and reminders; null for none
+
+  Commit(LoadedActor home, Call call, TraceContext trace) {
+    this.home = home;
+    this.call = call;
+    this.trace = trace;
+    data = home.data();
+  }
+
+  /** Commits all facts, or throws a {@link HoldfastException} and commits none. So does the next. */
+  void ofOperation(Activation activation, List<ActorFact> facts, Object result) {
+    if (facts.isEmpty()) {
+      return;
+    } else if (activation.onlyReads()) {
+      throw activation.cause() == Cause.QUESTION ? AskCall.changes(call.data()) : new Failed("TypeError", call
+          + " is marked reads = true, but has changed or sent something, so it had no effect; remove the mark");
+    }
+    requireReceivable(activation.operation(), result);
+    check(activation.effects(), facts, activation.cause());
+    ofCode(facts);
+  }
+
+  void ofMending(List<ActorFact> facts) {
+    Effects wanted = new Effects(home);
+    if (facts.get(0) instanceof Deleted) {
+      wanted.delete(); // so that it does not count as growth
+    }
+    check(wanted, facts, Cause.CLIENT);
+    add(facts);
+    home.stateIsUnfit(null);
+  }
+
+  private void requireReceivable(OperationModel operation, Object returned) {
+    Value result;
+    try {
+      result = operation.resultValue(returned);
+    } catch (RuntimeException | StackOverflowError e) {
+      throw new Failed("TypeError", operation.name() + " gave a result that has no value: " + e.getMessage()
+          + ". The operation had no effect");
+    }
+    HoldfastException refusal = operation.answersWithData() || returned == result ? call.refusalOf(result) : null;
+    if (refusal != null) {
+      throw refusal;
+    }
+  }
+
+  /** Throws a {@link HoldfastException} if another host could not read the facts, or if there is no room for them. */
+  void check(Effects wanted, List<ActorFact> facts, Cause cause) {
+    home.object().requireAllReadable(facts);
+    wanted.reserveFor(StateChanges.causedBy(facts, home));
+    wanted.requireRoomForFailures();
+    FullOutbox.requireRoom(home.cell, data, home.outboxes(), call,
+        beside -> wanted.hasRoomInOutbox(beside, cause.outboxes));
+    if (cause != Cause.REFUSAL) { // a handler may exceed a quota, because it makes up for what was accepted before
+      home.requireRoom(() -> wanted.grows(facts));
+    }
+  }
+
+  /** Commits what the user's code wants. The log stores a cancelled task as the end of its message. */
+  void ofCode(List<ActorFact> facts) {
+    for (ActorFact fact : facts) {
+      if (fact instanceof MessageDelivered cancelled) {
+        home.outboxes().forget(home.cell, List.of(data.message(cancelled.number())));
+      }
+    }
+    add(facts);
+  }
+
+  /** @param facts a message has no number yet, nor has the {@link OutcomeExpected} that follows it */
+  void add(List<ActorFact> facts) {
+    home.store();
+    StateSet before = data.state();
+    Map<String, EntriesCounted> entriesBefore = data.entries();
+    List<ChangedEntries> changed = StateChanges.queueOf(home) == null ? null : EntryFacts.changedBy(facts, data);
+    long number = home.stateNumber();
+    for (int i = 0; i < facts.size(); i++) {
+      if (facts.get(i) instanceof MessageSent message) {
+        OutcomeExpected expected = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected its ? its : null;
+        MessageSent sent = home.send(message, expected, trace);
+        commitTraced(sent);
+        if (expected != null) {
+          home.object().add(expected.numbered(sent.number()));
+          i++;
+        }
+      } else {
+        commitTraced(facts.get(i));
+      }
+    }
+    if (data.state() == before && data.entries() == entriesBefore) {
+      if (home.stateNumber() != number) {
+        holdNumber(number);
+      }
+    } else if (changed != null) {
+      sendChange(changed);
+    }
+    home.changed();
+  }
+
+  private void sendChange(List<ChangedEntries> changed) {
+    long number = StateNumbers.ofChange(StateNumbers.sum(home.runtime, data), home.journal().protocol());
+    ObjectCall change = StateChanges.call(home, number, data.state(), data.entries().values(), changed);
+    commitTraced(home.send(new MessageSent(0, change, false), null, trace));
+    holdNumber(number);
+  }
+
+  private void holdNumber(long number) {
+    if (data.state() != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_NUMBERS) {
+      home.object().add(new StateNumbered(number));
+    }
+  }
+
+  private void commitTraced(ActorFact fact) {
+    home.object().add(fact);
+    if (trace != null && home.journal().protocol() >= ActorFact.PROTOCOL_OF_TRACES && carriesTrace(fact)) {
+      home.object().add(new Traced(ActorTraces.idOf(fact), trace.parent(), trace.state()));
+    }
+  }
+
+  /** A repeated reminder carries it only to its first time, or the trace would never end. */
+  private boolean carriesTrace(ActorFact fact) {
+    return fact instanceof MessageSent
+        || fact instanceof ReminderSet set && (set.everyMs() == 0 || !(call instanceof ReminderCall));
+  }
+}

@@ -1,0 +1,340 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.Activation.Cause;
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.outbox.Outboxes;
+import io.holdfast.actor.outbox.Pending;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.EntryStore;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.StateNumbers;
+import io.holdfast.actor.store.StoredActor;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.ReplyContext;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.CallData;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.CallMeter;
+import io.holdfast.object.Failures;
+import io.holdfast.object.Loop;
+import io.holdfast.object.ObjectEnvironment;
+import io.holdfast.object.ObjectLimits;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.OperationContext;
+import io.holdfast.object.SessionLedger;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * An actor while it is in use. It is to the actor's {@link ObjectRuntime} what a verticle is to that of another object,
+ * but shares the event loop of its {@link ActorShard}. Everything here runs on that loop.
+ */
+@ApiStatus.Internal
+public final class LoadedActor implements ActorSite {
+  final ActorCell cell;
+  public final ObjectRuntime runtime;
+  long usedMs;
+  private final ActorTable table;
+  private final Loop loop;
+  private final ActorClass actorClass;
+  private final String key;
+  private final ActorObject object = new ActorObject(this);
+  private final CallMeter meter;
+  private ActorCode code;
+  private List<Pending> unreleased; // sent in the present task; null for none
+
+  /** @param earlier no answer leaves before this is durable */
+  LoadedActor(ActorCell cell, ActorClass actorClass, Future<Void> earlier) {
+    this.cell = cell;
+    this.actorClass = actorClass;
+    table = cell.shard.table();
+    loop = cell.shard.loop();
+    key = ActorNames.key(cell.name);
+    meter = actorClass == null ? CallMeter.NONE : table.host().meter(actorClass.type());
+    renewCode();
+    object.keepsEntriesIn(table.file().entries(), cell.incarnation);
+    runtime = new ObjectRuntime(cell.name, cell.incarnation, actorClass == null ? FactObject.STORED : actorClass.type(),
+        FactObject.NO_OPTIONS, object, this);
+    if (cell.idle != null) {
+      StoredActor.unpack(cell.idle, runtime);
+    }
+    cell.idle = null;
+    runtime.after(earlier);
+    runtime.begin();
+  }
+
+  /** Null if no class of its type is deployed. */
+  ActorCode code() {
+    return code;
+  }
+
+  void renewCode() {
+    code = actorClass == null ? null : actorClass.codeFor(this);
+  }
+
+  ActorObject object() {
+    return object;
+  }
+
+  Outboxes outboxes() {
+    return table.outboxes();
+  }
+
+  StallWatch stalls() {
+    return cell.shard.stalls();
+  }
+
+  long stateNumber() {
+    return StateNumbers.number(runtime, data());
+  }
+
+  /** Whether it does something that would be lost if it were unloaded. */
+  boolean isBusy() {
+    return runtime.isBusy() || unreleased != null || runtime.whyEnded() != null; // a broken one has no state to keep
+  }
+
+  /** Whether nobody would notice if it were unloaded. */
+  boolean isIdle() {
+    return !isBusy() && !runtime.hasWaitingCallers() && runtime.lastKept().succeeded();
+  }
+
+  /** The actor as a snapshot has it. */
+  Captured capture() {
+    return runtime.whyEnded() != null ? Captured.asItWasKept(cell.made())
+        : StoredActor.pack(cell.made(), runtime.capture());
+  }
+
+  // ---------------------------------------------------------------- a turn changes the actor
+
+  /**
+   * @param grows whether the change makes the actor larger
+   * @throws HoldfastException if there is no room for that
+   */
+  void requireRoom(BooleanSupplier grows) {
+    String ofHost = table.refusalOfGrowth();
+    String ofLimits = cell.exists() ? null : table.host().refusalOfObject();
+    ofLimits = ofLimits == null ? cell.refusalOfQuotas() : ofLimits;
+    if ((ofHost != null || ofLimits != null) && grows.getAsBoolean()) {
+      String refused = "'" + cell.name + "' was not changed: ";
+      throw ofHost != null ? new Unavailable(refused + ofHost) : new TooLarge(refused + ofLimits);
+    }
+  }
+
+  /** Before the first fact, the journal gets the record of the creation. If that fails, so do all later records. */
+  void store() {
+    if (!cell.isStored) {
+      cell.isStored = true;
+      journal().append(cell.made(), replyContext());
+    }
+  }
+
+  /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
+  MessageSent send(MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
+    if (unreleased == null) {
+      unreleased = new ArrayList<>(2);
+      run(this::release); // the turn is over then
+    }
+    Pending message = table.outboxes().add(cell, unnumbered, expected, trace);
+    unreleased.add(message);
+    return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
+  }
+
+  private void release() {
+    List<Pending> sent = unreleased;
+    unreleased = null;
+    if (runtime.whyEnded() == null) {
+      runtime.lastKept().onSuccess(durable -> table.outboxes().release(sent));
+    }
+  }
+
+  void changed() {
+    cell.count(object.summary());
+    cell.shard.planReminder(cell);
+    cell.shard.reads().changed(cell.name);
+    journal().skipNumbers(StateNumbers.sum(runtime, data()));
+  }
+
+  void failed(String what) {
+    cell.counts.failed(loop.nowMs(), what);
+  }
+
+  /** As {@code FailureLog.warn}. Callable from any thread. */
+  void warn(String kind, String sentence, String stack) {
+    table.failureLog().warn(cell.counts.type + " " + kind, sentence, stack);
+  }
+
+  // ---------------------------------------------------------------- ActorSite
+
+  @Override
+  public String name() {
+    return cell.name;
+  }
+
+  @Override
+  public String key() {
+    return key;
+  }
+
+  @Override
+  public long incarnation() {
+    return cell.incarnation;
+  }
+
+  @Override
+  public ActorClass actorClass() {
+    return actorClass;
+  }
+
+  @Override
+  public ActorClasses classes() {
+    return table.classes();
+  }
+
+  @Override
+  public ActorHost host() {
+    return table.host();
+  }
+
+  @Override
+  public ActorData data() {
+    return object.data();
+  }
+
+  @Override
+  public EntryStore entries() {
+    return table.file().entries();
+  }
+
+  @Override
+  public Unavailable unreadable(Throwable why) {
+    return table.unreadable(why);
+  }
+
+  @Override
+  public IllegalStateException late() {
+    IllegalStateException late = new IllegalStateException("no operation of '" + name() + "' runs that this code "
+        + "belongs to; use the state, messages and reminders before the Future of the operation completes");
+    warn("late", late.getMessage(), Refusal.stackOf(Failures.of(late))); // a callback's error reaches no caller
+    return late;
+  }
+
+  /** A handler of a refusal runs only once, so its message waits for a class that is missing. */
+  @Override
+  public String requireClassOf(String actor, Cause cause) {
+    return cause == Cause.REFUSAL ? actor : table.requireClassOf(actor, cause.isTriedAgain());
+  }
+
+  @Override
+  public Future<Value> ask(CallData question) {
+    return table.ask(question);
+  }
+
+  @Override
+  public <T> Future<T> inOperation(Future<T> awaited, OperationContext operation) {
+    Promise<T> answer = Promise.promise();
+    awaited.onComplete(done -> run(() -> {
+      Runnable leave = operation.enter();
+      try {
+        answer.handle(done);
+      } finally {
+        leave.run();
+      }
+    }));
+    return answer.future();
+  }
+
+  // ---------------------------------------------------------------- ObjectEnvironment
+
+  @Override
+  public Loop clock() {
+    return loop;
+  }
+
+  @Override
+  public Journal journal() {
+    return table.journal();
+  }
+
+  @Override
+  public void beforeRecord() {
+    store();
+  }
+
+  @Override
+  public ReplyContext replyContext() {
+    return loop.replies();
+  }
+
+  @Override
+  public SessionLedger sessions() {
+    return table.host().sessions();
+  }
+
+  @Override
+  public ObjectLimits limits() {
+    return table.host().limits();
+  }
+
+  @Override
+  public void run(Runnable task) {
+    loop.run(task);
+  }
+
+  @Override
+  public ContextInternal codeContext() {
+    return code == null ? loop.context() : code.context();
+  }
+
+  @Override
+  public <T> Future<T> runOnWorker(Callable<T> blocking) {
+    throw new IllegalStateException("actors run on event loops only");
+  }
+
+  @Override
+  public long newToken() {
+    return table.host().journal().newNumber();
+  }
+
+  @Override
+  public CallMeter meter() {
+    return meter;
+  }
+
+  @Override
+  public boolean shortOfMemory() {
+    return table.host().refusalOfGrowth() != null;
+  }
+
+  @Override
+  public void stateIsUnfit(String why) {
+    table.unfit().note(cell.counts.type, cell.name, why);
+  }
+
+  @Override
+  public Future<Void> drop() {
+    // Until then, the next leader may send them again, so their targets have to remember them.
+    runtime.lastKept().onSuccess(durable -> table.outboxes().forget(cell, object.data().outbox()));
+    EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file().entries());
+    cell.shard.remove(cell, runtime.lastKept());
+    return Future.succeededFuture();
+  }
+}

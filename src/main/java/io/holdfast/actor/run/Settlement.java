@@ -1,0 +1,199 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.outbox.FullOutbox;
+import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.state.StateChanges;
+import io.holdfast.actor.store.ActorCounts;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.FailureEnded;
+import io.holdfast.actor.store.ActorFact.MessageDelivered;
+import io.holdfast.actor.store.ActorFact.MessageFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.ReminderEnded;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.Outcomes;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Call;
+import io.holdfast.model.TraceContext;
+import io.holdfast.object.Failures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/**
+ * Stores what has become of an actor's message, task or reminder: a continuation or the class's handler gets it, or it
+ * is kept as failed until an operator retries or discards it. Use it in one turn of that actor.
+ */
+final class Settlement {
+  private final LoadedActor home;
+  private final ActorData data;
+  private final TraceContext trace;
+  private final Commit commit;
+
+  /** The call and the trace are those of {@link Commit}. */
+  Settlement(LoadedActor home, Call call, TraceContext trace) {
+    this.home = home;
+    this.trace = trace;
+    data = home.data();
+    commit = new Commit(home, call, trace);
+  }
+
+  /** Returns false if the outcome can be neither handled nor kept now. Then the message stays. */
+  boolean store(Delivery delivery) {
+    MessageSent message = delivery.message();
+    OutcomeExpected expected = data.outcomes().of(message.number());
+    HoldfastException error = delivery.error();
+    if (data.message(message.number()) == null) {
+      return true; // a task that was cancelled meanwhile
+    } else if (delivery.retry() != null) {
+      commit.add(List.of(delivery.retry()));
+      return true;
+    } else if (error == null && expected != null && expected.then().isPresent()
+        && FullOutbox.hasTooManyOutcomes(home.name(), data)) {
+      return false;
+    }
+    HoldfastException refusal = error != null ? error : Outcomes.refusalOfResult(expected, message, delivery.result());
+    if (refusal == null || expected != null && expected.orElse().isPresent()) {
+      commit.add(data.outcomes().end(home.name(), message.number(), delivery.result(), refusal));
+      return true;
+    }
+    return home.code() != null && refused(message, refusal, expected);
+  }
+
+  private boolean refused(MessageSent message, HoldfastException error, OutcomeExpected expected) {
+    MessageDelivered end = new MessageDelivered(message.number(), Optional.of(ActorFact.shown(error)));
+    if (message.call().op().equals(Refusal.NOTICE)) {
+      return keep(Refusal.inNotice(message.call(), error), end, Refusal.expectedIn(message));
+    } else if (StateChanges.isOne(message.call(), home.name(), home.actorClass())) {
+      return keep(Refusal.of(message, error), end, expected);
+    }
+    return withHandler((activation, turn) -> {
+      Refusal unhandled = tell(activation, turn, Refusal.of(message, error), error, expected, List.of(end));
+      return unhandled == null || keep(unhandled, end, expected);
+    });
+  }
+
+  void reminderFailed(ReminderCall call, HoldfastException failure, boolean isHopeless) {
+    ReminderSet due = call.due();
+    Refusal refusal = Refusal.of(home.name(), due, failure);
+    call.threw();
+    if (!home.actorClass().handlesRefusals() && !isHopeless && call.mayBeTriedAgain(home.clock().wallMs())) {
+      home.warn(due.op(), refusal.sentence(home.name()) + ". The reminder is tried again", refusal.stack());
+      return;
+    }
+    withHandler((activation, turn) -> {
+      commit.add(List.of(afterTurn(due)));
+      Refusal unhandled = tell(activation, turn, refusal, failure, null, List.of());
+      if (unhandled != null && keepsFailures()) {
+        keep(unhandled, home.newToken(), !call.hasFailedBefore());
+      } else if (unhandled != null) {
+        if (due.everyMs() == 0) {
+          long againMs = home.clock().wallMs() + ActorCounts.LONGEST_RETRY_MS;
+          commit.add(List.of(new ReminderSet(due.name(), againMs, 0, due.op(), due.args())));
+        }
+        home.failed(unhandled.sentence(home.name()));
+        home.warn(due.op(), unhandled.sentence(home.name()) + ". The reminder comes again: it cannot be kept as "
+            + "failed while a host has version 0.3", unhandled.stack());
+      }
+      return true;
+    });
+  }
+
+  /** Ends this turn of a reminder. One that repeats goes on. */
+  private ActorFact afterTurn(ReminderSet due) {
+    ReminderSet next = Effects.next(due, home.clock().wallMs());
+    return next == null ? new ReminderEnded(due.name()) : next;
+  }
+
+  /** Returns false if the class cannot run, and otherwise what the body returns. The body must call {@link #tell}. */
+  private boolean withHandler(BiPredicate<Activation, ActorCode.CodeTurn> body) {
+    return home.object().inHandler(trace, activation -> {
+      ActorCode.CodeTurn turn;
+      try {
+        turn = home.code().prepare(activation);
+      } catch (Throwable cannotRun) {
+        return false;
+      }
+      return body.test(activation, turn);
+    });
+  }
+
+  /** Returns what the class has not handled, or null. If it has, {@code first} is committed before its effects. */
+  private Refusal tell(Activation activation, ActorCode.CodeTurn turn, Refusal refusal, HoldfastException error,
+      OutcomeExpected expected, List<ActorFact> first) {
+    List<ActorFact> facts;
+    try {
+      if (!home.actorClass().handlesRefusals()) {
+        throw error; // as the inherited handler would
+      }
+      facts = turn.handle(refusal, error, expected);
+      commit.check(activation.effects(), facts, activation.cause());
+    } catch (Throwable thrown) { // other languages throw checked exceptions without declaring them
+      turn.end(false);
+      return thrown == error ? refusal : refusal.then(Failures.of(thrown));
+    }
+    commit.add(first);
+    commit.ofCode(facts.stream().filter(fact -> !(fact instanceof MessageDelivered cancelled)
+        || data.message(cancelled.number()) != null).toList()); // it may cancel the task that has just ended
+    turn.end(true);
+    return null;
+  }
+
+  private boolean keepsFailures() {
+    return home.journal().protocol() >= ActorFact.PROTOCOL_OF_FAILURES;
+  }
+
+  private boolean keep(Refusal refusal, MessageDelivered end, OutcomeExpected expected) {
+    if (!keepsFailures()) {
+      return false;
+    }
+    commit.add(List.of(end));
+    keep(refusal, end.number(), expected == null || expected.task().isEmpty());
+    if (expected != null) { // for the operator's retry
+      commit.add(List.of(expected));
+    }
+    return true;
+  }
+
+  /** @param isFirst false if the log has the stack of an earlier attempt */
+  private void keep(Refusal refusal, long number, boolean isFirst) {
+    commit.add(List.of(refusal.fact(data, number, home.clock().wallMs())));
+    home.failed(refusal.sentence(home.name()));
+    home.warn("kept " + refusal.call().op(), refusal.sentence(home.name()) + ". It is kept: 'holdfast failed "
+        + home.cell.counts.type + "/' lists, retries and discards it", isFirst ? refusal.stack() : "");
+  }
+
+  /** Sends failed messages again. @throws HoldfastException before any change */
+  void retry(List<MessageFailed> failed) {
+    List<ActorFact> again = new ArrayList<>();
+    for (MessageFailed one : failed) {
+      again.add(Effects.message(one.call(), one.toActor(), Effects.MOST_CHANGE_BYTES));
+      Optional.ofNullable(data.outcomes().of(one.number())).ifPresent(again::add);
+    }
+    discard(failed, List.of(), List.of());
+    if (!again.isEmpty()) {
+      commit.add(again);
+    }
+  }
+
+  /** A request or a task that waits goes to its {@code orElse}, or its actor would wait for ever. */
+  void discard(List<MessageFailed> failed, List<MessageSent> waiting, List<ReminderSet> due) {
+    List<ActorFact> facts = new ArrayList<>();
+    failed.forEach(message -> facts.add(new FailureEnded(message.number())));
+    waiting.forEach(message -> facts.addAll(data.outcomes().end(home.name(), message.number(), null,
+        new Unknown("an operator has discarded " + message.call().object() + "." + message.call().op()
+            + ", which may have taken effect"))));
+    due.forEach(reminder -> facts.add(afterTurn(reminder)));
+    if (!facts.isEmpty()) {
+      commit.add(facts);
+    }
+  }
+}

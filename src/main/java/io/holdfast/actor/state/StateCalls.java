@@ -1,0 +1,58 @@
+package io.holdfast.actor.state;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.EntryPage;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The host reads and mends a state with a call of the actor, which therefore finds its leader, goes on through a
+ * failover and takes effect once as any other does. No class can have operations of these names.
+ */
+@ApiStatus.Internal
+public final class StateCalls {
+  /** Takes a {@link StateRead}. */
+  public static final String READ = "$state";
+  /** Takes a {@link StateMend}. */
+  public static final String MEND = "$mend";
+  /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */
+  public static final String ENTRIES = "$entries";
+
+  /**
+   * Asks for entries whose keys are within all the bounds that are given.
+   *
+   * @param after the {@code next} of the page before, in either direction
+   * @param ofOperation whether the actor's own operation reads. Its answer waits for all that is not durable anyway
+   */
+  public record EntryRead(String name, Optional<Value> from, Optional<Value> through, Optional<Value> before,
+      Optional<String> prefix, Optional<Value> after, boolean reverse, int limit, boolean ofOperation) {
+  }
+
+  /** As the host's {@code actor_state}. */
+  public record StateRead(Optional<Long> seen, long waitMs) {
+  }
+
+  /** As the host's {@code mend_state}. */
+  public record StateMend(long number, List<Value> changes, Optional<DictValue> state, Optional<Long> version,
+      boolean delete) {
+  }
+
+  private StateCalls() {
+  }
+
+  public static <T> T argument(Call call, Class<T> type) {
+    if (call.arguments().size() == 1 && call.arguments().value(0) instanceof DictValue given) {
+      try {
+        return JavaValues.toJava(given, type);
+      } catch (IllegalArgumentException unfit) {
+        throw new BadArguments(call + " is malformed: " + unfit.getMessage());
+      }
+    }
+    throw new BadArguments("only the host calls " + call + "; call its actor_state or mend_state");
+  }
+}

@@ -1,0 +1,111 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.actor.store.EntryStore.Space;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Copies an {@link ActorFile} into a checkpoint, and back. The file is copied last, so each actor and each entry in it
+ * is at least as late as the checkpoint. As in a snapshot, the replay skips or repeats what it has already.
+ */
+@ApiStatus.Internal
+public final class ActorCheckpoint {
+  private static final String FILE = "actors";
+  /** The version and the checksums of the file, and the entries that are still to be purged from it. */
+  private static final String NOTES = "actors.notes";
+  private static final int SLICE_BYTES = 256 << 10;
+
+  private ActorCheckpoint() {
+  }
+
+  /** Blocks. Flushes go on meanwhile, and wait only until what they have written is copied again. */
+  public static void copy(ActorFile file, Path checkpoint, Runnable requireWanted) throws IOException {
+    if (file.entries().isEmpty() && !file.isUsed()) { // in this order, because a flush may end in between
+      return;
+    }
+    ActorMaps maps = file.whenFlushed(open -> open);
+    BitSet written = maps.file.watchWrites();
+    Path path = Path.of(maps.file.getFileName());
+    BlockSums sums = maps.file.sums;
+    try (FileChannel from = FileChannel.open(path);
+        FileChannel to = FileChannel.open(checkpoint.resolve(FILE), StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE)) {
+      BlockSums.BlockReader blocks = BlockSums.readerOf(from, SLICE_BYTES);
+      file.whileUnchanged(() -> { }); // a write that began before it was watched has ended
+      for (long at = 0; at < from.size(); at += SLICE_BYTES) {
+        requireWanted.run();
+        file.disk().space().takeRoom(Math.max(0, Math.min(SLICE_BYTES, from.size() - at)));
+        write(sums.read(blocks, at, SLICE_BYTES), to, at);
+      }
+      file.whenFlushed(open -> {
+        if (open != maps) {
+          throw new IOException("the file of the actors was opened anew");
+        }
+        for (int block = written.nextSetBit(0); block >= 0; block = written.nextSetBit(block + 1)) {
+          long at = (long) block * CompactFile.WATCHED_BYTES;
+          write(sums.read(blocks, at, CompactFile.WATCHED_BYTES), to, at);
+        }
+        to.truncate(from.size());
+        return writeNotes(checkpoint, open.version(), sums.toArray(), file.entries().forgotten());
+      });
+    } catch (BlockSums.DamagedBlock damage) {
+      file.lost(path, damage);
+      throw damage;
+    } finally {
+      maps.file.endWatch();
+    }
+  }
+
+  private static void write(ByteBuffer bytes, FileChannel to, long at) throws IOException {
+    while (bytes.hasRemaining()) {
+      to.write(bytes, at + bytes.position());
+    }
+  }
+
+  private static Path writeNotes(Path checkpoint, long version, int[] sums, List<Space> forgotten) throws IOException {
+    ByteBuffer notes = ByteBuffer.allocate(Integer.BYTES * (2 + sums.length) + Long.BYTES * (1 + 2 * forgotten.size()));
+    notes.position(Integer.BYTES).putInt(sums.length);
+    Arrays.stream(sums).forEach(notes::putInt);
+    notes.putLong(version);
+    forgotten.forEach(space -> notes.putLong(space.incarnation()).putLong(space.number()));
+    return Files.write(checkpoint.resolve(NOTES), notes.putInt(0, checksum(notes)).array());
+  }
+
+  /** A former leader reads its own checkpoint without the checks of a start, so the notes begin with a checksum. */
+  private static int checksum(ByteBuffer notes) {
+    CRC32C sum = new CRC32C();
+    sum.update(notes.array(), Integer.BYTES, notes.capacity() - Integer.BYTES);
+    return (int) sum.getValue();
+  }
+
+  /**
+   * Makes the checkpoint's file that of a new copy. Blocks.
+   *
+   * @param taker hears of each actor in it
+   */
+  static void restore(Path checkpoint, ActorFile file, Consumer<IdleActor.Head> taker) throws IOException {
+    if (Files.exists(checkpoint.resolve(FILE)) || Files.exists(checkpoint.resolve(NOTES))) {
+      ByteBuffer notes = ByteBuffer.wrap(Files.readAllBytes(checkpoint.resolve(NOTES)));
+      if (notes.getInt() != checksum(notes)) {
+        throw new IOException("its file " + NOTES + " is damaged");
+      }
+      int[] sums = new int[notes.getInt()];
+      Arrays.setAll(sums, block -> notes.getInt());
+      file.takeOver(checkpoint.resolve(FILE), notes.getLong(), new BlockSums(sums), taker);
+      file.entries().takeOver(file.read(open -> !open.entries.isEmpty()));
+      while (notes.hasRemaining()) {
+        file.entries().forget(new Space(notes.getLong(), notes.getLong()));
+      }
+    }
+  }
+}

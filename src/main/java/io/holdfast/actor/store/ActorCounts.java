@@ -1,0 +1,99 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.object.UnfitStates;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.Overview.Event;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What the operator is told of the actors of one type. So nobody has to look at each of them. Thread-safe. */
+@ApiStatus.Internal
+public final class ActorCounts {
+  /** The longest pause of a reminder or a task that cannot run. */
+  public static final long LONGEST_RETRY_MS = 30_000;
+  /** A reminder that cannot run is tried again sooner than this, so after it the delay is over. */
+  private static final long DELAY_IS_OVER_MS = 2 * LONGEST_RETRY_MS;
+
+  public final String type;
+  public final AtomicLong actors = new AtomicLong();
+  public final AtomicLong loaded = new AtomicLong();
+  public final AtomicLong onDisk = new AtomicLong(); // and not in the heap
+  public final AtomicLong waiting = new AtomicLong();
+  private final Map<String, TaskCounts> tasks = new ConcurrentHashMap<>();
+  private volatile long latestVersion;
+  private String latestVersionAt; // this and the rest: guarded by this
+  private long failed;
+  private long kept;
+  private long failedMs;
+  private String failure;
+  private long delayedSinceMs;
+  private long delayedMs;
+  private String delay;
+
+  public ActorCounts(String type) {
+    this.type = type;
+  }
+
+  public TaskCounts tasks(String name) {
+    return tasks.computeIfAbsent(name, first -> new TaskCounts());
+  }
+
+  void sawVersion(long version, String actor) {
+    if (version > latestVersion) {
+      synchronized (this) {
+        latestVersionAt = version > latestVersion ? actor : latestVersionAt;
+        latestVersion = Math.max(latestVersion, version);
+      }
+    }
+  }
+
+  /** Says so if the class cannot run all actors of the type; else null. */
+  public synchronized String problemOf(LongFunction<Optional<String>> refusalOfVersion) {
+    return refusalOfVersion.apply(latestVersion).map(why -> UnfitStates.sentence(type, latestVersionAt, why))
+        .orElse(null);
+  }
+
+  /** A message or a reminder was refused, and its actor has not handled that. */
+  public synchronized void failed(long nowMs, String what) {
+    failed++;
+    failedMs = nowMs;
+    failure = what;
+  }
+
+  /** The actors keep so many more failed messages. Once an operator has dealt with all, the latest is no news. */
+  synchronized void keeps(long more) {
+    kept += more;
+    failure = kept == 0 ? null : failure;
+  }
+
+  /** A reminder could not run. */
+  public synchronized void delayed(long nowMs, long lateMs, String what) {
+    delayedSinceMs = nowMs - lateMs;
+    delayedMs = nowMs;
+    delay = what;
+  }
+
+  /** A reminder has run that could not before. If others still cannot, they say so again. */
+  public synchronized void caughtUp() {
+    delay = null;
+  }
+
+  /** @param message the one that has waited longest; null if none waits */
+  public synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, List<String> warnings) {
+    Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
+        : new Event(nowMs - delayedSinceMs, delay);
+    return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
+        Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
+        Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
+        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(), warnings);
+  }
+}

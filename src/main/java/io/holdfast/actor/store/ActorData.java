@@ -1,0 +1,259 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.actor.store.ActorFact.Deleted;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.FailureEnded;
+import io.holdfast.actor.store.ActorFact.MessageDelivered;
+import io.holdfast.actor.store.ActorFact.MessageFailed;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.ReminderEnded;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.ActorFact.SortedStateSet;
+import io.holdfast.actor.store.ActorFact.StateNumbered;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.SortedParts;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What the facts of one actor add up to: its state, reminders, outbox, failed messages and counts of entries. */
+@ApiStatus.Internal
+public final class ActorData {
+  /** The time of a reminder that is not there. */
+  public static final long NEVER = Long.MAX_VALUE;
+  private static final long HEAVIEST_FACT = 1L << 30;
+
+  private StateSet state; // null if none is stored
+  private SortedStateSet sorted; // the same state; null unless something is sorted in it
+  private StateNumbered numbered; // null unless that fact has followed the state
+  private final Map<String, ReminderSet> reminders = new TreeMap<>();
+  private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
+  private final Map<Long, MessageFailed> failed = new TreeMap<>();
+  private volatile Map<String, EntriesCounted> entries = Map.of(); // replaced, never changed: other threads read it
+  private final ActorTraces traces = new ActorTraces();
+  private final Outcomes outcomes = new Outcomes(failed::containsKey);
+  private long stateBytes;
+  private long reminderBytes;
+  private long outboxBytes;
+  private long failedBytes;
+  private Map<String, Load> byTarget; // null unless the outbox has been full since it was last empty
+
+  /** So many messages. */
+  public record Load(long count, long bytes) {
+    public static final Load NONE = new Load(0, 0);
+
+    public Load minus(Load other) {
+      return new Load(count - other.count, bytes - other.bytes);
+    }
+
+    public Load plus(Load other) {
+      return new Load(count + other.count, bytes + other.bytes);
+    }
+  }
+
+  /**
+   * What the host needs to know of an actor that is not loaded.
+   *
+   * @param bytes about how large it is; 0 if it has nothing
+   * @param version of its state; 0 if it has none
+   * @param reminderMs when its next reminder comes
+   * @param earliestMs the latest {@link ReminderSet#earliestMs}
+   * @param failed how many failed messages it keeps
+   */
+  public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed) {
+    public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0);
+
+    /** When a reminder is due: at once if its time comes from a clock that was ahead. */
+    public long dueMs(long wallMs) {
+      return wallMs < earliestMs ? 0 : reminderMs;
+    }
+  }
+
+  /** About how many bytes the fact takes; 0 for null. */
+  public static long weigh(ActorFact fact) {
+    return fact == null ? 0 : FactObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
+  }
+
+  public void apply(ActorFact fact) {
+    traces.apply(fact);
+    outcomes.apply(fact);
+    if (fact instanceof StateSet set) {
+      state = set;
+      sorted = null;
+      numbered = null;
+      stateBytes = weigh(set);
+    } else if (fact instanceof StateNumbered held) {
+      numbered = held;
+    } else if (fact instanceof SortedStateSet set) {
+      apply(set.forWatchers());
+      sorted = set;
+    } else if (fact instanceof EntriesCounted counted) {
+      Map<String, EntriesCounted> next = new TreeMap<>(entries);
+      next.compute(counted.name(), (name, before) -> counted.size() == 0 ? null : counted);
+      entries = next;
+      numbered = null;
+    } else if (fact instanceof MessageSent sent) {
+      outbox.put(sent.number(), sent);
+      outboxBytes += weigh(sent);
+      countAtTarget(sent, 1);
+    } else if (fact instanceof MessageDelivered delivered) {
+      MessageSent gone = outbox.remove(delivered.number());
+      outboxBytes -= weigh(gone);
+      countAtTarget(gone, -1);
+    } else if (fact instanceof ReminderSet set) {
+      reminderBytes += weigh(set) - weigh(reminders.put(set.name(), set));
+    } else if (fact instanceof ReminderEnded ended) {
+      reminderBytes -= weigh(reminders.remove(ended.name()));
+    } else if (fact instanceof MessageFailed failure) {
+      failedBytes += weigh(failure) - weigh(failed.put(failure.number(), failure));
+    } else if (fact instanceof FailureEnded ended) {
+      failedBytes -= weigh(failed.remove(ended.number()));
+    } else if (fact instanceof Deleted) {
+      state = null;
+      sorted = null;
+      numbered = null;
+      stateBytes = 0;
+      entries = Map.of();
+      reminders.clear();
+      reminderBytes = 0;
+    }
+  }
+
+  private void countAtTarget(MessageSent message, int sign) {
+    if (outbox.isEmpty()) {
+      byTarget = null;
+    } else if (byTarget != null && message != null) {
+      byTarget.merge(message.call().object(), new Load(sign, sign * weigh(message)),
+          (before, more) -> before.count + more.count == 0 ? null : before.plus(more));
+    }
+  }
+
+  public Stream<ActorFact> snapshot() {
+    List<ActorFact> facts = new ArrayList<>();
+    facts.add(sorted != null ? sorted : state);
+    facts.addAll(entries.values());
+    facts.add(numbered); // behind all that ends it
+    Stream.of(reminders, outbox, failed).forEach(more -> facts.addAll(more.values()));
+    facts.removeIf(Objects::isNull);
+    return Stream.concat(facts.stream(), Stream.concat(traces.snapshot(), outcomes.snapshot()));
+  }
+
+  /** @param otherBytes of the facts that every object can have */
+  Summary summary(long otherBytes) {
+    long reminderMs = NEVER;
+    long earliestMs = Long.MIN_VALUE;
+    for (ReminderSet reminder : reminders.values()) {
+      reminderMs = Math.min(reminderMs, reminder.atMs());
+      earliestMs = Math.max(earliestMs, reminder.earliestMs());
+    }
+    long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
+    return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
+  }
+
+  /** @param runs whether an attempt of a task is running */
+  public void describe(long wallMs, Predicate<MessageSent> runs, BiConsumer<String, Value> details) {
+    Map<Value, Value> times = new LinkedHashMap<>();
+    reminders.forEach((name, reminder) -> times.put(Value.of(name), Value.of(reminder.atMs())));
+    details.accept("state_version", state == null ? Value.none() : Value.of(state.version()));
+    details.accept("reminders", new DictValue(times));
+    details.accept("outbox", Value.of(outbox.size()));
+    if (!entries.isEmpty()) {
+      details.accept("entries", JavaValues.toValue(StateNumbers.sizes(entries.values())));
+    }
+    if (!failed.isEmpty()) {
+      details.accept("failed", Value.of(failed.size()));
+    }
+    outcomes.describe(this, wallMs, runs, details);
+  }
+
+  /** Null if none is stored. */
+  public StateSet state() {
+    return state;
+  }
+
+  StateNumbered numbered() {
+    return numbered;
+  }
+
+  public SortedParts sorted() {
+    return sorted == null ? SortedParts.NONE : new SortedParts(sorted.natural(), sorted.compared());
+  }
+
+  public ActorTraces traces() {
+    return traces;
+  }
+
+  public long stateBytes() {
+    return stateBytes;
+  }
+
+  /** By name. An actor that has entries has a state, too. */
+  public Map<String, EntriesCounted> entries() {
+    return entries;
+  }
+
+  public long entryBytes() {
+    long bytes = 0;
+    for (EntriesCounted counted : entries.values()) {
+      bytes += counted.bytes();
+    }
+    return bytes;
+  }
+
+  public long reminderBytes() {
+    return reminderBytes;
+  }
+
+  /** By name. Not to be changed. */
+  public Map<String, ReminderSet> reminders() {
+    return reminders;
+  }
+
+  /** The messages that are not delivered, the earliest first. Not to be changed. */
+  public Collection<MessageSent> outbox() {
+    return outbox.values();
+  }
+
+  /** The outbox by target. Not to be changed. */
+  public Map<String, Load> outboxByTarget() {
+    if (byTarget == null) {
+      byTarget = new HashMap<>();
+      outbox.values().forEach(message -> countAtTarget(message, 1));
+    }
+    return byTarget;
+  }
+
+  public long outboxBytes() {
+    return outboxBytes + outcomes.outboxBytes();
+  }
+
+  /** The message of the outbox with this number; null if it has none. */
+  public MessageSent message(long number) {
+    return outbox.get(number);
+  }
+
+  public Outcomes outcomes() {
+    return outcomes;
+  }
+
+  /** By number. Not to be changed. */
+  public Collection<MessageFailed> failed() {
+    return failed.values();
+  }
+
+  public long failedBytes() {
+    return failedBytes + outcomes.failedBytes();
+  }
+}

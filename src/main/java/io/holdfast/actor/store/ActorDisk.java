@@ -1,0 +1,99 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.journal.Scratch;
+import io.holdfast.journal.write.JournalThreads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Where the idle actors and the entries of a host go, and when.
+ *
+ * @param idleBytes how much heap they may take before that
+ * @param mostLoaded with more actors in use, those that were used longest ago are unloaded sooner
+ * @param reader reads what a caller waits for
+ * @param writer does all that takes longer, one task after the other
+ * @param later gives a task to the writer after some seconds
+ */
+@ApiStatus.Internal
+public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer,
+    Executor later) {
+  /** Actors in use get a sixth of the heap, and each takes about 5 KB. */
+  private static final int MOST_LOADED = (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 30_000);
+  /** Of a host that has no directory: its actors stay in the heap. */
+  public static final ActorDisk NONE = new ActorDisk(null, Long.MAX_VALUE, MOST_LOADED, Runnable::run, Runnable::run,
+      never -> { });
+  /** So that a tiny threshold unloads actors all the time, too. */
+  private static final int SPILL_BYTES_FOR_EACH_LOADED = 64;
+  private static final int THREAD_IDLE_SECONDS = 5;
+  private static final int LATER_SECONDS = 5;
+
+  /** The directory. Its methods may block. */
+  public interface Space {
+    /** A name that no file has. */
+    Path newFile() throws IOException;
+
+    /** @throws IOException if these bytes should not be written */
+    void takeRoom(long bytes) throws IOException;
+
+    /** See {@link Scratch#countData}. */
+    default void countData(long moreBytes) {
+    }
+
+    /** See {@link Scratch#lost}. */
+    default void lost(Path file, IOException why) {
+    }
+
+    /** See {@link Scratch#forgetLoss}. */
+    default void forgetLoss(Path file) {
+    }
+  }
+
+  /** It has threads of its own: a long write must hold up neither a call nor the queues that use the directory. */
+  public static ActorDisk of(Scratch scratch) {
+    Space space = new Space() {
+      @Override
+      public Path newFile() throws IOException {
+        return scratch.newFile("actors");
+      }
+
+      @Override
+      public void takeRoom(long bytes) throws IOException {
+        scratch.takeRoom(bytes);
+      }
+
+      @Override
+      public void countData(long moreBytes) {
+        scratch.countData(moreBytes);
+      }
+
+      @Override
+      public void lost(Path file, IOException why) {
+        scratch.lost(file, why);
+      }
+
+      @Override
+      public void forgetLoss(Path file) {
+        scratch.forgetLoss(file);
+      }
+    };
+    Executor writer = thread("actor-writer");
+    return new ActorDisk(space, 4 * Math.min(scratch.spillBytes(), Runtime.getRuntime().maxMemory() / 40),
+        (int) Math.min(MOST_LOADED, scratch.spillBytes() / SPILL_BYTES_FOR_EACH_LOADED), thread("actor-reader"),
+        writer, CompletableFuture.delayedExecutor(LATER_SECONDS, TimeUnit.SECONDS, writer));
+  }
+
+  private static Executor thread(String name) {
+    return new ThreadPoolExecutor(0, 1, THREAD_IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+        JournalThreads.named(name));
+  }
+
+  public boolean exists() {
+    return space != null;
+  }
+}

@@ -1,0 +1,202 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.journal.format.SinceProtocol;
+import io.holdfast.model.Bookkeeping;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.SortedParts;
+import io.holdfast.object.WallClockWatch;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The facts of all actors. They name no class, so a host keeps and copies actors whose classes it does not have. */
+@ApiStatus.Internal
+public sealed interface ActorFact {
+  /** The first protocol of the log that has actors. */
+  int PROTOCOL = 3;
+  /** The first one in which a state keeps its number, whatever else its actor does. */
+  int PROTOCOL_OF_NUMBERS = 4;
+  /** The first one that keeps failed messages. */
+  int PROTOCOL_OF_FAILURES = 4;
+  /** The first one that says what is sorted in a state. */
+  int PROTOCOL_OF_SORTING = 4;
+  /** The first one that keeps traces. */
+  int PROTOCOL_OF_TRACES = 4;
+  /** The first one that has requests and tasks. */
+  int PROTOCOL_OF_OUTCOMES = 4;
+  /** The first one that has entries. */
+  int PROTOCOL_OF_ENTRIES = 4;
+  int LONGEST_ERROR = 500;
+
+  /** Returns an error as facts store it, and as operators read it. */
+  static String shown(Object error) {
+    String text = error.toString();
+    return text.length() <= LONGEST_ERROR ? text : text.substring(0, LONGEST_ERROR) + "…";
+  }
+
+  /** @param version the {@code StateVersion} of the class that had the state */
+  @SinceProtocol(PROTOCOL)
+  record StateSet(long version, DictValue state) implements ActorFact {
+    /** Returns the state that the fact sets, or null if it sets none. */
+    public static StateSet in(ActorFact fact) {
+      return fact instanceof StateSet set ? set : fact instanceof SortedStateSet sorted ? sorted.forWatchers() : null;
+    }
+
+    /** Returns the fact that sets this state in a log of that protocol. */
+    public ActorFact with(SortedParts sorted, int protocol) {
+      return sorted.equals(SortedParts.NONE) || protocol < PROTOCOL_OF_SORTING ? this
+          : new SortedStateSet(version, state, sorted.natural(), sorted.compared());
+    }
+  }
+
+  /** In place of {@link StateSet}, if the state has sorted maps or sets. The lists are its {@link SortedParts}. */
+  @SinceProtocol(PROTOCOL_OF_SORTING)
+  record SortedStateSet(long version, DictValue state, List<Integer> natural, List<Integer> compared)
+      implements ActorFact, Bookkeeping {
+    @Override
+    public StateSet forWatchers() {
+      return new StateSet(version, state);
+    }
+  }
+
+  /** The number of the present state, which {@link StateNumbers} could not compute any more. */
+  @SinceProtocol(PROTOCOL_OF_NUMBERS)
+  record StateNumbered(long number) implements ActorFact, Bookkeeping {
+  }
+
+  /**
+   * @param number of its call, each time that it is delivered; ascends over all actors
+   * @param toActor whether it waits for a class that has its operation. Otherwise a missing one refuses it
+   */
+  @SinceProtocol(PROTOCOL)
+  record MessageSent(long number, ObjectCall call, boolean toActor) implements ActorFact {
+  }
+
+  /** @param error why the target has refused it; empty if it has taken it */
+  @SinceProtocol(PROTOCOL)
+  record MessageDelivered(long number, Optional<String> error) implements ActorFact {
+  }
+
+  /**
+   * @param atMs in milliseconds since 1970
+   * @param everyMs 0 if it comes once
+   */
+  @SinceProtocol(PROTOCOL)
+  record ReminderSet(String name, long atMs, long everyMs, String op, Value args) implements ActorFact {
+    /** If the wall clock shows an earlier time, it was ahead when this was set: a whole period would be left out. */
+    public long earliestMs() {
+      return everyMs == 0 ? Long.MIN_VALUE : atMs - 2 * everyMs - WallClockWatch.SKEW_MS;
+    }
+  }
+
+  /** It has come for the last time, or was cancelled. */
+  @SinceProtocol(PROTOCOL)
+  record ReminderEnded(String name) implements ActorFact {
+  }
+
+  /**
+   * A message or a reminder has failed, and its actor has not handled that. Replaces the fact with the same number.
+   *
+   * @param object this and the next two are no {@link ObjectCall}, in which a reminder's arguments would nest deeper
+   * @param reminder its name; empty for a message
+   * @param atMs when it failed last, in milliseconds since 1970
+   * @param times more than 1 only for a reminder that repeats
+   */
+  @SinceProtocol(PROTOCOL_OF_FAILURES)
+  record MessageFailed(long number, String object, String op, Value args, boolean toActor, Optional<String> reminder,
+      long atMs, long times, String error, String stack) implements ActorFact {
+    public ObjectCall call() {
+      return new ObjectCall(object, op, args);
+    }
+  }
+
+  /** An operator has discarded the failed message, or has it sent again. */
+  @SinceProtocol(PROTOCOL_OF_FAILURES)
+  record FailureEnded(long number) implements ActorFact {
+  }
+
+  /**
+   * The message or reminder of the fact before is part of a trace, until it ends or is set anew.
+   *
+   * @param id as {@link ActorTraces#idOf} gives it
+   */
+  @SinceProtocol(PROTOCOL_OF_TRACES)
+  record Traced(String id, String traceparent, String tracestate) implements ActorFact, Bookkeeping {
+  }
+
+  /**
+   * The message with this number is a request or a task; with neither a continuation nor terms, it is the outcome of
+   * one, on its way to its own actor. Lasts until the message ends, or its failure. Replaces the fact with the number.
+   *
+   * @param task empty unless the message is one. Then its target is no object, but the name of the code
+   * @param name by which the actor can cancel it; empty for none
+   * @param dropped whether the actor has cancelled it, or has deleted itself. Then no continuation runs
+   */
+  @SinceProtocol(PROTOCOL_OF_OUTCOMES)
+  record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
+      Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact {
+    static OutcomeExpected ofOutcome(String name) {
+      return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false);
+    }
+
+    public boolean isOutcome() {
+      return then.isEmpty() && orElse.isEmpty() && task.isEmpty();
+    }
+
+    public boolean wantsResult() {
+      return then.filter(Continuation::takesOutcome).isPresent();
+    }
+
+    /** A task keeps its first number, and so its id, when an operator retries it. */
+    public OutcomeExpected numbered(long next) {
+      return new OutcomeExpected(next, then, orElse, task.map(terms -> terms.begunAs(next)), name, dropped);
+    }
+
+    public OutcomeExpected drop() {
+      return new OutcomeExpected(number, then, orElse, task, "", true);
+    }
+  }
+
+  /**
+   * An attempt of a task has failed, and another will follow. Replaces the fact with the same number.
+   *
+   * @param failures how many have, with this one
+   * @param atMs when, in milliseconds since 1970
+   */
+  @SinceProtocol(PROTOCOL_OF_OUTCOMES)
+  record AttemptFailed(long number, int failures, long atMs, long pauseMs, String error) implements ActorFact {
+    /** A wall clock that was ahead does not make the pause longer. */
+    public long leftMs(long wallMs) {
+      return Math.max(0, Math.min(pauseMs, atMs + pauseMs - wallMs));
+    }
+  }
+
+  /**
+   * What the actor has of the entries with this name. Replaces the fact with that name.
+   *
+   * @param space tells these entries from those that were cleared; 0 if there are none any more
+   * @param version of the class that has changed them last
+   * @param bytes of their keys and values
+   */
+  @SinceProtocol(PROTOCOL_OF_ENTRIES)
+  record EntriesCounted(String name, long space, boolean textKeys, long version, long size, long bytes)
+      implements ActorFact {
+  }
+
+  /**
+   * Follows the {@link EntriesCounted} of its space. Only the {@link EntryStore} keeps it.
+   *
+   * @param removed their keys
+   * @param put each a key and its value
+   */
+  @SinceProtocol(PROTOCOL_OF_ENTRIES)
+  record EntriesWritten(long space, long version, List<Value> removed, List<List<Value>> put) implements ActorFact {
+  }
+
+  /** The state, entries and reminders are gone, and all outcomes are dropped. The messages stay, also failed ones. */
+  @SinceProtocol(PROTOCOL)
+  record Deleted() implements ActorFact {
+  }
+}

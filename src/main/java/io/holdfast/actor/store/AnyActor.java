@@ -1,0 +1,10 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.model.SharedType;
+import org.jetbrains.annotations.ApiStatus;
+
+/** An actor whose class is not known. It has only the operations of every object. */
+@SharedType(value = "$actor", doc = "An actor, as the journal has it.")
+@ApiStatus.Internal
+public interface AnyActor {
+}

@@ -1,0 +1,160 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
+import io.holdfast.actor.store.ActorFact.Deleted;
+import io.holdfast.actor.store.ActorFact.FailureEnded;
+import io.holdfast.actor.store.ActorFact.MessageDelivered;
+import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.RequestResults;
+import io.holdfast.types.pool.ActorReply;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What makes messages of one actor requests and tasks. These are facts of their own, beside those of the messages. */
+@ApiStatus.Internal
+public final class Outcomes {
+  private static final int MOST_DESCRIBED = 100;
+
+  private final Map<Long, OutcomeExpected> expected = new TreeMap<>();
+  private final Map<String, Long> named = new TreeMap<>();
+  private final Map<Long, AttemptFailed> failures = new TreeMap<>();
+  private final LongPredicate hasFailed;
+  private long bytes;
+  private long failedBytes; // the part of these that belongs to failed messages
+
+  /** @param hasFailed whether the actor keeps the message with that number as failed, before the fact in question */
+  Outcomes(LongPredicate hasFailed) {
+    this.hasFailed = hasFailed;
+  }
+
+  /** Takes every fact of the actor. */
+  void apply(ActorFact fact) {
+    if (fact instanceof OutcomeExpected one) {
+      forget(expected.put(one.number(), one));
+      count(one, 1);
+      if (!one.name().isEmpty()) {
+        named.put(one.name(), one.number());
+      }
+    } else if (fact instanceof AttemptFailed failure) {
+      bytes += ActorData.weigh(failure) - ActorData.weigh(failures.put(failure.number(), failure));
+    } else if (!expected.isEmpty() && fact instanceof MessageDelivered delivered) {
+      forget(expected.remove(delivered.number()));
+      bytes -= ActorData.weigh(failures.remove(delivered.number()));
+    } else if (fact instanceof FailureEnded ended) {
+      forget(expected.remove(ended.number()));
+    } else if (fact instanceof Deleted) {
+      List.copyOf(expected.values()).forEach(one -> apply(one.drop()));
+    }
+  }
+
+  private void forget(OutcomeExpected gone) {
+    if (gone != null) {
+      count(gone, -1);
+      named.remove(gone.name(), gone.number());
+    }
+  }
+
+  private void count(OutcomeExpected one, int sign) {
+    long more = sign * ActorData.weigh(one);
+    bytes += more;
+    failedBytes += hasFailed.test(one.number()) ? more : 0;
+  }
+
+  /** Null for a plain message. */
+  public OutcomeExpected of(long number) {
+    return expected.isEmpty() ? null : expected.get(number);
+  }
+
+  /** Null if there is none. */
+  public OutcomeExpected named(String name) {
+    Long number = named.get(name);
+    return number == null ? null : expected.get(number);
+  }
+
+  /** The latest of a task; null if none has failed. */
+  public AttemptFailed failureOf(long number) {
+    return failures.get(number);
+  }
+
+  /** Why the result cannot go to its continuation; null if it can. @param expected null for a plain message */
+  public static HoldfastException refusalOfResult(OutcomeExpected expected, MessageSent message, Value result) {
+    boolean isWanted = expected != null && !expected.dropped() && expected.wantsResult();
+    String why = isWanted ? RequestResults.whyUnfit(result) : null;
+    return why == null ? null
+        : new TooLarge(message.call().object() + "." + message.call().op() + " has run, but its result " + why);
+  }
+
+  /**
+   * The end of a message, and the message that takes its outcome to the continuation, if it has one. The two are one
+   * record, so exactly one continuation follows, and the outbox runs it once.
+   *
+   * @param error null if there is a result
+   */
+  public List<ActorFact> end(String actor, long number, Value result, HoldfastException error) {
+    ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorFact::shown));
+    OutcomeExpected one = of(number);
+    Continuation next = one == null || one.dropped() ? null : (error == null ? one.then() : one.orElse()).orElse(null);
+    if (next == null) {
+      return List.of(end);
+    }
+    Value outcome = error == null ? result : JavaValues.toValue(ActorReply.of(error));
+    return List.of(end, new MessageSent(0, next.call(actor, outcome), true), OutcomeExpected.ofOutcome(one.name()));
+  }
+
+  /** Adds the earliest requests and tasks of the outbox, if it has any. */
+  void describe(ActorData data, long wallMs, Predicate<MessageSent> runs, BiConsumer<String, Value> details) {
+    List<Value> requests = new ArrayList<>();
+    List<Value> tasks = new ArrayList<>();
+    expected.values().stream().filter(one -> !one.isOutcome() && data.message(one.number()) != null)
+        .limit(MOST_DESCRIBED).forEach(one -> {
+          MessageSent message = data.message(one.number());
+          String call = message.call().object() + "." + message.call().op();
+          AttemptFailed latest = failures.get(one.number());
+          if (one.task().isEmpty()) {
+            requests.add(DictValue.of("id", Long.toString(one.number()), "call", call));
+          } else {
+            tasks.add(DictValue.of("id", Long.toString(one.number()), "call", call, "name", one.name(),
+                "running", runs.test(message), "failed_attempts", latest == null ? 0 : latest.failures(),
+                "attempts", one.task().get().attempts(), "next_in_ms", latest == null ? 0 : latest.leftMs(wallMs),
+                "error", latest == null ? "" : latest.error()));
+          }
+        });
+    if (!requests.isEmpty()) {
+      details.accept("requests", Value.list(requests));
+    }
+    if (!tasks.isEmpty()) {
+      details.accept("tasks", Value.list(tasks));
+    }
+  }
+
+  /** Whether a continuation may yet run. */
+  public boolean areAwaited() {
+    return expected.values().stream().anyMatch(one -> !one.dropped());
+  }
+
+  Stream<ActorFact> snapshot() {
+    return Stream.concat(expected.values().stream(), failures.values().stream());
+  }
+
+  long failedBytes() {
+    return failedBytes;
+  }
+
+  public long outboxBytes() {
+    return bytes - failedBytes;
+  }
+}

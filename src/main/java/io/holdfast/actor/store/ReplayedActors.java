@@ -1,0 +1,362 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFile.Named;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Sender;
+import io.holdfast.object.QuotaAccount;
+import io.holdfast.object.SessionLedger;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The actors that a journal brings back, or that a follower keeps copies of. Those with the latest records have a
+ * runtime, the next are packed, and the rest are in an {@link ActorFile}. An {@code ActorTable} takes all of that over
+ * as it is. Thread-safe; its methods wait for the disk.
+ */
+@ApiStatus.Internal
+public final class ReplayedActors {
+  private static final int MOST_UNPACKED = 16_384;
+  private static final int REMOVAL_BYTES = 200;
+  private static final int NAMES_AT_ONCE = 1_024;
+  /** After a failed write, the next is tried when the heap has so much more to write. */
+  private static final int RETRY_BYTES = 64 << 10;
+
+  public final ActorFile file;
+  public final ActorTotals totals = new ActorTotals();
+  /** Of all states. The journal's numbers have not skipped it if version 0.3 has written them. */
+  public volatile long highestNumber;
+  private final BiPredicate<String, Long> lives;
+  private final Supplier<PartitionLayout> layout;
+  private final Map<Long, StoredActor> inHeap = new LinkedHashMap<>(); // by incarnation
+  private final Set<StoredActor> unpacked = new LinkedHashSet<>(); // the eldest first
+  private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
+  private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
+  private long restingBytes;
+  private boolean isOfCheckpoint;
+  private boolean isOnlyForFile;
+  private volatile long size;
+
+  /**
+   * @param lives as {@link SessionLedger#mayRepeat}
+   * @param quotas as {@code ActorHost.quotas}
+   */
+  public ReplayedActors(BiPredicate<String, Long> lives, Supplier<PartitionLayout> layout, ActorDisk disk,
+      Map<QuotaAccount, Predicate<String>> quotas) {
+    this.layout = layout;
+    this.lives = (session, latest) -> Sender.of(session) instanceof Sender.OwnOutbox || lives.test(session, latest);
+    file = new ActorFile(disk, () -> layout.get().count());
+    totals.adopt(quotas);
+  }
+
+  /** Where there are no sessions, partitions or quotas. */
+  public ReplayedActors(ActorDisk disk) {
+    this((session, latest) -> true, () -> PartitionLayout.UNDIVIDED, disk, Map.of());
+  }
+
+  /** Does not wait. */
+  public long size() {
+    return size;
+  }
+
+  // ---------------------------------------------------------------- records
+
+  /** See {@link Replica#restoreFiles}. The totals are counted anew, because the quotas may be others by now. */
+  public synchronized void restoreFiles(Path checkpoint) throws IOException {
+    isOfCheckpoint = true;
+    ActorCheckpoint.restore(checkpoint, file, actor -> {
+      ActorCounts type = totals.of(actor.name());
+      totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
+      type.onDisk.incrementAndGet();
+      size++;
+      highestNumber = Math.max(highestNumber, StateNumbers.bound(actor.incarnation(), actor.factNumber()));
+    });
+  }
+
+  /**
+   * Takes the next record of an actor. Ignores the creation of one that a snapshot has brought, and the records of one
+   * that is not known: it was dropped while the snapshot was made, and its end follows.
+   *
+   * @throws BadJournal if the disk fails
+   */
+  public synchronized void replay(StoredRecord record) {
+    StoredActor actor = record instanceof Kept && !isOfCheckpoint ? inHeap.get(record.incarnation())
+        : find(record.incarnation());
+    if (actor == null ? record instanceof Made || record instanceof Kept : record instanceof Kept && isOfCheckpoint) {
+      actor = begin(record, actor);
+    }
+    if (actor == null) {
+      return;
+    } else if (!unpacked.contains(actor)) {
+      // a snapshot has all of one actor before the next
+      packAllBut(record instanceof Kept ? 0
+          : Math.min(MOST_UNPACKED, file.disk().mostLoaded() / 4) / layout.get().count());
+      withdraw(actor);
+      unpacked.add(actor);
+    }
+    actor.replay(record, file.entries());
+    file.entries().awaitRoom();
+    long facts = record instanceof Kept kept ? kept.factNumber()
+        : record instanceof StoredRecord.Turn turn ? turn.firstNumber() + turn.facts().size() : 0;
+    highestNumber = Math.max(highestNumber, StateNumbers.bound(record.incarnation(), facts));
+    writeIfDue();
+  }
+
+  /** @param inFile the same actor as the file of a checkpoint has it, perhaps from long before; or null */
+  private StoredActor begin(StoredRecord record, StoredActor inFile) {
+    StoredActor actor = new StoredActor(StoredActor.made(record.object(), record.incarnation()));
+    inHeap.put(record.incarnation(), actor);
+    if (inFile == null) {
+      size++;
+    } else {
+      actor.onDisk = inFile.onDisk;
+      totals.add(inFile.name(), inFile.summary(), Summary.NOTHING);
+    }
+    return actor;
+  }
+
+  /** The actor has ended. Ignores other incarnations. Throws as {@link #replay}. */
+  public synchronized void remove(long incarnation) {
+    StoredActor actor = find(incarnation);
+    if (actor != null) {
+      withdraw(actor);
+      unpacked.remove(actor);
+      inHeap.remove(incarnation);
+      totals.add(actor.name(), actor.summary(), Summary.NOTHING);
+      size--;
+      EntryFacts.forget(actor.entries(), incarnation, file.entries());
+      if (actor.onDisk) {
+        file.remove(actor.name(), incarnation);
+        restingBytes += REMOVAL_BYTES;
+        writeIfDue();
+      }
+    }
+  }
+
+  private StoredActor find(long incarnation) {
+    StoredActor actor = inHeap.get(incarnation);
+    IdleActor idle = actor != null ? null : reading(() -> file.find(incarnation));
+    if (idle != null) {
+      actor = new StoredActor(idle);
+      inHeap.put(incarnation, actor);
+      totals.of(actor.name()).onDisk.decrementAndGet();
+    }
+    return actor;
+  }
+
+  private static <T> T reading(Supplier<T> task) {
+    try {
+      return task.get();
+    } catch (UncheckedIOException e) {
+      throw new BadJournal("idle actors cannot be read from disk (" + e.getMessage() + "); repair the disk and start "
+          + "again. The journal has all of them", e);
+    }
+  }
+
+  private void packAllBut(int latest) {
+    for (Iterator<StoredActor> eldest = unpacked.iterator(); unpacked.size() > latest;) {
+      StoredActor actor = eldest.next();
+      eldest.remove();
+      Summary before = actor.summary();
+      actor.pack(lives);
+      totals.add(actor.name(), before, actor.summary());
+      if (file.disk().exists() && (isOnlyForFile ? actor.packed().facts() != null : actor.mayLeave())) {
+        resting.add(actor);
+        restingBytes += IdleActor.weigh(actor.packed());
+      }
+    }
+  }
+
+  private void withdraw(StoredActor actor) {
+    unwritten.remove(actor);
+    if (resting.remove(actor)) {
+      restingBytes -= IdleActor.weigh(actor.packed());
+    }
+  }
+
+  /** If the disk takes nothing, the actors stay in the heap for as long as they fit. */
+  private void writeIfDue() {
+    long dueBytes = file.disk().idleBytes() / layout.get().count();
+    if (restingBytes > (file.trouble() == null ? dueBytes : Math.max(dueBytes, RETRY_BYTES))) {
+      write();
+    }
+  }
+
+  private void write() {
+    for (StoredActor actor : resting) {
+      file.put(new IdleActor(actor.packed(), actor.summary()));
+      actor.onDisk = true;
+    }
+    unwritten.addAll(resting);
+    resting.clear();
+    restingBytes = 0;
+    try {
+      file.flush();
+    } catch (UncheckedIOException e) {
+      if (unwritten.stream().mapToLong(actor -> IdleActor.weigh(actor.packed())).sum()
+          > Runtime.getRuntime().maxMemory() / 2) {
+        throw new BadJournal("the actors do not fit into the heap, and " + file.trouble(), e);
+      }
+      return;
+    }
+    for (StoredActor actor : unwritten) {
+      inHeap.remove(actor.incarnation());
+      totals.of(actor.name()).onDisk.incrementAndGet();
+    }
+    unwritten.clear();
+  }
+
+  /** Runs a replay whose only result is the file, which gets all actors and entries. */
+  public synchronized void fillFile(Runnable replay) {
+    isOnlyForFile = true;
+    replay.run();
+    packAllBut(0);
+    write();
+    do {
+      file.flush();
+    } while (!file.entries().isEmpty() || !file.entries().forgotten().isEmpty());
+  }
+
+  // ---------------------------------------------------------------- when all are replayed
+
+  /**
+   * If there are two objects of one name, the end of the earlier one is missing. This removes the earlier one.
+   *
+   * @param others the incarnations of the objects that are no actors, by their names
+   */
+  public synchronized void keepLatest(Map<String, Long> others) {
+    Map<String, Long> latest = new HashMap<>();
+    for (StoredActor actor : List.copyOf(inHeap.values())) {
+      Long other = latest.put(actor.name(), actor.incarnation());
+      if (other != null) {
+        latest.put(actor.name(), Math.max(other, actor.incarnation()));
+        remove(Math.min(other, actor.incarnation()));
+      }
+    }
+    others.entrySet().removeIf(other -> {
+      String name = other.getKey();
+      Long actor = latest.get(name);
+      if (actor == null && ActorNames.type(name) != null && totals.byType.containsKey(ActorNames.type(name))) {
+        actor = reading(() -> file.find(name)).stream().map(IdleActor::incarnation).findFirst().orElse(null);
+      }
+      if (actor != null && actor < other.getValue()) {
+        remove(actor);
+      }
+      return actor != null && actor > other.getValue();
+    });
+  }
+
+  /** Gives up those that are in the heap, all packed. */
+  public synchronized Collection<StoredActor> handOver() {
+    packAllBut(0);
+    List<StoredActor> all = List.copyOf(inHeap.values());
+    inHeap.clear();
+    resting.clear();
+    unwritten.clear();
+    return all;
+  }
+
+  /** The actors for a snapshot. Nothing may be replayed meanwhile. */
+  public synchronized Replica.Capture capture() {
+    packAllBut(0);
+    Iterator<StoredActor> first = List.copyOf(inHeap.values()).iterator();
+    Supplier<List<IdleActor>> pages = file.pages(file.isUsed() ? Set.copyOf(inHeap.keySet()) : Set.of());
+    Deque<IdleActor> page = new ArrayDeque<>();
+    return () -> {
+      if (!first.hasNext() && page.isEmpty()) {
+        page.addAll(pages.get());
+      }
+      Optional<Captured> next = first.hasNext() ? Optional.of(first.next().forget(lives))
+          : Optional.ofNullable(page.poll()).map(actor -> StoredActor.withSessions(actor.state(), lives));
+      return Future.succeededFuture(next.map(actor -> EntryFacts.withEntries(actor, file.entries())));
+    };
+  }
+
+  /** The same for a checkpoint, without sessions. */
+  public synchronized Replica.InHeap inHeap() {
+    packAllBut(0);
+    Iterator<StoredActor> all = List.copyOf(inHeap.values()).iterator();
+    Replica.Capture actors =
+        () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().forget(lives)) : Optional.empty());
+    return new Replica.InHeap(List.of(), actors, (checkpoint, requireWanted) -> {
+      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+      return Future.succeededFuture();
+    });
+  }
+
+  /** Tells the number and the sender of each message that is not delivered. Such actors are never on disk. */
+  public synchronized void messages(BiConsumer<Long, String> taker) {
+    packAllBut(0);
+    inHeap.values().forEach(actor -> actor.withOutbox(data ->
+        data.outbox().forEach(message -> taker.accept(message.number(), actor.name()))));
+  }
+
+  /**
+   * Passes on the actors with these names, sorted by name. Nothing may be replayed meanwhile.
+   *
+   * @throws HoldfastException naming an actor whose facts could not be applied
+   */
+  public synchronized void inOrder(Predicate<String> names, Consumer<Captured> taker) {
+    packAllBut(0);
+    TreeMap<String, Long> next = new TreeMap<>();
+    inHeap.forEach((incarnation, actor) -> next.put(actor.name(), incarnation));
+    String after = "";
+    for (boolean isLast = false; !isLast;) {
+      String from = after;
+      List<Named> page = reading(() -> file.names(from, false, NAMES_AT_ONCE));
+      page.stream().filter(named -> named.incarnation() != null)
+          .forEach(named -> next.merge(named.name(), named.incarnation(), Math::max));
+      isLast = page.isEmpty();
+      after = isLast ? "" : page.get(page.size() - 1).name();
+      if (!isLast) { // the page may end among the incarnations of one name
+        String last = after;
+        reading(() -> file.find(last)).forEach(actor -> next.merge(last, actor.incarnation(), Math::max));
+      }
+      Map<String, Long> complete = isLast ? next : next.headMap(after, true);
+      complete.forEach((name, incarnation) -> {
+        if (names.test(name)) {
+          taker.accept(EntryFacts.withEntries(StoredActor.withSessions(whole(incarnation), lives), file.entries()));
+        }
+      });
+      complete.clear();
+    }
+  }
+
+  private Captured whole(long incarnation) {
+    StoredActor actor = inHeap.get(incarnation);
+    return actor != null ? actor.requireWhole() : reading(() -> file.find(incarnation)).state();
+  }
+
+  /** Deletes the file. Does not wait. Not for those that a table has taken over. */
+  public Future<Void> close() {
+    return file.close();
+  }
+}

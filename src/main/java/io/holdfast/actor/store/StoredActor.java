@@ -1,0 +1,197 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.object.ObjectRuntime;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.ObjectVerticle;
+import io.holdfast.object.SessionLedger;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * One of the {@link ReplayedActors}, which guard it. It has a runtime, or is packed: its facts are encoded, as in a
+ * snapshot.
+ */
+@ApiStatus.Internal
+public final class StoredActor {
+  private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost(Optional.empty());
+  /** A broken actor is listed, too. */
+  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0);
+
+  /** Whether the file was ever given it. */
+  public boolean onDisk;
+  private final Made made;
+  private Captured packed; // null before its first record, and while it has a runtime
+  private Summary summary = Summary.NOTHING; // this and the next: as of its packing
+  private boolean hasMessages;
+  private HoldfastException whyBroken; // null if it is not
+  private ObjectRuntime runtime;
+  private FactObject object;
+
+  StoredActor(Made made) {
+    this.made = made;
+  }
+
+  StoredActor(IdleActor read) {
+    this(read.state().made());
+    packed = read.state();
+    summary = read.summary();
+    onDisk = true;
+  }
+
+  /** The type under which the journal has all actors. */
+  public static ObjectType type() {
+    return FactObject.STORED;
+  }
+
+  /** The record of an actor's creation. */
+  public static Made made(String name, long incarnation) {
+    return new Made(name, incarnation, FactObject.STORED.name(), FactObject.NO_OPTIONS);
+  }
+
+  public String name() {
+    return made.object();
+  }
+
+  long incarnation() {
+    return made.incarnation();
+  }
+
+  public Captured packed() {
+    return packed;
+  }
+
+  public Summary summary() {
+    return summary;
+  }
+
+  Collection<EntriesCounted> entries() {
+    return object != null ? object.data().entries().values() : EntryFacts.countsIn(packed);
+  }
+
+  /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
+  public void withOutbox(Consumer<ActorData> taker) {
+    if (hasMessages) {
+      ActorData data = new ActorData();
+      for (Object fact : packed.facts()) {
+        if (FactObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
+          data.apply(own);
+        }
+      }
+      taker.accept(data);
+    }
+  }
+
+  /** Applies its next record. It has a runtime from now on, unless it is broken. */
+  void replay(StoredRecord record, EntryStore entries) {
+    if (whyBroken != null) {
+      return;
+    } else if (runtime == null) {
+      object = new FactObject();
+      object.keepsEntriesIn(entries, made.incarnation());
+      runtime = new ObjectVerticle(made.object(), made.incarnation(), FactObject.STORED, FactObject.NO_OPTIONS, object,
+          true, NO_HOST).runtime();
+      if (packed != null) {
+        unpack(packed, runtime);
+      }
+      packed = null;
+    }
+    if (record instanceof StoredRecord.Kept kept) {
+      runtime.replay(kept);
+    } else if (record instanceof StoredRecord.KeptFacts more) {
+      runtime.replay(more.facts());
+    } else if (record instanceof StoredRecord.Turn turn) {
+      runtime.replay(turn);
+    }
+  }
+
+  /** Ends its runtime. @param lives as for {@link #withSessions} */
+  void pack(BiPredicate<String, Long> lives) {
+    if (runtime != null) {
+      whyBroken = runtime.whyEnded();
+      packed = whyBroken != null ? Captured.asItWasKept(made) : withSessions(pack(made, runtime.capture()), lives);
+      summary = whyBroken != null ? OF_BROKEN : object.summary();
+      hasMessages = whyBroken == null && !object.data().outbox().isEmpty();
+      runtime = null;
+      object = null;
+    }
+  }
+
+  /** The packed actor, which forgets the sessions that have ended. */
+  Captured forget(BiPredicate<String, Long> lives) {
+    packed = withSessions(packed, lives);
+    return packed;
+  }
+
+  /** @throws HoldfastException if its facts could not be applied */
+  public Captured requireWhole() {
+    if (whyBroken != null) {
+      throw whyBroken;
+    }
+    return packed;
+  }
+
+  /** Whether the packed actor may go to disk: a new leader need not do anything about it at once. */
+  boolean mayLeave() {
+    return whyBroken == null && summary.bytes() > 0 && !hasMessages && !mayReferToAnonymous(packed);
+  }
+
+  // ---------------------------------------------------------------- the packed form
+
+  public static Captured pack(Made made, Captured state) {
+    return new Captured(made, state.factNumber(), List.copyOf(state.sessions()), List.copyOf(state.latest()),
+        List.copyOf(state.answers()), Arrays.stream(state.facts()).map(state.codec()::encode).toArray(), null);
+  }
+
+  public static void unpack(Captured packed, ObjectRuntime into) {
+    if (packed.facts() == null) {
+      into.breakBecause("a fact of '" + into.name() + "' in the journal cannot be applied");
+      return;
+    }
+    into.replay(new StoredRecord.Kept(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(),
+        packed.answers()));
+    into.replay(Arrays.stream(packed.facts()).map(byte[].class::cast).toList());
+  }
+
+  /** Whether a text in its facts begins as the names of anonymous objects do. Cheaper than to decode them. */
+  public static boolean mayReferToAnonymous(Captured packed) {
+    return packed != null && packed.facts() != null && Arrays.stream(packed.facts())
+        .anyMatch(fact -> new String((byte[]) fact, StandardCharsets.ISO_8859_1).contains("\"~"));
+  }
+
+  /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */
+  public static Captured withSessions(Captured state, BiPredicate<String, Long> kept) {
+    int[] places = IntStream.range(0, state.sessions().size())
+        .filter(place -> kept.test(state.sessions().get(place).session(), state.latest().get(place))).toArray();
+    if (places.length == state.sessions().size()) {
+      return state;
+    }
+    List<Progress> sessions = List.copyOf(Arrays.stream(places).mapToObj(state.sessions()::get).toList());
+    Set<String> ids = sessions.stream().map(Progress::session).collect(Collectors.toSet());
+    return new Captured(state.made(), state.factNumber(), sessions,
+        List.copyOf(Arrays.stream(places).mapToObj(state.latest()::get).toList()),
+        List.copyOf(state.answers().stream().filter(answer -> ids.contains(answer.session())).toList()), state.facts(),
+        null);
+  }
+
+  /** Whether each session has received the answers of all calls that it has made of the actor. */
+  public static boolean isConfirmed(Captured state, SessionLedger ledger) {
+    return IntStream.range(0, state.sessions().size())
+        .allMatch(place -> ledger.hasRead(state.sessions().get(place).session(), state.latest().get(place)));
+  }
+}

@@ -1,0 +1,146 @@
+package io.holdfast.actor.worker;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateMending;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.AnyActor;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Internal;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.SortedParts;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.Warnings;
+import io.holdfast.object.Clock;
+import io.holdfast.object.ObjectType;
+import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorRules;
+import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.types.pool.HostedClass;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** A class of actors whose code is in workers. */
+@ApiStatus.Internal
+public final class WorkerClass implements ActorClass {
+  private static final long LONGEST_CHECK_MS = 30_000;
+
+  private final ObjectType type;
+  private final ActorRules rules;
+  private final Warnings warnings = new Warnings();
+
+  /** Reads a {@link HostedClass} that workers offer, and throws if it breaks a rule. */
+  public WorkerClass(Value typeName, Value offer) {
+    String name = JavaValues.toJava(typeName, String.class);
+    HostedClass described = JavaValues.toJava(offer, HostedClass.class);
+    rules = ActorRules.in(offer).orElse(ActorRules.UNKNOWN);
+    described.requireFitForActors(name);
+    List<String> internal = rules.internal().orElse(List.of());
+    HostedClass.requireFitAsInternal(name, internal);
+    List<OperationModel> operations = described.methods().entrySet().stream().map(each ->
+        OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList();
+    type = FactObject.STORED.withModel(new TypeModel(name, described.doc(), AnyActor.class, operations,
+        Stream.concat(internal.stream().map(method -> OperationModel.passedOnInternally(name, method)),
+            Stream.of(OperationModel.passedOn(name, Refusal.NOTICE, "", false))).toArray(OperationModel[]::new)));
+  }
+
+  @Override
+  public ObjectType type() {
+    return type;
+  }
+
+  @Override
+  public ActorRules rules() {
+    return rules;
+  }
+
+  @Override
+  public Warnings warnings() {
+    return warnings;
+  }
+
+  @Override
+  public ActorCode codeFor(ActorSite actor) {
+    return new WorkerCode(actor);
+  }
+
+  @Override
+  public List<TaskCode> tasks() {
+    return rules.tasks().orElse(Map.of()).entrySet().stream()
+        .<TaskCode>map(task -> new WorkerTasks(name(), task.getKey(), task.getValue())).toList();
+  }
+
+  @Override
+  public String toString() {
+    return "the class of " + name();
+  }
+
+  private record WorkerCode(ActorSite home) implements ActorCode {
+    @Override
+    public CodeTurn prepare(Activation activation) {
+      return new WorkerTurn(home, activation);
+    }
+
+    @Override
+    public boolean keepsTime() {
+      return true;
+    }
+
+    @Override
+    public ContextInternal context() {
+      return home.clock().context();
+    }
+
+    @Override
+    public Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs) {
+      long nowMs = home.clock().nowMs();
+      long endMs = Math.min(deadlineMs, nowMs + LONGEST_CHECK_MS);
+      PromisedCall check = WorkerTurn.act(new ActorTurn(home.actorClass().name(), home.key(), StateCalls.MEND,
+          mended.version(), mended.state(), Map.of(), home.clock().wallMs()), Arguments.positional(), false, endMs,
+          null);
+      Promise<Value> answer = Promise.promise();
+      Clock.Timer limit = home.clock().after(Math.max(1, endMs - nowMs), () -> {
+        answer.tryFail("it took too long");
+        check.cancel();
+      });
+      check.answer().onComplete(answer::tryComplete, answer::tryFail);
+      home.host().deliver(check, false);
+      return Future.future(done -> answer.future().onComplete(over -> home.run(() -> {
+        limit.stop();
+        answer.future().recover(why -> Future.failedFuture(why instanceof Failed
+            ? StateMending.unfit(home, why.getMessage()) : unchecked(why.getMessage())))
+            .map(this::checked).onComplete(done);
+      })));
+    }
+
+    private ActorFact checked(Value answer) {
+      ActorOutcome<?> outcome = WorkerTurn.outcomeIn(answer);
+      ActorEffects converted = outcome.effects().filter(effects -> effects.state().isPresent())
+          .orElseThrow(() -> unchecked("it needs " + outcome.lacks().orElse("a worker that returns the state")));
+      return StateMending.requireStorable(home, new StateSet(converted.version(), converted.state().get()));
+    }
+
+    private Unavailable unchecked(String why) {
+      return new Unavailable("'" + home.name() + "' was not changed: no worker has checked the mended state (" + why
+          + "); start one that has the class, and try again");
+    }
+  }
+}

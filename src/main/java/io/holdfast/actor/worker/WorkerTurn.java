@@ -1,0 +1,411 @@
+package io.holdfast.actor.worker;
+
+import io.holdfast.actor.code.Activation;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.EntryEffects;
+import io.holdfast.actor.code.Outgoing;
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.Continuation;
+import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.ErrorCode;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.model.RequestResults;
+import io.holdfast.model.SortedParts;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TraceContext;
+import io.holdfast.model.TypeModel;
+import io.holdfast.system.Backoff;
+import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.ActorEffects.ActorPlan;
+import io.holdfast.types.pool.ActorEffects.NewEntries;
+import io.holdfast.types.pool.ActorEffects.NewReminder;
+import io.holdfast.types.pool.ActorEffects.NewTask;
+import io.holdfast.types.pool.ActorEffects.NextCall;
+import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorRules;
+import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
+import io.holdfast.types.pool.SharedPool;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.NoneValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One operation of an actor whose code is in workers. The pool gives the state and the call to a worker, whose answer
+ * becomes the {@link Effects}. Nothing has changed before these are committed, so any attempt may be repeated.
+ */
+final class WorkerTurn implements ActorCode.CodeTurn {
+  /** The type of the error, which has no stack, of a method that has lost too many workers. */
+  private static final String WORKERS_LOST = "RuntimeError";
+  private static final TypeModel POOL = TypeModel.of(SharedPool.class);
+  private static final OperationModel ACT = POOL.operation("act");
+  private static final OperationModel WORKER = POOL.operation("actor_worker");
+  private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
+  /** Before the label of one of Holdfast's errors that a method has raised. */
+  private static final String OWN_ERROR = "holdfast.";
+  /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
+  private static final String LACKS_READER = "code that can read";
+  private static final Backoff POOL_BACKOFF = new Backoff(20, 1_000);
+
+  private final ActorSite home;
+  private final String type;
+  private final Activation activation;
+  private final Call call;
+  private final Effects effects;
+  private final Long entriesToken; // null if the actor has none
+  private final Promise<Value> result = Promise.promise();
+  private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
+  private PromisedCall attempt; // this and the rest: on the loop of the actor
+  private long pauses;
+  private long nextLookMs;
+  private boolean isGivenUp; // its caller does not wait any more
+  private boolean isAbandoned;
+
+  WorkerTurn(ActorSite home, Activation activation) {
+    this.home = home;
+    this.activation = activation;
+    type = home.actorClass().name();
+    call = activation.call();
+    effects = activation.effects();
+    entriesToken = home.data().entries().isEmpty() ? null : home.newToken();
+  }
+
+  @Override
+  public Future<?> run() {
+    if (activation.operation().name().equals(Refusal.NOTICE) && activation.cause() != Activation.Cause.REFUSAL) {
+      throw new Denied("only the host calls " + call + "; call a method of the actor");
+    }
+    send();
+    call.onCancel(() -> home.run(() -> giveUp(new Cancelled(call + " was cancelled, and had no effect"))));
+    return result.future().recover(why -> isGivenUp ? untilWorkerIsDone().transform(done -> Future.failedFuture(why))
+        : Future.failedFuture(why)).compose(effects::settle);
+  }
+
+  @Override
+  public List<ActorFact> facts(Object returned) {
+    return effects.facts();
+  }
+
+  @Override
+  public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
+    return List.of(refusal.notice(home.name(), error, expected));
+  }
+
+  @Override
+  public boolean isHopeless(Failed failure) {
+    return failure.remoteStack().isEmpty() && failure.type().equals(WORKERS_LOST);
+  }
+
+  /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */
+  private void giveUp(HoldfastException why) {
+    if (!result.future().isComplete()) {
+      isGivenUp = true;
+      if (result.tryFail(why) && !isAbandoned) {
+        call.fail(why);
+      }
+    }
+  }
+
+  private Future<Value> untilWorkerIsDone() {
+    PromisedCall given = attempt;
+    given.cancel();
+    return given.answer().transform(over -> Future.future(done -> home.run(() -> {
+      if (isAbandoned) {
+        done.complete();
+      } else {
+        attempt = askForWorker(Value.none());
+        attempt.answer().onComplete(done);
+      }
+    })));
+  }
+
+  @Override
+  public void abandon() {
+    isAbandoned = true;
+    result.tryFail(new Cancelled(call + " was cancelled, and had no effect"));
+    attempt.cancel();
+  }
+
+  private PromisedCall askForWorker(Value wait) {
+    PromisedCall question = new PromisedCall(CallTarget.of(SharedPool.WORKERS), WORKER.name(),
+        Arguments.positional(Value.of(type), Value.of(home.key()), wait), Caller.anonymous());
+    home.host().deliver(question, false);
+    return question;
+  }
+
+  /** The pool is asked now and then, so the answer may be some seconds old. */
+  @Override
+  public boolean looksTaken(long ageMs) {
+    if (ageMs >= nextLookMs) {
+      nextLookMs = ageMs + Math.min(ageMs, LONGEST_LOOK_PAUSE_MS);
+      askForWorker(Value.of(0)).answer()
+          .onSuccess(name -> worker = name instanceof StringValue text ? " at the worker " + text.value() : "");
+    }
+    return !"".equals(worker);
+  }
+
+  @Override
+  public String where() {
+    String known = worker;
+    return known == null ? " at a worker" : known.isEmpty() ? ", which waits for a worker" : known;
+  }
+
+  private void send() {
+    if (!result.future().isComplete()) {
+      // Only so many reminders run at a time, so one that waited would hold up those of other types.
+      attempt = act(turn(), call.arguments(), activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
+          activation.origin());
+      attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
+      home.host().deliver(attempt, false);
+    }
+  }
+
+  /** The call of the pool that runs a turn. If it waits, then also for a worker that is not attached yet. */
+  static PromisedCall act(ActorTurn turn, Arguments given, boolean waits, long deadlineMs, Origin origin) {
+    List<Value> args = new ArrayList<>();
+    Map<Value, Value> named = new LinkedHashMap<>();
+    for (int i = 0; i < given.size(); i++) {
+      if (given.name(i) == null) {
+        args.add(given.value(i));
+      } else {
+        named.put(Value.of(given.name(i)), given.value(i));
+      }
+    }
+    return new PromisedCall(new CallData(CallTarget.of(SharedPool.WORKERS), ACT.name(),
+        Arguments.positional(JavaValues.toValue(turn), Value.list(args), new DictValue(named), Value.of(waits)),
+        Caller.anonymous(), deadlineMs, null, origin));
+  }
+
+  static ActorOutcome<?> outcomeIn(Value answer) {
+    return (ActorOutcome<?>) ACT.resultObject(answer);
+  }
+
+  private ActorTurn turn() {
+    ActorData data = home.data();
+    Map<String, Long> reminders = data.reminders().keySet().stream().map(effects::reminder).filter(Objects::nonNull)
+        .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
+    StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
+    return new ActorTurn(type, home.key(), activation.operation().name(), state.version(), state.state(), reminders,
+        home.clock().wallMs(), Optional.of(true).filter(yes -> activation.waitsForCode()),
+        home.actorClass().rules().timeLimitMs(),
+        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())
+            || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
+        Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
+        Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
+            stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys())))),
+        Optional.ofNullable(entriesToken));
+  }
+
+  @Override
+  public boolean readsWith(Value token) {
+    return token == null || entriesToken != null && token.equals(Value.of(entriesToken));
+  }
+
+  /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
+  static HoldfastException errorOf(Failed raised) {
+    return Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
+        .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised);
+  }
+
+  private void failed(HoldfastException why) {
+    long leftMs = call.deadlineMs() == Call.NO_DEADLINE ? Long.MAX_VALUE : call.deadlineMs() - home.clock().nowMs();
+    if (why instanceof Failed raised) {
+      result.tryFail(errorOf(raised));
+    } else if (why instanceof Timeout || leftMs <= 0) {
+      giveUp(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
+          + "'holdfast top' says if no worker offers the type " + type));
+    } else if (why instanceof TooLarge || why instanceof BadArguments) {
+      result.tryFail(why);
+    } else { // the pool is full, or is moving to the next leader
+      home.clock().after(Math.min(POOL_BACKOFF.pauseMs(pauses++), leftMs), this::send);
+    }
+  }
+
+  private void answered(Value answer) {
+    try {
+      ActorOutcome<?> outcome = outcomeIn(answer);
+      String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
+      home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
+      if (unfit != null) {
+        throw new Unavailable(call + " did not run: " + unfit);
+      }
+      outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
+      outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
+      result.tryComplete((Value) outcome.result());
+    } catch (RuntimeException refused) {
+      result.tryFail(refused);
+    }
+  }
+
+  private void note(ActorEffects wanted, List<ObjectCall> messages) {
+    List<NewEntries> ofEntries = changedEntries(wanted);
+    if (!ofEntries.isEmpty()) {
+      effects.mayUse(new EntryEffects(home, null, wanted.version(), false));
+    }
+    if (wanted.deleted()) {
+      effects.delete();
+    }
+    ofEntries.forEach(this::note);
+    wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state), SortedParts.NONE));
+    wanted.cancelled().forEach(effects::cancelReminder);
+    wanted.reminders().forEach(this::remind);
+    List<Outgoing> sent = new ArrayList<>(messages.size());
+    for (int i = 0; i < messages.size(); i++) {
+      if (wanted.toActors().get(i) && activation.cause() != Activation.Cause.REFUSAL) {
+        requireOperation(messages.get(i));
+      }
+      sent.add(effects.send(messages.get(i), wanted.toActors().get(i)));
+    }
+    wanted.cancelledTasks().ifPresent(names -> names.forEach(effects::cancelTask));
+    wanted.plans().ifPresent(plans -> plans.forEach(plan -> note(plan, sent)));
+  }
+
+  /** A worker of version 0.3 cannot decline entries that its class lacks, and could delete them unseen. */
+  private List<NewEntries> changedEntries(ActorEffects wanted) {
+    for (EntriesCounted stored : home.data().entries().values()) {
+      if (wanted.entries().isEmpty() && stored.version() >= wanted.version()) {
+        throw new Unavailable(call + " had no effect: its worker does not know the entries '" + stored.name() + "'; "
+            + "replace it with one whose class declares them");
+      }
+    }
+    return wanted.entries().orElse(List.of());
+  }
+
+  private void note(NewEntries changed) {
+    EntryEffects entries = effects.entries();
+    if (changed.cleared()) {
+      entries.clear(changed.name());
+    }
+    changed.removed().forEach(key -> entries.write(changed.name(), key, null));
+    for (List<Value> pair : changed.put()) {
+      if (pair.size() != 2 || pair.get(1) == NoneValue.NONE) {
+        throw new BadArguments("each of 'put' is a key and a value that is not null; correct the worker");
+      }
+      entries.write(changed.name(), pair.get(0), pair.get(1));
+    }
+  }
+
+  private void note(ActorPlan plan, List<Outgoing> sent) {
+    Outgoing outgoing = plan.task().map(this::task)
+        .or(() -> plan.message().filter(at -> at >= 0 && at < sent.size()).map(sent::get))
+        .orElseThrow(() -> new BadArguments("a plan has a task, or the position of a message; correct the worker"));
+    plan.then().map(this::continuation).ifPresent(outgoing::then);
+    plan.orElse().map(this::continuation).ifPresent(outgoing::orElse);
+    if (plan.dropped()) {
+      outgoing.drop();
+    }
+  }
+
+  /** Only one that workers have offered for this type: a worker's user must not reach the tasks of others. */
+  private Outgoing task(NewTask task) {
+    String name = ActorRules.nameOfTasks(type, task.function());
+    if (home.classes().tasks(name) == null) {
+      throw new Unavailable(call + " had no effect: " + ActorClasses.missingTasks(name));
+    }
+    Outgoing outgoing = effects.task(new ObjectCall(name, WorkerTasks.RUN, task.args()),
+        new TaskTerms(task.timeoutMs(), task.attempts(), task.firstPauseMs(), task.longestPauseMs(), 0));
+    task.name().ifPresent(given -> effects.name(outgoing, given));
+    return outgoing;
+  }
+
+  private Continuation continuation(NextCall next) {
+    requireOwn("a continuation", next.op());
+    return new Continuation(next.op(), next.args(), next.slot());
+  }
+
+  private void requireOwn(String what, String op) {
+    if (home.classes().lacks(type, op)) {
+      throw new BadArguments(what + " calls a method of its actor, and " + type + " has no '"
+          + HoldfastException.shortened(op) + "'; check the name");
+    }
+  }
+
+  private void remind(NewReminder reminder) {
+    ObjectCall own = new ObjectCall(home.name(), reminder.op(), reminder.args());
+    requireOwn("a reminder", own.op());
+    Arguments.of(own.args());
+    reminder.everyMs().ifPresentOrElse(ms -> effects.remindEvery(reminder.name(), reminder.atMs(), ms, own),
+        () -> effects.remind(reminder.name(), reminder.atMs(), 0, own));
+  }
+
+  /** A message waits for a class that has its operation. With a misspelled name, that would be for ever. */
+  private void requireOperation(ObjectCall message) {
+    ActorNames.key(message.object());
+    String target = ActorNames.type(home.requireClassOf(message.object(), activation.cause()));
+    if (home.classes().lacks(target, message.op())) {
+      String why = call + " had no effect: it sends '" + HoldfastException.shortened(message.op()) + "' to "
+          + message.object() + ", whose class has no such method; check the name, or run the class that has it";
+      throw activation.cause().isTriedAgain() ? new Unavailable(why) : new NoSuchOperation(why);
+    }
+  }
+
+  private StateSet storable(long version, DictValue state) {
+    if (version < 1 || !state.entries().keySet().stream().allMatch(StringValue.class::isInstance)) {
+      throw new BadArguments("a state has a version of 1 or more, and names as keys; correct the worker");
+    }
+    long bytes = 0;
+    long most = 0;
+    Value largest = null;
+    for (Map.Entry<Value, Value> part : state.entries().entrySet()) {
+      int size = sizeOf(part.getKey(), part.getValue());
+      largest = size > most ? part.getKey() : largest;
+      most = Math.max(most, size);
+      bytes += size;
+    }
+    if (bytes > StateModel.MOST_BYTES) {
+      throw new TooLarge("the state of '" + home.name() + "' has " + bytes + " bytes as JSON, most of them in the "
+          + "attribute " + largest + ", and the limit is " + StateModel.MOST_BYTES + "; keep less in one actor. The "
+          + "call had no effect");
+    }
+    return new StateSet(version, state);
+  }
+
+  private int sizeOf(Value name, Value part) {
+    try { // nested as deep as in a task, so that a worker can get what is stored
+      return ValueJson.toBytes(Value.list(Value.list(Value.list(Value.list(name, part))))).length;
+    } catch (RuntimeException e) {
+      throw new Failed("TypeError", "the attribute " + name + " of '" + home.name() + "' cannot be stored: "
+          + e.getMessage() + ". The call had no effect");
+    }
+  }
+}
