@@ -1,8 +1,8 @@
 package io.holdfast;
 
 import io.holdfast.cli.HoldfastCommand;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.error.MissingDependency;
+import io.holdfast.server.settings.Terminal;
 
 /** The {@code holdfast} command. */
 public final class Main {

@@ -26,6 +26,7 @@ class DependencyDirectionTest {
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
+        .layer("server").definedBy("io.holdfast.server..")
         .layer("demo").definedBy("io.holdfast.demo..")
         .layer("http").definedBy("io.holdfast.http..")
         .layer("bridge").definedBy("io.holdfast.bridge..")
@@ -49,24 +50,27 @@ class DependencyDirectionTest {
         .whereLayer("system").mayNotAccessAnyLayer()
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
+        .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("demo").mayOnlyBeAccessedByLayers("main", "cli")
-        .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli")
-        .whereLayer("bridge").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http")
-        .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "demo")
+        .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli", "server")
+        .whereLayer("bridge").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http")
+        .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo")
         .whereLayer("connection").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("pickle").mayOnlyBeAccessedByLayers("bridge", "python", "connection")
         .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo")
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
-        .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client")
-        .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "http", "bridge", "host")
-        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "host")
-        .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "demo", "python", "client", "host", "actor")
-        .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "demo", "http", "bridge", "python", "client",
-            "host", "actor", "types")
-        .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "http", "client", "host", "actor", "types",
-            "object")
-        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "demo", "host", "actor", "object")
+        .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
+            "client")
+        .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host")
+        .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
+            "actor")
+        .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
+            "client", "host", "actor", "types")
+        .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
+            "types", "object")
+        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(CLASSES);
   }

@@ -1,9 +1,9 @@
 package io.holdfast.cli;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.cli.serve.ServeCommand;
-import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamTokenizer;

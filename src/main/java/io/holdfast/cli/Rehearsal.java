@@ -1,6 +1,5 @@
 package io.holdfast.cli;
 
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.Host;
@@ -8,6 +7,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets a Vert.x instance join a cluster. The links between hosts, and the event bus, use TLS with a key that all nodes
  * derive from the secret of the cluster. Hazelcast makes one event bus of the nodes, so this needs {@code
- * io.vertx:vertx-hazelcast}, an optional dependency of Holdfast.
+ * io.vertx:vertx-hazelcast}, which {@code io.holdfast:holdfast-host} brings.
  *
  * <p>Start the JVM with {@code -Dio.netty.jfr.enabled=false}; without it the first message to another node can stall an
  * event loop for seconds. Netty reads this property when its classes load, so set it on the command line. Also set

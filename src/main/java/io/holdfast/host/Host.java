@@ -32,16 +32,13 @@ import io.holdfast.host.routing.ObjectsAddress;
 import io.holdfast.host.routing.Router;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
-import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Journal;
-import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
-import io.holdfast.model.RecordForm;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
@@ -54,19 +51,16 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.History;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
-import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
-import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -74,10 +68,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -91,7 +83,7 @@ import org.slf4j.LoggerFactory;
  * hosts. A Vert.x instance has at most one host, which stops when the instance is closed. Thread-safe.
  *
  * <p>To use objects from Java, connect a client ({@code SharedObjects}). To let other processes in,
- * start a bridge or a python entrance on the host.
+ * start a bridge or a python entrance on the host. A {@code HostVerticle} starts a host with its listeners.
  *
  * <pre>{@code
  * Host.start(vertx, new HostOptions().addType(ObjectType.of(ThermostatObject.class)))
@@ -103,15 +95,10 @@ public final class Host implements Shareable {
   private static final String SHARED_MAP = "io.holdfast.host";
   /** The share of the maximum heap above which objects may not grow. */
   private static final int HEAP_PERCENT = 90;
-  /** Of the greatest heap: with more than that in use after a collection it is time to drop what can be spared. */
-  private static final int LIVE_PERCENT = 80;
   /** Of the most objects: with more than that it is time to drop what can be spared. */
   private static final int FULL_PERCENT = 90;
-  /** How long a garbage collection waits for what is being dropped before it. */
-  private static final long RELIEF_MS = 1_000;
   /** How long a stop waits for the next owner. The other hosts may be stopping, too. */
   private static final long LONGEST_HAND_OVER_MS = 10_000;
-  private static final long SAY_AFTER_MS = 3_000;
 
   /** Drops objects when the host is short of memory. */
   public interface Relief {
@@ -152,7 +139,7 @@ public final class Host implements Shareable {
   private final Partitions partitions;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
-  private final List<Relief> reliefs = new CopyOnWriteArrayList<>();
+  private final MemoryRelief reliefs = new MemoryRelief();
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
@@ -184,7 +171,11 @@ public final class Host implements Shareable {
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors, this::servicesOf);
     objects.setQuotas(options.getQuotas());
     actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
-    stopWatchingClasses = actors.classes().whenChanged(() -> actors.classes().models().forEach(types::notePlanning));
+    Runnable warnOfMemory = HostStart.memoryWarning(options, directory, actors, ready.future());
+    stopWatchingClasses = actors.classes().whenChanged(() -> {
+      actors.classes().models().forEach(types::notePlanning);
+      warnOfMemory.run();
+    });
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
     partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors, ledgers), shared, directory);
     if (journal.durable()) {
@@ -281,7 +272,7 @@ public final class Host implements Shareable {
     actors.offered().look();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
-      relieve(true);
+      reliefs.relieve(true);
     }
   }
 
@@ -305,21 +296,7 @@ public final class Host implements Shareable {
   }
 
   private Future<?> collectGarbage() {
-    Future<?> unloaded = actors.onEach(ActorTable::unloadAll);
-    Future<?> relieved = Future.join(unloaded, relieve(false));
-    return relieved.timeout(RELIEF_MS, TimeUnit.MILLISECONDS).eventually(() -> OwnThreads.HOST.run(vertx, () -> {
-      System.gc();
-      return null;
-    })).onComplete(done -> {
-      Runtime jvm = Runtime.getRuntime();
-      if (jvm.totalMemory() - jvm.freeMemory() > jvm.maxMemory() / 100 * LIVE_PERCENT) {
-        relieve(true);
-      }
-    });
-  }
-
-  private Future<?> relieve(boolean isShort) {
-    return Future.join(reliefs.stream().map(relief -> relief.relieve(isShort)).toList());
+    return reliefs.collectGarbage(vertx, actors);
   }
 
   /**
@@ -335,7 +312,8 @@ public final class Host implements Shareable {
    */
   public static Future<Host> start(Vertx vertx, HostOptions options) {
     HostOptions own = new HostOptions(options);
-    Supplier<Future<Host>> start = () -> start(vertx, own, host -> host.sayIfItWaits(""));
+    Supplier<Future<Host>> start = () -> start(vertx, own,
+        host -> HostStart.sayIfItWaits(host.directory, host.clock, host.ready.future(), ""));
     ContextInternal verticle = VerticleHosts.current(vertx);
     return verticle == null ? start.get() : VerticleHosts.start(verticle, own, start);
   }
@@ -356,21 +334,6 @@ public final class Host implements Shareable {
     });
   }
 
-  /** A host of a cluster may wait for others for ever. @param before what it has said last */
-  private void sayIfItWaits(String before) {
-    if (directory instanceof ClusterDirectory cluster) {
-      clock.after(SAY_AFTER_MS, () -> {
-        if (!ready.future().isComplete()) {
-          String now = cluster.awaited();
-          if (!now.equals(before)) {
-            log.warn("this host has not started yet. {}", now);
-          }
-          sayIfItWaits(now);
-        }
-      });
-    }
-  }
-
   /** As above. @param starting gets the host while it reads its journal or waits for its cluster, if it gets so far */
   @ApiStatus.Internal
   public static Future<Host> start(Vertx vertx, HostOptions options, Consumer<Host> starting) {
@@ -384,41 +347,12 @@ public final class Host implements Shareable {
   @ApiStatus.Internal
   public static Future<Host> start(Vertx vertx, HostOptions options, Consumer<Host> starting, Platform platform) {
     HostOptions own = new HostOptions(options);
-    if (platform.network().isPresent() && (own.getData() != null || own.getJournal() instanceof DiskJournal)) {
-      return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
-          + "DiskJournal would belong to it alone"));
-    }
-    return offEventLoop(vertx, () -> prepare(own)).compose(types -> {
+    return HostStart.prepare(vertx, own, platform).compose(types -> {
       Host host = new Host(vertx, own, options.getData(), types, platform);
       Future<Host> started = host.begin().onComplete(host.ready);
       starting.accept(host);
       return started;
     });
-  }
-
-  private static <T> Future<T> offEventLoop(Vertx vertx, Callable<T> task) {
-    if (Context.isOnEventLoopThread()) {
-      return OwnThreads.HOST.run(vertx, task);
-    }
-    try {
-      return Future.succeededFuture(task.call());
-    } catch (Exception e) {
-      return Future.failedFuture(e);
-    }
-  }
-
-  /** Does what takes long: reads the declarations of all types, then opens the journal. */
-  private static KnownTypes prepare(HostOptions options) throws IllegalAccessException {
-    RecordForm.configured(); // refuses an invalid setting before any call depends on it
-    MethodHandles.lookup().ensureInitialized(HostService.class);
-    MethodHandles.lookup().ensureInitialized(StandIns.class);
-    KnownTypes types = new KnownTypes(options.getTypes());
-    if (options.getData() != null) {
-      Path directory = options.getData().resolve("journal");
-      options.setJournal(DiskJournal.open(new JournalOptions(directory),
-          DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { })));
-    }
-    return types;
   }
 
   private Future<Host> begin() {
@@ -813,8 +747,7 @@ public final class Host implements Shareable {
    * @return run it to end that
    */
   public Runnable whenShort(Relief relief) {
-    reliefs.add(relief);
-    return () -> reliefs.remove(relief);
+    return reliefs.add(relief);
   }
 
   /** What the object of that name is, if it lives here; it is not called for that. */
@@ -855,6 +788,18 @@ public final class Host implements Shareable {
     return stopped;
   }
 
+  /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */
+  @ApiStatus.Internal
+  public Future<Void> handOverInTime() {
+    return router.isClosed() ? Future.succeededFuture() : clock.atMost(LONGEST_HAND_OVER_MS, handOver());
+  }
+
+  /** Leaves it to the caller to stop this host when Vert.x closes, so that its listeners can stop first. */
+  @ApiStatus.Internal
+  public void ignoreCloseOfVertx() {
+    ((VertxInternal) vertx).removeCloseHook(closeHook);
+  }
+
   private Future<Void> end() {
     vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).removeIfPresent(SHARED_MAP, this);
     HoldfastException reason = new Unavailable("the host is stopping; connect to another or try again later");
@@ -862,7 +807,7 @@ public final class Host implements Shareable {
         .runEach(chores, Clock.Timer::stop)
         .run(stopWatchingClasses)
         .run(ledgers::sweep) // the journal learns what clients have confirmed since the last one
-        .await(() -> clock.atMost(LONGEST_HAND_OVER_MS, handOver())) // else the others elect one
+        .await(this::handOverInTime)
         .run(router::close)
         .await(address::close)
         .await(() -> actors.end(reason))
@@ -870,7 +815,7 @@ public final class Host implements Shareable {
         .await(journal::close)
         .await(directory::close)
         .await(partitions::close)
-        .run(() -> ((VertxInternal) vertx).removeCloseHook(closeHook))
+        .run(this::ignoreCloseOfVertx)
         .done().onFailure(e -> log.warn("A step of the host's stop has failed; all other steps were taken: {}",
             e.toString())).otherwiseEmpty();
   }

@@ -48,6 +48,7 @@ public final class HostOptions {
   private final List<ObjectType> added = new ArrayList<>();
   private Path data;
   private Journal journal = new MemoryJournal();
+  private boolean hasChosenJournal;
   private ObjectLimits limits = new ObjectLimits();
   private List<Quota> quotas = List.of();
   private Supplier<Future<List<String>>> reload = () -> Future.failedFuture(new BadArguments(
@@ -72,6 +73,7 @@ public final class HostOptions {
     added.addAll(other.added);
     data = other.data;
     journal = other.journal;
+    hasChosenJournal = other.hasChosenJournal;
     limits = new ObjectLimits(other.limits);
     quotas = other.quotas;
     reload = other.reload;
@@ -110,11 +112,11 @@ public final class HostOptions {
 
   /**
    * Keeps objects with a name in this directory, so they are there again after a restart. {@code holdfast serve --data}
-   * uses the same files. Needs {@code org.apache.ratis:ratis-server} and {@code ratis-metrics-default}. By default
+   * uses the same files. Needs the dependency {@code io.holdfast:holdfast-host}. By default
    * objects live in memory.
    *
    * <p>The host opens the directory when it starts, and closes it when it stops. Replaces {@link #setJournal}, which
-   * has more options. A host in a cluster needs a {@code ClusterJournal} instead.
+   * has more options. For a durable host in a cluster, deploy a {@code HostVerticle} instead.
    */
   public HostOptions setData(Path data) {
     this.data = Objects.requireNonNull(data, "data");
@@ -126,11 +128,19 @@ public final class HostOptions {
     return journal;
   }
 
-  /** Sets where the changes of objects are written. For the usual case there is {@link #setData}. */
+  /**
+   * Sets where the changes of objects are written. For the usual case there is {@link #setData}. Give a {@link
+   * MemoryJournal} to run actors in memory without a warning.
+   */
   public HostOptions setJournal(Journal journal) {
     this.journal = journal;
+    hasChosenJournal = true;
     data = null;
     return this;
+  }
+
+  boolean hasChosenJournal() {
+    return hasChosenJournal;
   }
 
   public ObjectLimits getLimits() {

@@ -17,6 +17,7 @@ import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -34,15 +35,26 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
   }
 
   /** That of a real machine. */
-  static Platform of(Vertx vertx, Journal journal) {
+  public static Platform of(Vertx vertx, Journal journal) {
     VertxInternal internal = (VertxInternal) vertx;
     // Without a cluster, Hazelcast may be missing: it is optional.
     boolean hasLinks = vertx.isClustered() && Cluster.hasLinks(vertx);
     Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(internal.createEventLoopContext());
+    return real(clock, hasLinks ? Optional.of(withLinks(internal, journal))
+        : vertx.isClustered() ? onEventBus(internal) : Optional.empty());
+  }
+
+  /** That of a host in a cluster whose Vert.x instance the application has made, with or without a cluster manager. */
+  public static Platform withLinksOnly(CoreThread core, ClusterOptions options, Journal journal) {
+    String nodeId = UUID.randomUUID().toString();
+    ClusterNetwork network = new ClusterNetwork(core, options, nodeId,
+        journal instanceof ClusterJournal log ? log : null);
+    return real(core, Optional.of(new Network(nodeId, network.members(), network)));
+  }
+
+  private static Platform real(Scheduler clock, Optional<Network> network) {
     Runtime jvm = Runtime.getRuntime();
-    return new Platform(clock, new SecureRandom(), () -> jvm.totalMemory() - jvm.freeMemory(),
-        hasLinks ? Optional.of(withLinks(internal, journal))
-            : vertx.isClustered() ? onEventBus(internal) : Optional.empty());
+    return new Platform(clock, new SecureRandom(), () -> jvm.totalMemory() - jvm.freeMemory(), network);
   }
 
   private static Network withLinks(VertxInternal vertx, Journal journal) {

@@ -7,12 +7,14 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Starts the host for verticles. They share one, and it belongs to none of them: Vert.x would end its timers and its
  * addresses with the verticle that has started it. Thread-safe.
  */
-final class VerticleHosts implements Shareable {
+@ApiStatus.Internal
+public final class VerticleHosts implements Shareable {
   private static final String SHARED_MAP = "io.holdfast.starts";
 
   private Future<?> latest = Future.succeededFuture(); // guarded by this
@@ -28,8 +30,7 @@ final class VerticleHosts implements Shareable {
     VertxInternal vertx = verticle.owner();
     Promise<Host> started = verticle.promise();
     Promise<Void> over = Promise.promise();
-    Future<?> before = vertx.sharedData().<String, VerticleHosts>getLocalMap(SHARED_MAP)
-        .computeIfAbsent(SHARED_MAP, first -> new VerticleHosts()).after(over.future());
+    Future<?> before = takeTurn(vertx, over.future());
     before.onComplete(free -> vertx.createEventLoopContext().runOnContext(ofNoVerticle ->
         Future.succeededFuture().compose(now -> Host.of(vertx).map(host -> host.sharedWith(options)).orElseGet(start))
             .onComplete(done -> {
@@ -37,6 +38,12 @@ final class VerticleHosts implements Shareable {
               started.handle(done);
             })));
     return started.future();
+  }
+
+  /** Lets later starts by verticles wait until {@code over} is complete. Completes when the earlier ones are over. */
+  public static Future<?> takeTurn(Vertx vertx, Future<?> over) {
+    return vertx.sharedData().<String, VerticleHosts>getLocalMap(SHARED_MAP)
+        .computeIfAbsent(SHARED_MAP, first -> new VerticleHosts()).after(over);
   }
 
   /** One start follows the other, or two would open the same journal. @return the one before */

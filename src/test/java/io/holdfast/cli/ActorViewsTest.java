@@ -13,15 +13,15 @@ import io.holdfast.actor.Shop.Cart;
 import io.holdfast.actor.Shop.CartActor;
 import io.holdfast.actor.Shop.Stock;
 import io.holdfast.actor.Shop.StockActor;
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.DeployedClasses;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Overview.Thresholds;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.DeployedClasses;
+import io.holdfast.server.settings.ExitCode;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -148,7 +148,8 @@ class ActorViewsTest {
   }
 
   private static Actors tasks(Actors before, String text) {
-    return new DeployedClasses(List.of(), "--classpath", null).tasks(before, text, "--tasks");
+    return new DeployedClasses(List.of(), "--classpath", null, ActorViewsTest.class.getClassLoader())
+        .tasks(before, text, "--tasks");
   }
 
   @Test

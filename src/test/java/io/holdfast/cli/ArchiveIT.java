@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -3,13 +3,13 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cli.settings.ClusterSettings;
-import io.holdfast.cli.settings.OtherKeys;
-import io.holdfast.cli.settings.Setting;
-import io.holdfast.cli.settings.Settings;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.server.settings.ClusterSettings;
+import io.holdfast.server.settings.OtherKeys;
+import io.holdfast.server.settings.Setting;
+import io.holdfast.server.settings.Settings;
+import io.holdfast.server.settings.Terminal;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

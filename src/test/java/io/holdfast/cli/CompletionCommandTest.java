@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.server.settings.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,14 +3,14 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.holdfast.cli.settings.Endpoint;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.server.settings.Endpoint;
+import io.holdfast.server.settings.ExitCode;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;

@@ -3,11 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.cli.settings.FormerLimits;
-import io.holdfast.cli.settings.Settings;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.python.PythonOptions;
+import io.holdfast.server.settings.FormerLimits;
+import io.holdfast.server.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.settings.ArgumentText;
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.Declaration;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
+import io.holdfast.server.settings.ArgumentText;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.Declaration;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonArray;

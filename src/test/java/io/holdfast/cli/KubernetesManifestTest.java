@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.serve.ServeCommand;
-import io.holdfast.cli.settings.Endpoint;
 import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.server.settings.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

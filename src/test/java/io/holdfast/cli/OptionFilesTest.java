@@ -2,7 +2,7 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

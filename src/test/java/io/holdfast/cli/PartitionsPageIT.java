@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
@@ -14,6 +13,7 @@ import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.DictValue;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.settings.Endpoint;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
@@ -17,6 +15,8 @@ import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.server.settings.Endpoint;
+import io.holdfast.server.settings.ExitCode;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;

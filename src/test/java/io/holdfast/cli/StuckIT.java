@@ -2,11 +2,11 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.settings.AuthKey;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.server.settings.AuthKey;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.cli.terminal.ExitCode;
+import io.holdfast.server.settings.ExitCode;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class UsageTest {
       "--declare|jobs=queue,maxsize|option=value",
       "--declare|jobs=queue,maxsize=1,maxsize=2|once",
       "--deploy|bob=com.example.Employee|--classpath",
-      "--deploy|bob=io.holdfast.cli.settings.Setting|cannot be shared",
+      "--deploy|bob=io.holdfast.server.settings.Setting|cannot be shared",
       "--classpath|nowhere.jar|jars and directories",
       "--config|nowhere.json|conf/holdfast.json",
       "--authkey-file|nowhere.key|holds the key",

@@ -1,15 +1,15 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.settings.ArgumentText;
-import io.holdfast.cli.settings.Declaration;
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.Arguments;
+import io.holdfast.server.settings.ArgumentText;
+import io.holdfast.server.settings.Declaration;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;

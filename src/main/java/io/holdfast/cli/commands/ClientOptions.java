@@ -1,18 +1,18 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.Endpoint;
-import io.holdfast.cli.terminal.CommandLoop;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.NoConnection;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.CommandLoop;
+import io.holdfast.server.settings.Endpoint;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

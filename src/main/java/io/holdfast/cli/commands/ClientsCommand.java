@@ -1,13 +1,13 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Client;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

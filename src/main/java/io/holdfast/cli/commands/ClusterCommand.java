@@ -1,10 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.TextTable;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
@@ -15,6 +12,9 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

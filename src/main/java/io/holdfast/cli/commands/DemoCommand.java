@@ -1,10 +1,10 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.demo.Demo;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;

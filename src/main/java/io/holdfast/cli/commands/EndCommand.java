@@ -1,12 +1,12 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.HostOperations.EndedSession;
 import io.holdfast.overview.InUse;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,6 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.NoConnection;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.backup.JournalExport;
@@ -16,6 +12,10 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.object.ObjectType;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.system.DurableFiles;
 import io.holdfast.system.WorkDirectory;
 import io.vertx.core.Future;

@@ -3,15 +3,8 @@ package io.holdfast.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.actor.store.StoredActor;
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.Declaration;
-import io.holdfast.cli.settings.DeployedClasses;
-import io.holdfast.cli.settings.PrivateFiles;
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.ReadingProgress;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.backup.NumberFloor;
@@ -30,6 +23,13 @@ import io.holdfast.journal.tools.JournalInspection;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.Declaration;
+import io.holdfast.server.settings.DeployedClasses;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.PrivateFiles;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -187,7 +187,7 @@ public final class JournalCommand implements CliCommand {
     private List<String> classpath = List.of();
 
     final List<ObjectType> types(Terminal terminal) {
-      DeployedClasses classes = new DeployedClasses(classpath, "--classpath", terminal);
+      DeployedClasses classes = new DeployedClasses(classpath, "--classpath", terminal, getClass().getClassLoader());
       List<ObjectType> types = new ArrayList<>(BuiltInTypes.all());
       for (String text : deploy) {
         types.add(classes.type(Declaration.parse(text, "CLASS", "--deploy")));

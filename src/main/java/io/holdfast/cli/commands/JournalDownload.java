@@ -1,9 +1,9 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.Backup;
 import io.holdfast.host.HostOperations.BackupFile;
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,10 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.StopSignal;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
@@ -12,6 +9,9 @@ import io.holdfast.client.WatchEvent;
 import io.holdfast.client.WatchEvent.Changed;
 import io.holdfast.client.WatchEvent.Fact;
 import io.holdfast.client.WatchEvent.Gap;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;

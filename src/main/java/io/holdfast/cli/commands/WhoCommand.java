@@ -1,8 +1,6 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
 import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
@@ -11,6 +9,8 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Who;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;

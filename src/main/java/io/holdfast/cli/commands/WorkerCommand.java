@@ -1,13 +1,13 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.Endpoint;
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
 import io.holdfast.cli.terminal.StopSignal;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.Endpoint;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.holdfast.system.WorkDirectory;
 import io.vertx.core.Future;
 import java.io.IOException;

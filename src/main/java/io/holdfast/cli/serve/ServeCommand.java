@@ -2,19 +2,19 @@ package io.holdfast.cli.serve;
 
 import io.holdfast.access.BadUsersFile;
 import io.holdfast.access.NamePattern;
-import io.holdfast.cli.settings.AuthKey;
-import io.holdfast.cli.settings.JsonLog;
-import io.holdfast.cli.settings.Setting;
-import io.holdfast.cli.settings.Settings;
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.ExitCode;
-import io.holdfast.cli.terminal.Terminal;
-import io.holdfast.cli.terminal.UsageException;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.model.Names;
 import io.holdfast.model.RecordForm;
+import io.holdfast.server.ServeInput;
+import io.holdfast.server.settings.AuthKey;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Setting;
+import io.holdfast.server.settings.Settings;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -182,7 +182,7 @@ public final class ServeCommand implements CliCommand {
       terminal.out().println("the configuration is good");
       return Future.succeededFuture(ExitCode.OK);
     }
-    return Server.run(settings, () -> settings(terminal), removed, JsonLog.apply(settings, terminal));
+    return new ServeProcess(() -> settings(terminal), removed, JsonLog.apply(settings, terminal)).run(settings);
   }
 
   private static NamePattern pattern(String name, boolean shared) {

@@ -1,6 +1,6 @@
 package io.holdfast.cli.serve;
 
-import io.holdfast.cli.terminal.Terminal;
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;

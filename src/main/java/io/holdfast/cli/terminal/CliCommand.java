@@ -1,5 +1,6 @@
 package io.holdfast.cli.terminal;
 
+import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
 import org.jetbrains.annotations.ApiStatus;
 

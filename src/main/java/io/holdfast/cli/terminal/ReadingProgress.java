@@ -1,7 +1,7 @@
 package io.holdfast.cli.terminal;
 
 import io.holdfast.journal.ReplayProgress;
-import io.holdfast.overview.Ages;
+import io.holdfast.server.settings.Terminal;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -35,12 +35,7 @@ public final class ReadingProgress implements LongConsumer {
     if (now >= nextMs) {
       nextMs = now + TELL_EVERY_MS;
       terminal.say("read " + (read >> 20) + " of " + (total >> 20) + " MB"
-          + left(ReplayProgress.secondsLeft(read, total, now - beganMs)));
+          + Terminal.timeLeft(ReplayProgress.secondsLeft(read, total, now - beganMs)));
     }
-  }
-
-  /** An estimate as the end of a sentence; nothing if there is none. */
-  public static String left(long seconds) {
-    return seconds < 0 ? "" : ", about " + Ages.text(seconds * 1000) + " left";
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.cli.terminal;
 
+import io.holdfast.server.settings.ExitCode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -208,7 +208,8 @@ public final class ClusterDirectory implements Directory {
           .orElse("It waits until it has " + (layout().isDivided() ? "its partitions." : "all objects."));
     }
     return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
-        ? "Call Host.start on any node, before SharedObjects.connect there."
+        ? "Call Host.start on any node, before SharedObjects.connect there. If the other nodes have a HostVerticle, "
+            + "deploy one on this node, too."
         : "Start one with 'holdfast serve --cluster', with the same secret and addresses.");
   }
 

@@ -27,6 +27,7 @@ public record NodeTraits(Map<String, String> attributes) {
   private static final String PROTOCOL = "holdfast.protocol";
   private static final String LEAST_PROTOCOL = "holdfast.protocol.least";
   private static final String LINKS = "holdfast.links";
+  private static final String LINKS_ONLY = "holdfast.links.only";
 
   /** Those of this node. */
   public static NodeTraits of(ClusterOptions options) {
@@ -42,6 +43,17 @@ public record NodeTraits(Map<String, String> attributes) {
       }
     });
     return new NodeTraits(attributes);
+  }
+
+  /** These traits for a node that does not join the Hazelcast cluster of the other hosts. */
+  public NodeTraits withLinksOnly() {
+    Map<String, String> all = new TreeMap<>(attributes);
+    all.put(LINKS_ONLY, "1");
+    return new NodeTraits(all);
+  }
+
+  public boolean hasLinksOnly() {
+    return attributes.containsKey(LINKS_ONLY);
   }
 
   private static String key(String prefix, String what) {

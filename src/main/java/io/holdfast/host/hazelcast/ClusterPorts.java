@@ -82,7 +82,7 @@ public enum ClusterPorts {
    * Keeps the port of Hazelcast until it joins, so that a second host with the same address fails at its start. Whoever
    * connects meanwhile is refused. Blocks.
    */
-  static Closeable hold(ClusterOptions options) throws IOException {
+  public static Closeable hold(ClusterOptions options) throws IOException {
     InetSocketAddress address = new InetSocketAddress(options.getHost(), options.getPort());
     try (ServerSocket trial = new ServerSocket()) {
       trial.bind(address);

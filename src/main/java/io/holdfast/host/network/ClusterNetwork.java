@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  * How a node with a secret finds and reaches the others: on its {@link Links}, and on the event bus if there is no
  * link. That is so for hosts of versions 0.2 and 0.3, for two nodes of which neither has a log, and for a moment when
  * Hazelcast has found a voter that no address led to. Runs on the core's thread, but for what the interfaces allow.
+ *
+ * <p>On a Vert.x instance that the application has made, a node has only its links. That event bus does not know the
+ * cluster's secret, so it carries nothing between hosts but the addresses of {@link BusDiscovery}.
  */
 @ApiStatus.Internal
 public final class ClusterNetwork implements Transport {
@@ -54,7 +57,8 @@ public final class ClusterNetwork implements Transport {
   private final CoreThread clock;
   private final Scheduler busThread; // one of Vert.x, on which the event bus can open connections
   private final ClusterOptions options;
-  private final HazelcastMember hazelcast;
+  private final HazelcastMember hazelcast; // null if this node has only links
+  private final BusDiscovery discovery; // null unless the application has a clustered event bus of its own
   private final ClusterJournal journal; // null if this node has no log
   private final String nodeId;
   private final String address;
@@ -75,15 +79,27 @@ public final class ClusterNetwork implements Transport {
 
   /** @param journal null if this node has no log */
   public ClusterNetwork(VertxInternal vertx, HazelcastMember hazelcast, ClusterJournal journal) {
-    this.hazelcast = hazelcast;
+    this(CoreThread.of(vertx), hazelcast.options(), hazelcast.getNodeId(), journal, hazelcast);
+  }
+
+  /** The network of a node that has only links. */
+  public ClusterNetwork(CoreThread clock, ClusterOptions options, String nodeId, ClusterJournal journal) {
+    this(clock, options, nodeId, journal, null);
+  }
+
+  private ClusterNetwork(CoreThread clock, ClusterOptions options, String nodeId, ClusterJournal journal,
+      HazelcastMember hazelcast) {
+    this.clock = clock;
+    this.options = options;
+    this.nodeId = nodeId;
     this.journal = journal;
-    clock = CoreThread.of(vertx);
-    busThread = new ContextClock(vertx.createEventLoopContext());
-    options = hazelcast.options();
-    nodeId = hazelcast.getNodeId();
-    address = hazelcast.address();
+    this.hazelcast = hazelcast;
+    busThread = new ContextClock(clock.vertx.createEventLoopContext());
+    address = hazelcast == null ? options.getHost() + ":" + options.getPort() : hazelcast.address();
     places = new Places(options);
-    bus = new BusTransport(vertx, nodeId);
+    discovery = hazelcast == null && clock.vertx.isClustered()
+        ? new BusDiscovery(clock, busThread, options.getName(), places) : null;
+    bus = new BusTransport(clock.vertx, nodeId);
     watch = new BusWatch(clock::nowMs);
   }
 
@@ -95,7 +111,7 @@ public final class ClusterNetwork implements Transport {
   public Future<Void> listen(BiConsumer<String, Buffer> next) {
     boolean isFirst = receiver == null;
     receiver = next;
-    Future<Void> registered = onBusThread(() ->
+    Future<Void> registered = hazelcast == null ? Future.succeededFuture() : onBusThread(() ->
         bus.listen((node, message) -> clock.run(() -> receivedOnBus(node, message))));
     return !isFirst ? registered : clock.blocking(this::makeLinks).compose(made -> {
       open(made);
@@ -112,7 +128,7 @@ public final class ClusterNetwork implements Transport {
         + address.substring(address.lastIndexOf(':'));
     Greeting own = new Greeting(nodeId, UUID.randomUUID().toString(), address, numeric,
         journal == null ? "" : journal.host() + ":" + journal.port(), journal == null ? "" : journal.id(),
-        NodeTraits.of(options));
+        hazelcast == null ? NodeTraits.of(options).withLinksOnly() : NodeTraits.of(options));
     return new Links(clock, clock::nowMs, own, new LinkSocket.Tls(options.getIdentity().sslContext(),
         OwnThreads.HOST.executor()), places, MOST_BYTES, new Events());
   }
@@ -129,14 +145,22 @@ public final class ClusterNetwork implements Transport {
         stored.stream().skip(1).forEach(line -> places.hear(line, clock.nowMs()));
       }
     }
+    if (hazelcast != null) {
+      listenToHazelcast();
+    } else if (discovery != null) {
+      discovery.open(journal == null ? "" : made.ownPlace());
+    }
+    ticker = clock.every(Links.TICK_MS, this::tick);
+    made.dial();
+  }
+
+  private void listenToHazelcast() {
     hazelcast.joined().onSuccess(member -> clock.run(() -> {
       if (!isClosed) {
         members = new ClusterMembers(clock.vertx, member);
         members.listen(() -> changed.run()).onComplete(listening -> changed.run());
       }
     }));
-    ticker = clock.every(Links.TICK_MS, this::tick);
-    made.dial();
   }
 
   /** A copy of the data directory that is started elsewhere must not look for the hosts of the original. */
@@ -146,6 +170,19 @@ public final class ClusterNetwork implements Transport {
 
   private void tick() {
     links.tick(members != null && members.hasFormer());
+    if (hazelcast != null) {
+      watchHazelcast();
+    } else if (discovery != null) {
+      discovery.tick(links.nodes().isEmpty());
+    }
+    List<String> heard = Stream.concat(Stream.of(whoStores()), places.heard().stream()).toList();
+    if (journal != null && heard.size() > 1 && !heard.equals(stored)) {
+      stored = heard;
+      journal.note(Note.HOSTS, heard).onFailure(e -> log.debug("the addresses of the hosts were not stored", e));
+    }
+  }
+
+  private void watchHazelcast() {
     if (++ticks >= (links.isAlone() ? TICKS_ALONE : TICKS_TO_HAZELCAST) || options.getFile() != null
         || links.hasHeardOfFormer()) {
       hazelcast.begin();
@@ -153,13 +190,8 @@ public final class ClusterNetwork implements Transport {
     List<String> found = members == null ? List.of() : members.nodes();
     onBus.retainAll(found);
     watch.look(hazelcast.trouble().or(() -> links.nodes().stream().filter(node -> members != null
-        && !found.contains(node)).map(links::to).findFirst().map(link -> "it does not reach the host at "
-        + link.other.address())));
-    List<String> heard = Stream.concat(Stream.of(whoStores()), places.heard().stream()).toList();
-    if (journal != null && heard.size() > 1 && !heard.equals(stored)) {
-      stored = heard;
-      journal.note(Note.HOSTS, heard).onFailure(e -> log.debug("the addresses of the hosts were not stored", e));
-    }
+        && !found.contains(node)).map(links::to).filter(link -> !link.other.traits().hasLinksOnly()).findFirst()
+        .map(link -> "it does not reach the host at " + link.other.address())));
   }
 
   @Override
@@ -168,7 +200,7 @@ public final class ClusterNetwork implements Transport {
     Throwable why = link == null ? gone.get(node) : null;
     if (link != null) {
       return links.send(link, message);
-    } else if (why != null || hazelcast.getHazelcastInstance() == null) {
+    } else if (why != null || hazelcast == null || hazelcast.getHazelcastInstance() == null) {
       return Future.failedFuture(why != null ? why : new IOException("there is no link to it"));
     }
     onBus.add(node);
@@ -205,6 +237,7 @@ public final class ClusterNetwork implements Transport {
     isClosed = true;
     return new StopSteps().run(() -> ticker.stop()).run(() -> Optional.ofNullable(links).ifPresent(Links::close))
         .await(() -> onBusThread(bus::close))
+        .await(() -> discovery == null ? Future.succeededFuture() : discovery.close())
         .await(() -> members == null ? Future.succeededFuture() : members.close().otherwiseEmpty()).done();
   }
 
@@ -248,12 +281,15 @@ public final class ClusterNetwork implements Transport {
     @Override
     public boolean hasSearched() {
       return links != null && links.hasTriedAll()
-          && (members != null || !hazelcast.joined().succeeded() && !links.hasHeardOfFormer());
+          && (hazelcast == null || members != null || !hazelcast.joined().succeeded() && !links.hasHeardOfFormer());
     }
 
     /** A host that has not answered may have another port for its log, or an earlier version. */
     @Override
     public boolean hasSearchedAll() {
+      if (hazelcast == null) {
+        return discovery == null || discovery.hasSearched();
+      }
       List<Seed> seeds = seeds();
       if (options.getFile() == null && places.listed.size() == options.getSeeds().size()
           && seeds.stream().noneMatch(seed -> seed.node().isEmpty())) {
@@ -275,7 +311,7 @@ public final class ClusterNetwork implements Transport {
 
     @Override
     public Optional<String> refusal() {
-      return links.refusal().or(() -> members != null ? members.refusal()
+      return links.refusal().or(() -> hazelcast == null ? Optional.empty() : members != null ? members.refusal()
           : Optional.ofNullable(hazelcast.joined().cause()).map(why -> "Hazelcast cannot start with "
               + options.getFile() + " (" + why.getMessage() + "); mend that file"));
     }

@@ -28,11 +28,14 @@ import org.slf4j.LoggerFactory;
 public final class CoreThread implements Scheduler, Shareable {
   private static final Logger log = LoggerFactory.getLogger(CoreThread.class);
   private static final String SHARED_MAP = "io.holdfast.core";
+  private static final long QUIET_MS = 100;
+  private static final long LONGEST_CLOSE_MS = 2_000;
 
   final VertxInternal vertx;
   final EventLoop loop;
 
-  private CoreThread(VertxInternal vertx) {
+  /** A thread that its caller must {@link #close}. */
+  public CoreThread(VertxInternal vertx) {
     this.vertx = vertx;
     ThreadFactory threads = task -> {
       Thread thread = VertxThreadFactory.INSTANCE.newVertxThread(task, "vert.x-eventloop-thread-cluster", false, 0,
@@ -42,13 +45,22 @@ public final class CoreThread implements Scheduler, Shareable {
     };
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory());
     loop = group.next();
-    vertx.closeFuture().future().onComplete(closed -> group.shutdownGracefully());
   }
 
   /** That of this instance. It ends when the instance is closed. */
   public static CoreThread of(Vertx vertx) {
     return vertx.sharedData().<String, CoreThread>getLocalMap(SHARED_MAP)
-        .computeIfAbsent(SHARED_MAP, first -> new CoreThread((VertxInternal) vertx));
+        .computeIfAbsent(SHARED_MAP, first -> {
+          CoreThread core = new CoreThread((VertxInternal) vertx);
+          core.vertx.closeFuture().future().onComplete(closed -> core.loop.shutdownGracefully());
+          return core;
+        });
+  }
+
+  /** Ends the thread when it has had no task for a moment. */
+  public Future<Void> close() {
+    return Future.future(ended -> loop.shutdownGracefully(QUIET_MS, LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS)
+        .addListener(terminated -> ended.complete()));
   }
 
   @Override

@@ -102,6 +102,11 @@ final class Links implements LinkSocket.SocketEvents {
     dialer = new Dialer(core);
   }
 
+  /** Where this node takes links, as {@link Places#hear} takes it. */
+  String ownPlace() {
+    return own.place();
+  }
+
   /** Null if there is none. Callable from any thread. */
   Link to(String node) {
     return links.get(node);

@@ -1,2 +1,0 @@
-/** What users configure, and how it is read and checked: settings, addresses, keys and declarations. */
-package io.holdfast.cli.settings;

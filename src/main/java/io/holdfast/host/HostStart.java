@@ -1,0 +1,98 @@
+package io.holdfast.host;
+
+import io.holdfast.host.cluster.ClusterDirectory;
+import io.holdfast.host.objects.Directory;
+import io.holdfast.host.objects.HostedActors;
+import io.holdfast.host.objects.KnownTypes;
+import io.holdfast.host.objects.StandIns;
+import io.holdfast.host.routing.HostService;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.model.RecordForm;
+import io.holdfast.object.Clock;
+import io.holdfast.system.OwnThreads;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.lang.invoke.MethodHandles;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The slow parts of a host's start, and the warnings for a program that starts one. */
+final class HostStart {
+  private static final Logger log = LoggerFactory.getLogger(Host.class);
+  private static final long SAY_AFTER_MS = 3_000;
+
+  private HostStart() {
+  }
+
+  /** Reads the types, and puts the opened journal into the options. Does not block an event loop. */
+  static Future<KnownTypes> prepare(Vertx vertx, HostOptions options, Platform platform) {
+    if (platform.network().isPresent() && (options.getData() != null || options.getJournal() instanceof DiskJournal)) {
+      return Future.failedFuture(new IllegalArgumentException("a host in a cluster needs a ClusterJournal, because a "
+          + "DiskJournal would belong to it alone; deploy a HostVerticle, which opens one from its config"));
+    }
+    return offEventLoop(vertx, () -> read(options));
+  }
+
+  private static <T> Future<T> offEventLoop(Vertx vertx, Callable<T> task) {
+    if (Context.isOnEventLoopThread()) {
+      return OwnThreads.HOST.run(vertx, task);
+    }
+    try {
+      return Future.succeededFuture(task.call());
+    } catch (Exception e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  /** Does what takes long: reads the declarations of all types, then opens the journal. */
+  private static KnownTypes read(HostOptions options) throws IllegalAccessException {
+    RecordForm.configured(); // refuses an invalid setting before any call depends on it
+    MethodHandles.lookup().ensureInitialized(HostService.class);
+    MethodHandles.lookup().ensureInitialized(StandIns.class);
+    KnownTypes types = new KnownTypes(options.getTypes());
+    if (options.getData() != null) {
+      Path directory = options.getData().resolve("journal");
+      options.setJournal(DiskJournal.open(new JournalOptions(directory),
+          DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { })));
+    }
+    return types;
+  }
+
+  /** Logs what a host waits for whenever that differs from {@code before}. In a cluster, it may wait for ever. */
+  static void sayIfItWaits(Directory directory, Clock clock, Future<?> started, String before) {
+    if (directory instanceof ClusterDirectory cluster) {
+      clock.after(SAY_AFTER_MS, () -> {
+        if (!started.isComplete()) {
+          String now = cluster.awaited();
+          if (!now.equals(before)) {
+            log.warn("this host has not started yet. {}", now);
+          }
+          sayIfItWaits(directory, clock, started, now);
+        }
+      });
+    }
+  }
+
+  /**
+   * Gives a check that warns once if actors live in memory although nobody has asked for that. A node without a journal
+   * in a cluster of voters does not warn, because the voters run the actors.
+   */
+  static Runnable memoryWarning(HostOptions options, Directory directory, HostedActors actors, Future<?> started) {
+    AtomicBoolean isSettled = new AtomicBoolean(options.hasChosenJournal() || options.isCallsOnly());
+    Runnable check = () -> {
+      if (started.succeeded() && (directory.isAlone() || directory.spreadsObjects())
+          && !actors.classes().models().isEmpty() && !isSettled.getAndSet(true)) {
+        log.warn("this host runs actors without a journal, so their states are lost when it stops. To keep them, "
+            + "deploy a HostVerticle first (see docs/verticles.md). If memory is what you want, say so with the "
+            + "setting inMemory, or with HostOptions.setJournal(new MemoryJournal())");
+      }
+    };
+    started.onSuccess(host -> check.run());
+    return check;
+  }
+}

@@ -1,0 +1,33 @@
+package io.holdfast.server;
+
+import io.holdfast.server.settings.Settings;
+import io.holdfast.server.settings.Terminal;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The program in which a {@link Server} runs. Only that program may change what belongs to the whole process. */
+@ApiStatus.Internal
+public interface HostProgram {
+  /** Resolves paths, has the environment, and takes messages for the operator. */
+  Terminal terminal();
+
+  /** Reads the settings as they are now. May block. */
+  Settings readSettings();
+
+  /** Applies the settings of the process, at the start and after each reload. May block. */
+  default void apply(Settings settings) {
+  }
+
+  /** Reports that a long start has got further. May block. */
+  default void progressed(String status) {
+  }
+
+  /** Runs when the host has read its journal, before it makes the declared objects and admits clients. */
+  default Future<Void> restored() {
+    return Future.succeededFuture();
+  }
+
+  /** Reports that the host is ready and has all classes of its cluster. May block. */
+  void ready(JsonObject addresses);
+}

@@ -1,0 +1,275 @@
+package io.holdfast.server;
+
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.Host;
+import io.holdfast.host.Platform;
+import io.holdfast.host.VerticleHosts;
+import io.holdfast.host.network.CoreThread;
+import io.holdfast.journal.BadJournal;
+import io.holdfast.server.settings.ClusterSettings;
+import io.holdfast.server.settings.LogLevels;
+import io.holdfast.server.settings.Settings;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.StopSteps;
+import io.vertx.core.Closeable;
+import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonObject;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * One run of a {@link HostVerticle}: starts a host and its listeners in order, reloads their settings, and stops them.
+ *
+ * <p>It runs on a context that belongs neither to the verticle nor to Vert.x. Both would close all parts at the same
+ * time, before the host has handed its objects over.
+ */
+@ApiStatus.Internal
+public final class Server {
+  /** How often a host that waits for its cluster may say so. */
+  private static final long TELL_EVERY_MS = 5_000;
+  private static final long LOOK_FOR_CLASSES_MS = 200;
+  /** Somebody who changes a permission waits for it; looking at a file once a second costs nothing. */
+  private static final long USERS_CHECK_MS = 1_000;
+
+  private final HostProgram program;
+  private final Callable<HostSetup> opening;
+  private final Promise<Host> begun = Promise.promise(); // while it reads its journal or waits for its cluster
+  private final Promise<Void> started = Promise.promise();
+  private final Promise<Void> stopped = Promise.promise();
+  private final AtomicBoolean isStopping = new AtomicBoolean();
+  private final Closeable closeHook = done -> stop().onComplete(done);
+  /** Closes what the start has opened so far, the latest first. */
+  private final Deque<Supplier<Future<?>>> toClose = new ConcurrentLinkedDeque<>();
+  private VertxInternal vertx;
+  private ContextInternal context;
+  private HostSetup setup;
+  private volatile Settings settings;
+  private SettingsReload reload;
+  private Host host;
+  private Listeners listeners;
+  private DeclaredObjects declared;
+
+  /** The setup may block while it opens. The server closes its journal. */
+  public Server(HostProgram program, Callable<HostSetup> opening) {
+    this.program = program;
+    this.opening = opening;
+  }
+
+  // ---------------------------------------------------------------- start
+
+  /** Starts when the previous server has stopped. After a failure, call {@link #stop}. */
+  Future<Void> start(Context verticle, Future<?> previous) {
+    vertx = (VertxInternal) verticle.owner();
+    ClassLoader loader = ((ContextInternal) verticle).classLoader();
+    context = vertx.contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP).withClassLoader(loader)
+        .withCloseFuture(new CloseFuture()).build();
+    toClose.push(context.closeFuture()::close);
+    if (!vertx.closeFuture().add(closeHook)) {
+      stop();
+    }
+    Future<?> turn = VerticleHosts.takeTurn(vertx, started.future().recover(failed -> stopped.future()));
+    List<Supplier<Future<?>>> steps = List.of(
+        this::open,
+        () -> deployActors(new DeploymentOptions().setConfig(verticle.config()).setClassLoader(loader)),
+        () -> platform().compose(this::startHost),
+        program::restored,
+        () -> declared.makeAll(),
+        () -> listeners.openForClients(),
+        () -> declared.makePool(),
+        this::keepUp);
+    Future<?> done = Future.join(previous, turn).otherwiseEmpty();
+    for (Supplier<Future<?>> step : steps) {
+      done = here(done).compose(before -> isStopping.get()
+          ? Future.failedFuture(new Unavailable("Vert.x was closed while the host started; use another instance"))
+          : step.get().mapEmpty());
+    }
+    here(done).onComplete(started).onSuccess(all -> announceWithClasses());
+    return started.future();
+  }
+
+  /** The same outcome on the server's context, so that what the next step opens belongs to it. */
+  private Future<Void> here(Future<?> elsewhere) {
+    Promise<Void> outcome = context.promise();
+    elsewhere.<Void>mapEmpty().onComplete(done -> context.runOnContext(there -> outcome.handle(done)));
+    return outcome.future();
+  }
+
+  private Future<?> open() {
+    if (Host.of(vertx).isPresent()) {
+      throw new IllegalStateException("this Vert.x instance has a host already; wait for the deployment of the "
+          + "HostVerticle before you call SharedObjects.connect or Host.start, or deploy a SharedVerticle");
+    }
+    return OwnThreads.HOST.run(context, opening).onSuccess(opened -> {
+      setup = opened;
+      settings = setup.settings;
+      reload = new SettingsReload(settings, program::readSettings, program.terminal(), vertx, this::use);
+      toClose.push(() -> host == null ? setup.journal().close() : Future.succeededFuture()); // else the host has
+    });
+  }
+
+  /** Before the host starts, so that no call finds it without them. */
+  private Future<?> deployActors(DeploymentOptions options) {
+    return vertx.deployVerticle(setup.input.actors(), options).onSuccess(id -> toClose.push(() -> vertx.undeploy(id)));
+  }
+
+  /** The Vert.x of {@code serve} is made for its cluster. On that of an application, the host brings its own links. */
+  private Future<Platform> platform() {
+    if (setup.cluster().isEmpty() || settings.embedding().isEmpty()) {
+      return Future.succeededFuture(Platform.of(vertx, setup.journal()));
+    }
+    ClusterSettings cluster = setup.cluster().get();
+    return OwnThreads.HOST.run(context, () -> {
+      AutoCloseable port = cluster.holdPort();
+      toClose.push(() -> OwnThreads.HOST.run(context, () -> {
+        port.close();
+        return null;
+      }));
+      CoreThread core = new CoreThread(vertx);
+      toClose.push(core::close);
+      return Platform.withLinksOnly(core, cluster.options(), setup.journal());
+    });
+  }
+
+  private Future<?> startHost(Platform platform) {
+    setup.cluster().ifPresent(ClusterSettings::warn);
+    Future<Host> starting = Host.start(vertx, setup.hostOptions(settings).setReload(this::reload), this::own, platform)
+        .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad ? setup.problem(bad) : failure))
+        .onFailure(begun::tryFail);
+    setup.cluster().ifPresent(joined -> vertx.setTimer(HostSetup.TELL_AFTER_MS,
+        timer -> tellAwaited(joined, starting, "")));
+    return here(begun.future()).compose(there -> listeners.openHttp(started.future()::succeeded))
+        .compose(open -> starting);
+  }
+
+  private void own(Host starting) {
+    host = starting;
+    host.ignoreCloseOfVertx();
+    listeners = new Listeners(host, setup, program.terminal());
+    declared = new DeclaredObjects(host, listeners, setup.input);
+    toClose.push(listeners::stopWithHost);
+    begun.complete(host);
+  }
+
+  /** Says what the host waits for, until it has started. @param before what was said last */
+  private void tellAwaited(ClusterSettings joined, Future<Host> starting, String before) {
+    if (!starting.isComplete()) {
+      Optional<String> progress = Host.of(vertx).flatMap(Host::progress);
+      String now = progress.or(() -> Host.of(vertx).flatMap(Host::clusterStatus).map(joined::awaited)).orElse(before);
+      if (!now.equals(before)) {
+        program.terminal().say(now);
+        progress.ifPresent(status -> OwnThreads.HOST.run(vertx,
+            Executors.callable(() -> program.progressed(status))));
+      }
+      vertx.setTimer(TELL_EVERY_MS, timer -> tellAwaited(joined, starting, now));
+    }
+  }
+
+  /** Begins the work that goes on for as long as the host runs. */
+  private Future<?> keepUp() {
+    setup.input.users().ifPresent(file -> {
+      file.start(vertx, USERS_CHECK_MS);
+      toClose.push(() -> new StopSteps().run(file::stop).done());
+    });
+    if (host.repeatsCalls()) {
+      host.whenOwning(declared::makeAgain);
+    }
+    return Future.succeededFuture();
+  }
+
+  /**
+   * Whoever restarts the hosts in turn waits for this, so a host without the classes stops the rollout. The deployment
+   * of the verticle does not wait for it, because the application may deploy its actors afterwards.
+   */
+  private void announceWithClasses() {
+    if (isStopping.get()) {
+      return;
+    } else if (host.missingClasses().isEmpty()) {
+      OwnThreads.HOST.run(context, Executors.callable(this::announce)).onFailure(context::reportException);
+    } else {
+      vertx.setTimer(LOOK_FOR_CLASSES_MS, timer -> announceWithClasses());
+    }
+  }
+
+  private void announce() {
+    Terminal terminal = program.terminal();
+    if (setup.key.made()) {
+      terminal.say("generated the key for clients: " + setup.key.origin());
+    }
+    terminal.say(host.isDurable() ? "named objects are kept in " + setup.data.resolve("journal")
+        : "objects are in memory only and are lost when this host stops");
+    JsonObject ready = new JsonObject().put("node", host.nodeId()).mergeIn(listeners.addresses())
+        .put("data", setup.data.toString())
+        .put("version", Objects.toString(Server.class.getPackage().getImplementationVersion(), "development"));
+    setup.cluster().ifPresent(joined -> ready.put("cluster", new JsonObject()
+        .put("members", host.clusterSize().get("members")).put("voters", host.clusterSize().get("voters"))));
+    program.ready(ready);
+    if (terminal.interactive()) {
+      listeners.newLink().ifPresent(link -> terminal.say("look at " + link + " (signs in once, within 10 minutes)"));
+    }
+  }
+
+  // ---------------------------------------------------------------- new settings
+
+  /** Reads the settings again when the host has started, and gives the changed ones that need a restart. */
+  public Future<List<String>> reload() {
+    return started.future().compose(running -> reload.run());
+  }
+
+  /** Applies what {@link SettingsReload#AT_ONCE} lists. If that fails, the limits are as before. */
+  private Future<Void> use(Settings now, ServeInput input) {
+    Settings before = settings;
+    return useLimits(now) // first, because new objects may need a higher one
+        .compose(limited -> declared.update(input))
+        .compose(made -> listeners.renewTls())
+        .recover(failure -> useLimits(before).transform(undone -> Future.failedFuture(failure)));
+  }
+
+  private Future<Void> useLimits(Settings now) {
+    return OwnThreads.HOST.run(vertx, () -> {
+      settings = now;
+      program.apply(now);
+      host.setLimits(setup.hostOptions(now));
+      listeners.use(now);
+      return null;
+    });
+  }
+
+  // ---------------------------------------------------------------- stop
+
+  /** Ends a start that is under way, and closes all that is open. Never fails. Callable from any thread, and twice. */
+  Future<Void> stop() {
+    if (!isStopping.getAndSet(true)) {
+      if (!started.future().isComplete()) {
+        begun.future().onSuccess(Host::stop); // it might wait for its cluster for ever
+      }
+      here(started.future()).transform(settled -> closeAll())
+          .onFailure(problem -> LogLevels.logger("Server").warn("the stop was not clean", problem))
+          .onComplete(over -> stopped.complete());
+    }
+    return stopped.future();
+  }
+
+  private Future<Void> closeAll() {
+    StopSteps steps = new StopSteps();
+    for (Supplier<Future<?>> step : toClose) {
+      steps = steps.await(() -> here(step.get()));
+    }
+    return steps.run(() -> vertx.removeCloseHook(closeHook)).done();
+  }
+}

@@ -1,0 +1,94 @@
+package io.holdfast.server.settings;
+
+import io.holdfast.overview.Ages;
+import java.io.File;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The process as a command sees it.
+ *
+ * @param in standard input
+ * @param out standard output, for results
+ * @param err standard error, for messages
+ * @param environment the environment variables
+ * @param directory the working directory
+ * @param interactive whether standard error is a terminal, so that progress can be drawn in place
+ */
+@ApiStatus.Internal
+public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
+    Path directory, boolean interactive) {
+
+  /** The terminal of this process. */
+  public static Terminal ofProcess() {
+    Map<String, String> environment = System.getenv();
+    // Java 17 cannot ask about standard error alone; the launcher can, and says so
+    boolean interactive = environment.getOrDefault("HOLDFAST_TERMINAL", System.console() == null ? "0" : "1")
+        .equals("1");
+    return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive);
+  }
+
+  /**
+   * A leading {@code ~} is the home directory: no shell expands it in a file of settings, or behind {@code --data=}.
+   * Version 0.2 made a directory of that name, and what is there is still found.
+   */
+  public Path resolve(String path) {
+    Path literal = directory.resolve(path).normalize();
+    if (!beginsAtHome(path) || Files.exists(literal)) {
+      return literal;
+    }
+    String home = environment.getOrDefault("HOME", "");
+    return directory.resolve((home.isEmpty() ? System.getProperty("user.home") : home) + path.substring(1)).normalize();
+  }
+
+  public static boolean beginsAtHome(String path) {
+    return path.equals("~") || path.startsWith("~/");
+  }
+
+  /** The path of a program on the PATH. */
+  public Optional<String> program(String name) {
+    for (String place : environment.getOrDefault("PATH", "").split(File.pathSeparator)) {
+      try {
+        Path candidate = Path.of(place).resolve(name);
+        if (!place.isEmpty() && Files.isRegularFile(candidate) && Files.isExecutable(candidate)) {
+          return Optional.of(candidate.toString());
+        }
+      } catch (InvalidPathException e) {
+        // such an entry of PATH names no directory
+      }
+    }
+    return Optional.empty();
+  }
+
+  public static String oneLine(String message) {
+    return message == null ? "" : message.replaceAll("\\s*\\R\\s*", " ")
+        .replaceAll("[\\p{Cc}\\u202A-\\u202E\\u2066-\\u2069]", "?"); // these turn the rest of a line around
+  }
+
+  /** An estimate as the end of a sentence; nothing if there is none. */
+  public static String timeLeft(long seconds) {
+    return seconds < 0 ? "" : ", about " + Ages.text(seconds * 1000) + " left";
+  }
+
+  /** This terminal with its messages in the log. It is not interactive, or the link that signs in would be logged. */
+  public Terminal logged() {
+    PrintStream logged = new PrintStream(err) {
+      @Override
+      public void println(String line) {
+        LogLevels.logger("Server").info("{}", line.replaceFirst("^holdfast: ", ""));
+      }
+    };
+    return new Terminal(in, out, logged, environment, directory, false);
+  }
+
+  /** Prints one line to standard error. */
+  public void say(String line) {
+    err.println("holdfast: " + line);
+  }
+}

@@ -1,0 +1,203 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.cli.VerticleHost.deploy;
+import static io.holdfast.cli.VerticleHost.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.actor.Actors;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.journal.MemoryJournal;
+import io.holdfast.kit.LongTest;
+import io.holdfast.model.StateForm;
+import io.holdfast.model.StateVersion;
+import io.holdfast.object.ObjectType;
+import io.holdfast.server.HostVerticle;
+import io.holdfast.value.DictValue;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** A {@link HostVerticle} among the other verticles of an application. */
+class HostVerticleTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @TempDir
+  private Path directory;
+  private JsonObject config;
+
+  /** A durable plain class. */
+  @StateVersion(1)
+  public static class Till implements StateForm<Till.State> {
+    record State(long cents) {
+    }
+
+    private long cents;
+
+    public long take(long more) {
+      return cents += more;
+    }
+
+    @Override
+    public State state() {
+      return new State(cents);
+    }
+
+    @Override
+    public void restore(State state) {
+      cents = state.cents();
+    }
+  }
+
+  @BeforeEach
+  void configure() throws IOException {
+    config = VerticleHost.config(directory);
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    root.addAppender(log);
+  }
+
+  @AfterEach
+  void close() {
+    await(vertx.close());
+    root.detachAppender(log);
+  }
+
+  private SharedObjects objects() {
+    return await(SharedObjects.connect(vertx));
+  }
+
+  private List<String> logged(String part) {
+    return log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains(part)).toList();
+  }
+
+  private void deployTill() {
+    await(vertx.deployVerticle(context -> Host.start(vertx, new HostOptions()
+        .addType(ObjectType.ofPlainClass("till", Till.class, Set.of())))
+        .compose(host -> host.create("till", "front", DictValue.of()))));
+  }
+
+  @Test
+  void storedObjectsWaitForClassesThatAreDeployedAfterTheRestart() {
+    String actors = await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    String first = await(deploy(vertx, config));
+    deployTill();
+    await(objects().actor(Debt.class, "ann").write("tea"));
+    await(objects().call("front", "take", 5));
+    await(vertx.undeploy(first).compose(stopped -> vertx.undeploy(actors)));
+
+    await(deploy(vertx, config));
+    assertThatThrownBy(() -> await(objects().actor(Debt.class, "ann").read())).isInstanceOf(Unavailable.class);
+    await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    deployTill();
+    assertThat(await(objects().actor(Debt.class, "ann").read())).isEqualTo(Debt.answerFor("tea"));
+    assertThat(await(objects().call("front", "take", 2))).hasToString("7");
+    assertThat(logged("without a journal")).isEmpty();
+  }
+
+  @Test
+  void deploymentsWithOneConfigShareTheHostUntilTheLastEnds() {
+    String two = await(vertx.deployVerticle(HostVerticle.class.getName(),
+        new DeploymentOptions().setConfig(config).setInstances(2).setThreadingModel(ThreadingModel.WORKER)));
+    final String third = await(deploy(vertx, config));
+    assertThatThrownBy(() -> await(deploy(vertx, config.copy().put("python", "off"))))
+        .hasMessageContaining("with another config");
+    await(vertx.undeploy(two));
+    SharedObjects remote = await(SharedObjects.connect(vertx, config.getString("bridge"), directory.resolve("key")));
+    assertThat(await(remote.counter("hits").add(1))).isEqualTo(1);
+    await(remote.close());
+    await(vertx.undeploy(third));
+    assertThat(Host.of(vertx)).isEmpty();
+    assertThat(vertx.deploymentIDs()).isEmpty();
+  }
+
+  @Test
+  void verticlesThatComeDuringTheStartGetTheDurableHost() {
+    await(vertx.deployVerticle(context -> Future.all(new HostVerticle().deploy(context),
+        SharedVerticle.ofPlain("back", new Till()).deploy(context)), new DeploymentOptions().setConfig(config)));
+    assertThat(Host.of(vertx).orElseThrow()).matches(Host::isDurable).matches(host -> host.has("back"));
+  }
+
+  @Test
+  void anEarlierHostIsNamedAndLeftRunning() {
+    SharedObjects early = objects();
+    assertThatThrownBy(() -> await(deploy(vertx, config))).hasMessageContaining("before you call SharedObjects");
+    assertThat(await(early.counter("hits").add(1))).isEqualTo(1);
+  }
+
+  @Test
+  void settingsOfTheProcessChangeNothing() {
+    Logger told = (Logger) LoggerFactory.getLogger("io.holdfast.cli.Server");
+    told.setLevel(Level.INFO);
+    await(deploy(vertx, config.put("inMemory", true).put("logLevels", JsonArray.of("some.library=off"))));
+    told.setLevel(null);
+    assertThat(((Logger) LoggerFactory.getLogger("some.library")).getLevel()).isNull();
+    assertThat(logged("config: logLevels has no effect")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default,true,1", "default,false,1", "MemoryJournal,true,0", "inMemory,false,0", "data,true,0"})
+  void actorsWithoutJournalWarnOnceUnlessMemoryWasAskedFor(String host, boolean areFirst, int warnings) {
+    if (areFirst) {
+      await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    }
+    Future<?> started = switch (host) {
+      case "default" -> SharedObjects.connect(vertx);
+      case "MemoryJournal" -> Host.start(vertx, new HostOptions().setJournal(new MemoryJournal()));
+      case "data" -> Host.start(vertx, new HostOptions().setData(directory.resolve("data")));
+      default -> deploy(vertx, config.put("inMemory", true));
+    };
+    await(started);
+    assertThat(logged("runs actors without a journal")).hasSize(areFirst ? warnings : 0);
+    await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    await(vertx.deployVerticle(Actors.of(DebtActor.class)));
+    assertThat(logged("runs actors without a journal")).hasSize(warnings);
+  }
+
+  @Test
+  @LongTest
+  void closingVertxEndsTheWaitForQuorum() throws IOException {
+    JsonObject first = VerticleHost.config(directory, 3);
+    Vertx waiting = Vertx.vertx();
+    Future<String> deployment = deploy(waiting, first);
+    until(vertx, "the host has begun", () -> Host.of(waiting).isPresent());
+    assertThat(deployment.isComplete()).isFalse();
+    await(waiting.close());
+    assertThat(deployment.failed()).isTrue();
+
+    first.getJsonObject("cluster").put("expect", 1);
+    String again = await(deploy(vertx, first)); // its directory and its ports are free
+    SharedObjects stale = objects();
+    await(stale.counter("hits").add(1));
+    await(vertx.undeploy(again));
+    assertThatThrownBy(() -> await(stale.counter("hits").add(1))).isInstanceOf(Unavailable.class);
+    await(stale.close());
+    assertThat(log.list).noneMatch(event -> event.getLevel() == Level.ERROR);
+    assertThat(logged("not clean")).isEmpty();
+  }
+}

@@ -1,0 +1,65 @@
+package io.holdfast.cli;
+
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.host.LocalCluster;
+import io.holdfast.server.HostVerticle;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/** An application with a {@link HostVerticle}, in the test's JVM or as a process. */
+public final class VerticleHost {
+  private VerticleHost() {
+  }
+
+  /** Takes the config as JSON. Deploys the host twice in turn, and ends without {@code System.exit}. */
+  public static void main(String[] arguments) {
+    Vertx vertx = Vertx.vertx();
+    try {
+      vertx.undeploy(deploy(vertx, new JsonObject(arguments[0])).await()).await();
+      deploy(vertx, new JsonObject(arguments[0])).await();
+      System.out.println("counted " + SharedObjects.connect(vertx).await().counter("hits").add(1).await());
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  static Future<String> deploy(Vertx vertx, JsonObject config) {
+    return vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config));
+  }
+
+  /** The config of a single host with all listeners, whose data is in a new directory below that one. */
+  static JsonObject config(Path directory) throws IOException {
+    return JsonObject.of("data", Files.createTempDirectory(directory, "data").toString(),
+        "authkeyFile", Files.writeString(directory.resolve("key"), "a key of all clients").toString(),
+        "bridge", ClusterOfHosts.freeAddress(), "python", ClusterOfHosts.freeAddress(),
+        "http", JsonObject.of("address", ClusterOfHosts.freeAddress()));
+  }
+
+  /** The same for one of so many hosts that begin a cluster. */
+  static JsonObject config(Path directory, int expect) throws IOException {
+    return config(directory).put("cluster", JsonObject.of("address", ClusterOfHosts.freeAddress(), "expect", expect,
+        "secretFile", Files.writeString(directory.resolve("secret"), "a secret that all hosts have").toString()));
+  }
+
+  static <T> T await(Future<T> future) {
+    try {
+      return future.await(90, TimeUnit.SECONDS);
+    } catch (TimeoutException late) {
+      throw new AssertionError("the future did not complete", late);
+    }
+  }
+
+  static void until(Vertx vertx, String what, BooleanSupplier condition) {
+    await(LocalCluster.until(vertx, what, Duration.ofSeconds(60), condition));
+  }
+}
