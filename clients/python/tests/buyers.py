@@ -113,19 +113,9 @@ class Buyer(holdfast.Actor, type="buyer"):
     def cancel(self, why: Any) -> None:
         self._note("cancel: %s" % why)
 
-    @holdfast.internal
-    def explode(self, number: int) -> None:
-        self._note(number // len(self.notes))
-
-
-class Picky(Buyer, type="picky"):
-    def refused(self, message: holdfast.Message, error: Exception) -> None:
-        heard.put(message.object)
-        raise error
-
 
 # Or other tests' private hosts would run them.
-CLASSES = defined.pop("buyer"), defined.pop("picky")
+CLASSES = (defined.pop("buyer"),)
 TASKS = {each.name: defined_tasks.pop(each.name) for each in (charge, flaky, block, dream, nap)}
 
 

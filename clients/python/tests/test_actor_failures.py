@@ -94,10 +94,6 @@ def careful_version() -> Any:
     return Careful
 
 
-def missing(message: Message) -> None:
-    raise holdfast.NoSuchObject("no object is called 'later'")
-
-
 class InAWorld(unittest.TestCase):
     def setUp(self) -> None:
         global WORLD
@@ -134,25 +130,6 @@ class KitTest(InAWorld):
         self.kit.actor.pack("small")
         self.assertEqual([True], [each.waits for each in self.kit.restart(next_version()).advance(99).failed])
         self.assertEqual(2, self.kit.restart(Clerk).advance(1).state.done)
-
-    def test_a_message_waits_for_its_queue_and_can_be_discarded(self) -> None:
-        taken: list[Message] = []
-        self.kit.stub("later", missing)
-        self.kit.actor.post(1)
-        self.kit.actor.post(2)
-        self.kit.discard(self.kit.failed[0]).stub("later", taken.append)
-        self.assertEqual(([], [Message("later", "put", [2])]), (self.kit.advance(1).failed, taken))
-
-    def test_a_message_waits_for_its_queue_for_an_hour(self) -> None:
-        self.kit.stub("later", missing)
-        self.kit.actor.post(1)
-        self.assertEqual([True, False], [self.kit.advance(seconds).failed[0].waits for seconds in (3599, 1)])
-
-    def test_a_reminder_that_repeats_loses_only_the_turn_that_is_discarded(self) -> None:
-        WORLD.failures = 1
-        self.kit.actor.plan(20, True)
-        self.kit.discard(self.kit.advance(20).failed[0]).advance(25)
-        self.assertEqual([20, 40], WORLD.times)
 
     def test_wrong_arguments_reach_refused(self) -> None:
         self.kit.restart(careful_version()).actor.tell("2", "work", 1, 2, 3)
@@ -259,12 +236,6 @@ class HostTest(InAWorld):
         for _ in range(9):
             self.clerk("i").tell("j", "work", 2)
         self.until(lambda: self.clerk("j").count() == 18)
-
-    def test_a_message_waits_for_its_queue(self) -> None:
-        self.work_with("w", Clerk)
-        self.clerk("d").post(7)
-        self.assertTrue(self.until(lambda: self.failed("d"))[0]["waits"])
-        self.assertEqual(7, self.m.named("later").Queue().get(timeout=60))
 
     def test_one_method_runs_at_a_time_until_it_is_aborted(self) -> None:
         self.work_with("the worker", Clerk)

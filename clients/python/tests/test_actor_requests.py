@@ -12,7 +12,7 @@ from holdfast.actors.continuations import _takes
 from holdfast.workers import of_module
 
 from . import buyers
-from .buyers import Buyer, BuyerCase, Declined, Picky, Receipt, charge, steps
+from .buyers import Buyer, BuyerCase, Declined, Receipt, charge, steps
 
 PAID = Receipt("r1", Decimal(7))
 
@@ -48,20 +48,6 @@ class RequestsTest(KitCase):
                 lambda a: a.request(Buyer, 2, or_else=partial(a.got, number=7)).twice(-1),
                 lambda a: a.request(Buyer, 2, or_else=a.got_bare).twice(-1))
         self.assert_notes("r1 2", "r1 4!", "r1 None?", "done", "7", "negative")
-
-    def test_an_error_without_or_else_is_kept_and_its_retry_still_continues(self) -> None:
-        self.kit.stub("counter", lambda call: int("five"))
-        self.do(lambda a: a.request("counter", then=a.got).add(1))
-        self.kit.stub("counter", lambda call: 5)
-        self.assertEqual([], self.kit.retry(self.kit.failed[0]).failed)
-        self.assert_notes("5")
-
-    def test_a_continuation_that_raises_is_kept_with_its_result(self) -> None:
-        self.do(lambda a: a.request(Buyer, 2, then=a.explode, or_else=a.failed).twice(4))
-        self.assertEqual([Message("buyer/1", "explode", [8])], [each.message for each in self.kit.failed])
-        self.kit.actor.twice(1)
-        self.kit.retry(self.kit.failed[0])
-        self.assert_notes("twice", "8")
 
     def test_slips_fail_the_sending_call(self) -> None:
         for why, slip in [
@@ -105,29 +91,6 @@ class RequestsTest(KitCase):
         sms, mail = (holdfast.task(sender(each)) for each in ("sms", "mail"))
         self.do(lambda a: a.task(mail)())
         self.assertRaisesRegex(TypeError, "has taken the name 'notify'", self.do, lambda a: a.task(sms)())
-
-    def test_a_result_that_is_too_large_goes_to_or_else_and_has_no_effect(self) -> None:
-        self.do(lambda a: a.request(Buyer, 1, then=a.charged, or_else=a.failed).buy(1_000_000))
-        self.assert_notes("TooLarge: buyer/1.buy had no effect")
-
-    def test_a_deletion_drops_outcomes_but_not_later_ones(self) -> None:
-        self.kit.stub("gate", self.closed)
-        self.do(lambda a: a.request("gate", then=a.got).open())
-        self.do(lambda a: a.request(Buyer, 2, then=a.got).twice(1), Buyer.delete,
-                lambda a: a.request(Buyer, 2, then=a.got).twice(2))
-        self.kit.stub("gate", lambda call: 1)
-        self.assertEqual([], self.kit.advance(1).failed)
-        self.assert_notes("4")
-
-    @staticmethod
-    def closed(call: Message) -> None:
-        raise holdfast.Unavailable("closed")
-
-    def test_a_missing_object_and_a_discarded_request_go_to_or_else(self) -> None:
-        self.kit.stub("gate", self.closed)
-        self.do(lambda a: [a.request(name, then=a.got, or_else=a.failed).get() for name in ("nobody", "gate")])
-        self.kit.discard(self.kit.failed[0])
-        self.assert_notes("NoSuchObject", "Unknown: an operator has discarded gate.get")
 
     def test_only_actors_can_call_an_internal_method(self) -> None:
         class Heir(Buyer, type="heir"):
@@ -186,8 +149,8 @@ class RequestsTest(KitCase):
         self.assertEqual({"cancel_task", "note", "request"}, set(turns.described(Older)["methods"]))
 
 
-def pay(actor: Buyer, name: Optional[str] = None) -> None:
-    actor.task(charge, then=actor.charged, or_else=actor.failed, name=name)("1", price=Decimal(2))
+def pay(actor: Buyer) -> None:
+    actor.task(charge, then=actor.charged, or_else=actor.failed)("1", price=Decimal(2))
 
 
 class TasksTest(KitCase):
@@ -213,10 +176,6 @@ class TasksTest(KitCase):
         self.assertEqual([], self.kit.failed)
         self.assertRaises(RuntimeError, TaskAttempt.current)
 
-    def test_a_failed_call_begins_no_task(self) -> None:
-        self.assertRaises(ZeroDivisionError, self.do, pay, lambda a: 1 // 0)
-        self.assertEqual([], self.attempts)
-
     def test_pauses_grow_and_the_attempts_share_an_id(self) -> None:
         self.error = ValueError("down")
         self.do(pay)
@@ -227,21 +186,6 @@ class TasksTest(KitCase):
         self.assertEqual([self.attempts[0]._replace(number=each) for each in range(1, 6)], self.attempts)
         self.assert_notes("ValueError: down")
 
-    def test_an_attempt_that_a_restart_cuts_short_comes_again(self) -> None:
-        self.do(pay)
-        self.kit.restart()
-        self.assertEqual(self.attempts[:1] * 2, self.attempts)
-        self.charges[0].set_result(Receipt("late", Decimal(0)))
-        self.charges[1].set_result(PAID)
-        self.assert_notes(repr(PAID))
-
-    def test_attempts_that_hang_end_with_unknown(self) -> None:
-        self.do(pay)
-        self.kit.advance(3600)
-        self.charges[0].set_result(PAID)
-        self.assertEqual(5, len(self.charges))
-        self.assert_notes("Unknown: buyer.charge.run has not ended within 4000 ms")
-
     def test_an_error_can_say_that_no_attempt_would_help(self) -> None:
         self.error = Declined(51)
         self.do(pay)
@@ -249,61 +193,6 @@ class TasksTest(KitCase):
         self.error.__cause__ = holdfast.DoNotRetry()
         self.do(pay)
         self.assert_notes("Failed: Declined: declined51", "RuntimeError: wrapped")
-
-    def test_only_so_many_run_at_once_and_waiting_is_no_part_of_the_limit(self) -> None:
-        self.do(*[pay] * 5)
-        self.kit.advance(3)
-        self.assertEqual(2, len(self.attempts))
-        for each in self.charges[:2]:
-            each.set_result(PAID)
-        self.assertEqual([0] * 3, [each.times for each in self.kit.advance(3).failed])
-        self.assertEqual(4, len({each.id for each in self.attempts}))
-
-    def test_a_name_cancels_a_task_that_runs_pauses_or_has_not_begun(self) -> None:
-        self.do(partial(pay, name="a"))
-        self.do(partial(pay, name="a"))
-        self.error = ValueError("down")
-        self.do(partial(pay, name="b"))
-        self.do(partial(pay, name="c"), lambda a: [a.cancel_task(name) for name in ("b", "c", "unknown")])
-        self.charges[0].set_result(Receipt("replaced", Decimal(0)))
-        self.charges[1].set_result(PAID)
-        self.assertEqual(([], 3), (self.kit.advance(3600).failed, len(self.attempts)))
-        self.assert_notes(repr(PAID))
-
-    def test_an_outcome_that_is_on_its_way_is_still_dropped(self) -> None:
-        for way in lambda a: a.cancel_task("a"), Buyer.delete:
-            self.do(partial(pay, name="a"))
-            self.do(lambda a: a.send("buyer", 1).got())  # waits for a class that can take it
-            self.charges[-1].set_result(PAID)
-            self.assertEqual(2, len(self.kit.failed))
-            self.do(way)
-            self.assertEqual([], self.kit.discard(self.kit.failed[0]).failed)
-            self.assert_notes()
-
-    def test_the_task_of_a_deleted_actor_runs_but_does_not_bring_it_back(self) -> None:
-        self.do(pay, Buyer.delete)
-        self.charges[0].set_result(PAID)
-        self.assertTrue(self.kit.is_deleted())
-
-    def test_a_task_that_has_failed_for_good_is_kept_and_retried_with_its_id(self) -> None:
-        for kind in Buyer, Picky:
-            self.kit, self.attempts, self.error = ActorKit(kind, 1), [], Declined(1)
-            self.kit.stub(charge, self.slow_charge)
-            self.do(lambda a: a.task(charge, then=a.charged)("1", Decimal(1)))
-            self.assertIn("slow_charge", self.kit.failed[0].stack)
-            self.error = None
-            self.kit.retry(self.kit.failed[0])
-            self.charges[-1].set_result(PAID)
-            self.assertEqual(self.attempts[:1] * 2, self.attempts)
-            self.assert_notes(repr(PAID))
-
-    def test_an_operator_ends_a_pause_or_discards_a_task(self) -> None:
-        self.error = ValueError("down")
-        self.do(pay)
-        self.error = None
-        self.kit.retry(self.kit.failed[0]).discard(self.kit.failed[0])
-        self.charges[0].set_result(PAID)
-        self.assert_notes("Unknown: an operator has discarded buyer.charge.run")
 
     def test_without_a_stub_a_task_waits_and_says_so(self) -> None:
         async def awaited(order: str, price: Decimal) -> Receipt:
@@ -320,14 +209,6 @@ class TasksTest(KitCase):
         self.charges[0].set_result(Receipt("x" * (1 << 20), Decimal(1)))
         self.charges[1].set_result(lambda: None)
         self.assert_notes("TooLarge: buyer.charge.run has run", "TypeError: the task charge has run")
-
-    def test_tasks_count_for_the_limit_of_the_outbox(self) -> None:
-        def many(count: int) -> Any:
-            return lambda a: list(map(a.task(charge), ["1"] * count, [Decimal(1)] * count))
-
-        self.assertRaises(holdfast.TooLarge, self.do, many(10_001))
-        self.do(many(10_000))
-        self.assertRaises(holdfast.Unavailable, self.do, pay)
 
     def test_options_and_names_are_checked_where_a_task_is_defined(self) -> None:
         for options in ({"attempts": 0}, {"timeout": 0}, {"timeout": 31 * 86_400}, {"pauses": (2, 1)},

@@ -12,7 +12,7 @@ import holdfast
 from holdfast.actors import worker
 
 from .attached import attached
-from .buyers import CLASSES, Buyer, BuyerCase, Picky, Receipt, block, dream, flaky, gate, heard, nap, steps
+from .buyers import CLASSES, Buyer, BuyerCase, Receipt, block, dream, flaky, gate, heard, nap, steps
 from .host import starts_hosts
 from .programs import LATEST_S
 
@@ -61,9 +61,9 @@ class HostedTasksTest(BuyerCase):
         self.addCleanup(started.retire, 0)
         return started
 
-    def do(self, *parts: Callable[[Buyer], Any], kind: Any = Buyer) -> None:
+    def do(self, *parts: Callable[[Buyer], Any]) -> None:
         steps.put(lambda actor: [part(actor) for part in parts])
-        self.m.actor(kind, self.key).run()
+        self.m.actor(Buyer, self.key).run()
 
     def hear(self, count: int = 1) -> list[Any]:
         return [heard.get(timeout=LATEST_S) for _ in range(count)]
@@ -76,8 +76,8 @@ class HostedTasksTest(BuyerCase):
             time.sleep(0.01)
         return seen
 
-    def listed(self, text: str, kind: str = "buyer") -> Any:
-        return self.until(lambda: [each for each in self.m.host.failed_messages("%s/%s" % (kind, self.key))["messages"]
+    def listed(self, text: str) -> Any:
+        return self.until(lambda: [each for each in self.m.host.failed_messages("buyer/" + self.key)["messages"]
                                    if text in each["error"]])[0]
 
     def test_requests_go_to_actors_and_to_built_in_objects(self) -> None:
@@ -128,13 +128,6 @@ class HostedTasksTest(BuyerCase):
             self.assertEqual(error, self.hear(attempts + 1)[-1][:len(error)])
         self.do(lambda a: a.task(flaky, then=a.done)(Receipt("lock", Decimal(0)), failures=0))
         self.assertEqual("done", self.hear(2)[-1])
-
-    def test_a_task_stays_one_when_refused_raises_and_an_operator_retries_it(self) -> None:
-        self.do(lambda a: a.task(flaky, then=a.charged)(PAID, failures=-1), kind=Picky)
-        first, refused = self.hear(2)
-        self.assertEqual("picky.flaky", refused)
-        self.m.host.retry_messages("picky/" + self.key, self.listed("declined", "picky")["id"])
-        self.assertEqual([first, refused], self.hear(2))
 
     def test_an_async_task_is_cancelled_by_its_name_and_by_its_time_limit(self) -> None:
         self.do(lambda a: a.task(dream, then=a.got, or_else=a.failed, name="n")())

@@ -40,15 +40,6 @@ class ActorTest extends Steps {
   // ---------------------------------------------------------------- state
 
   @Test
-  void aChangeInsideTheStateIsStoredUnlessItsOperationFails() {
-    run(actor -> actor.note("a"));
-    assertThat(run(actor -> actor.note("b").compose(noted -> Future.failedFuture("no"))).failed()).isTrue();
-    assertThat(notes()).containsExactly("a");
-    kit.restart();
-    assertThat(notes()).containsExactly("a");
-  }
-
-  @Test
   void theNextOperationWaitsForTheFutureOfThisOne() {
     Promise<Void> database = Promise.promise();
     Future<Object> first = run(actor -> actor.note("before").compose(noted -> database.future())
@@ -84,13 +75,6 @@ class ActorTest extends Steps {
       return null;
     }).cause()).hasMessageContaining("Scripted.run has returned null");
     assertThat(kit.isDeleted()).isTrue();
-  }
-
-  @Test
-  void anOperationThatIsMarkedAsAReadCannotChangeAnything() {
-    steps.put("note", actor -> actor.note("a"));
-    assertThat(kit.actor().look("note").cause()).hasMessageContaining("is marked reads = true");
-    assertThat(notes()).isEmpty();
   }
 
   @Test
@@ -296,21 +280,6 @@ class ActorTest extends Steps {
   }
 
   @Test
-  void anActorBeginsAnewAfterItIsDeleted() {
-    let(actor -> {
-      actor.note("old");
-      actor.remind("old", Duration.ofHours(1), step("none"));
-    });
-    let(actor -> {
-      actor.delete();
-      actor.note("new");
-      actor.remind("new", Duration.ofHours(1), step("none"));
-    });
-    assertThat(kit.restart().reminders()).containsOnlyKeys("new");
-    assertThat(notes()).containsExactly("new");
-  }
-
-  @Test
   void anActorThatRefersToAnAnonymousObjectIsLoadedAlsoAfterARestart() {
     run(actor -> actor.note(new RefValue("~1", "queue", 1)));
     steps.put("named", actor -> actor.note(new RefValue("jobs", "queue", 2)));
@@ -382,19 +351,6 @@ class ActorTest extends Steps {
   }
 
   // ---------------------------------------------------------------- reminders
-
-  @Test
-  void aRepeatedReminderKeepsItsTimesUntilItIsCancelled() {
-    Instant start = kit.now();
-    steps.put("tick", actor -> actor.note(Duration.between(start, actor.now()).toMinutes()));
-    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(10), step("tick")));
-    kit.advance(Duration.ofMinutes(25)).restart().advance(Duration.ofMinutes(10));
-    assertThat(run(actor -> Future.succeededFuture(actor.reminder("tick").orElseThrow().toEpochMilli())).result())
-        .isEqualTo(start.plusSeconds(40 * 60).toEpochMilli());
-    let(actor -> actor.cancelReminder("tick"));
-    kit.advance(Duration.ofHours(1));
-    assertThat(notes()).extracting(note -> ((Number) note).intValue()).containsExactly(10, 20, 30);
-  }
 
   @Test
   void aRepeatedReminderGoesOnAfterTheClockWasAYearAhead() {

@@ -26,8 +26,6 @@ public interface Buyer {
 
   Future<List<String>> notes();
 
-  Future<List<String>> takeNotes();
-
   Future<Integer> twice(int number);
 
   @Internal
@@ -50,9 +48,6 @@ public interface Buyer {
 
   @Internal
   Future<Void> failed(HoldfastException error);
-
-  @Internal
-  Future<Void> explode(int number);
 
   /** Every object has an operation of this name, too. */
   @Internal

@@ -53,13 +53,6 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   }
 
   @Override
-  public Future<List<String>> takeNotes() {
-    List<String> all = state().notes();
-    delete();
-    return Future.succeededFuture(all);
-  }
-
-  @Override
   public Future<Integer> twice(int number) {
     return number < 0 ? Future.failedFuture(new IllegalStateException("negative"))
         : note("twice " + number).map(2 * number);
@@ -104,10 +97,5 @@ public class BuyerActor extends Actor<BuyerActor.State> implements Buyer {
   public Future<Void> cancel(String text) {
     send(ObjectCall.of("log", "put", text.length()));
     return Future.succeededFuture();
-  }
-
-  @Override
-  public Future<Void> explode(int number) {
-    return state().notes().contains("mended") ? got(number) : Future.failedFuture("boom");
   }
 }

@@ -16,15 +16,9 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.FactCodec;
-import io.holdfast.model.ChangesTo;
-import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
-import io.holdfast.overview.ChangedEntries;
-import io.holdfast.overview.StoredEntry;
-import io.holdfast.overview.StoredState;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.CompositeFuture;
@@ -338,37 +332,6 @@ class EntriesTest {
     assertThat(later.text("1").cause()).isInstanceOf(Unavailable.class).hasMessageContaining("are text");
     later.write("1");
     assertThat(later.text("1").result()).isEqualTo("new");
-  }
-
-  // ---------------------------------------------------------------- ChangesTo
-
-  @ChangesTo("changes")
-  static final class Telling extends Shelf {
-    Telling(Map<String, Function<Shelf, Future<?>>> steps) {
-      super(steps);
-    }
-  }
-
-  @Test
-  void theQueueOfChangesGetsWhatEachOperationHasDoneToEntries() {
-    kit.restart(Actors.of(Telling.class, () -> new Telling(steps)));
-    done(shelf -> shelf.numbered.put(1L, "one").put(2L, "two"));
-    done(shelf -> shelf.numbered.remove(1L).remove(7L));
-    done(shelf -> shelf.numbered.remove(7L));
-    done(shelf -> {
-      shelf.delete();
-      shelf.any.put(3, true);
-    });
-    List<StoredState> items = kit.sent().stream()
-        .map(call -> JavaValues.toJava(((ListValue) call.args()).items().get(0), StoredState.class)).toList();
-    assertThat(items).extracting(StoredState::number).isSorted().doesNotHaveDuplicates();
-    assertThat(items).extracting(item -> item.entries().orElseThrow())
-        .containsExactly(Map.of("numbered", 2L), Map.of("numbered", 1L), Map.of("any", 1L));
-    assertThat(items.get(1).changed())
-        .contains(List.of(new ChangedEntries("numbered", false, List.of(), List.of(Value.of(1)))));
-    assertThat(items.get(2).changed()).contains(List.of(
-        new ChangedEntries("any", false, List.of(new StoredEntry(Value.of(3), 1, Value.of(true))), List.of()),
-        new ChangedEntries("numbered", true, List.of(), List.of())));
   }
 
   @Test

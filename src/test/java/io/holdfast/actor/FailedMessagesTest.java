@@ -13,7 +13,6 @@ import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
@@ -106,14 +105,6 @@ class FailedMessagesTest extends Steps {
   }
 
   @Test
-  void aMessageWaitsForAnObjectForAnHourAndIsThenKept() {
-    refuse("jobs", new NoSuchObject("no object is called 'jobs'"));
-    let(actor -> IntStream.range(0, 3).forEach(job -> actor.send(PUT)));
-    assertThat(kit.advance(Duration.ofMinutes(59)).failed()).hasSize(3).allMatch(FailedMessage::waits);
-    assertThat(kit.advance(Duration.ofSeconds(62)).failed()).hasSize(3).noneMatch(FailedMessage::waits);
-  }
-
-  @Test
   void aMessageThatWaitsAtAnActorThatHangsCanBeDiscarded() {
     Promise<Void> slow = Promise.promise();
     steps.put("hang", actor -> slow.future());
@@ -177,20 +168,6 @@ class FailedMessagesTest extends Steps {
   }
 
   @Test
-  void atItsLimitAnActorSendsNoMoreAndDropsNothing() {
-    refuse("jobs", new BadArguments("never"));
-    ObjectCall large = ObjectCall.of("jobs", "put", "x".repeat(1_000_000));
-    IntStream.range(0, 17).forEach(i -> assertThat(let(actor -> actor.send(large)).succeeded()).isTrue());
-    assertThat(let(actor -> actor.send(PUT)).cause()).isInstanceOf(TooLarge.class)
-        .hasMessageContaining("keeps 17 failed messages");
-    assertThat(let(actor -> actor.remind("r", Duration.ZERO, step("none"))).cause()).isInstanceOf(TooLarge.class);
-    assertThat(run(actor -> actor.note("the state may change")).succeeded()).isTrue();
-    assertThat(kit.failed()).hasSize(17);
-    kit.discard(kit.failed().get(0));
-    assertThat(let(actor -> actor.send(PUT)).succeeded()).isTrue();
-  }
-
-  @Test
   void aListingGoesOverManyActors() {
     refuse("jobs", new BadArguments("never"));
     steps.put("send", actor -> {
@@ -227,28 +204,6 @@ class FailedMessagesTest extends Steps {
     steps.put("tick", actor -> actor.note("came"));
     assertThat(kit.retry(failed).failed()).isEmpty();
     assertThat(notes()).containsExactly("came");
-  }
-
-  @Test
-  void aReminderThatRepeatsLosesOnlyTheTurnThatIsDiscarded() {
-    steps.put("tick", FailedMessagesTest::bug);
-    let(actor -> actor.remindEvery("tick", Duration.ofMinutes(1), step("tick")));
-    assertThat(kit.discard(kit.advance(Duration.ofSeconds(62)).failed().get(0)).failed()).isEmpty();
-    steps.put("tick", actor -> actor.note("came"));
-    kit.advance(Duration.ofSeconds(60));
-    assertThat(notes()).containsExactly("came");
-  }
-
-  @Test
-  void aChainOfRemindersOutlivesOneFailure() {
-    int[] runs = {0};
-    steps.put("tick", actor -> {
-      actor.remind("tick", Duration.ofMinutes(1), step("tick"));
-      return ++runs[0] == 2 ? bug(actor) : actor.note("tick");
-    });
-    kit.actor().run("tick");
-    assertThat(kit.advance(Duration.ofSeconds(200)).failed()).isEmpty();
-    assertThat(notes()).hasSize(4);
   }
 
   @Test

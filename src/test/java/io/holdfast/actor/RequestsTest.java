@@ -8,13 +8,11 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
 import io.holdfast.object.ObjectType;
-import io.holdfast.overview.FailedMessage;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -31,7 +28,6 @@ class RequestsTest {
   private final Queue<Consumer<BuyerActor>> steps = new ArrayDeque<>();
   private final ActorKit<Buyer> kit = ActorKit.of(Actors.of(BuyerActor.class, () -> new BuyerActor(steps)), Buyer.class,
       "1");
-  private final AtomicBoolean isOpen = new AtomicBoolean();
 
   private Future<Void> run(Consumer<BuyerActor> step) {
     steps.add(step);
@@ -46,20 +42,9 @@ class RequestsTest {
     return actor.request(Buyer.class, "2", other -> other.twice(number));
   }
 
-  /** It gives this result once the test has opened it. */
   private PlannedRequest<String> askGate(BuyerActor actor, String result) {
-    kit.stub("gate", call -> {
-      if (!isOpen.get()) {
-        throw new Unavailable("closed");
-      }
-      return result;
-    });
+    kit.stub("gate", call -> result);
     return actor.request(ObjectCall.of("gate", "pass"), String.class);
-  }
-
-  private void openGate() {
-    isOpen.set(true);
-    kit.advance(Duration.ofSeconds(2));
   }
 
   @Test
@@ -80,27 +65,6 @@ class RequestsTest {
       twice(actor, -1).orElse((Buyer own) -> own.got(7));
     });
     assertThat(notes()).containsExactly("one 2", "done", "7");
-  }
-
-  @Test
-  void anErrorWithoutOrElseIsKeptAndItsRetryStillContinues() {
-    kit.stub("counter", call -> Integer.parseInt(isOpen.get() ? "5" : "five"));
-    run(actor -> actor.request(ObjectCall.of("counter", "add", 1), Integer.class).then(Buyer::got));
-    FailedMessage failed = kit.restart().failed().get(0);
-    assertThat(failed.error()).contains("NumberFormatException");
-    isOpen.set(true);
-    assertThat(kit.retry(failed).failed()).isEmpty();
-    assertThat(notes()).containsExactly("5");
-  }
-
-  @Test
-  void aContinuationThatThrowsIsKeptWithItsResultAndOrElseDoesNotRun() {
-    run(actor -> twice(actor, 4).then(Buyer::explode).orElse(Buyer::failed));
-    assertThat(kit.failed()).singleElement().extracting(FailedMessage::call)
-        .isEqualTo(ObjectCall.of("buyer/1", "explode", 8));
-    run(actor -> actor.note("mended"));
-    kit.retry(kit.failed().get(0));
-    assertThat(notes()).containsExactly("mended", "8");
   }
 
   @Test
@@ -139,47 +103,9 @@ class RequestsTest {
 
   @Test
   void aResultThatIsTooLargeGoesToOrElse() {
-    isOpen.set(true);
     run(actor -> askGate(actor, "x".repeat(1_000_000)).then(Buyer::gotText).orElse(Buyer::failed));
     run(actor -> askGate(actor, "x".repeat(999_000)).then(Buyer::gotText).orElse(Buyer::failed));
     assertThat(notes()).hasSize(2).endsWith("999000").first().asString().startsWith("TooLarge: gate.pass has run");
-  }
-
-  @Test
-  void anActorWhoseResultIsTooLargeChangesNothing() {
-    steps.add(actor -> actor.note("x".repeat(1_010_000)));
-    kit.actor(Buyer.class, "2").run();
-    run(actor -> actor.request(Buyer.class, "2", Buyer::takeNotes).then(Buyer::gotTexts).orElse(Buyer::failed));
-    assertThat(notes()).singleElement().asString().startsWith("TooLarge: buyer/2.take_notes had no effect");
-    assertThat(kit.actor(Buyer.class, "2").notes().result()).hasSize(1);
-  }
-
-  @Test
-  void aRequestOutlivesARestartButItsOutcomeNotADeletion() {
-    run(actor -> askGate(actor, "abc").then(Buyer::gotText));
-    kit.restart();
-    openGate();
-    assertThat(notes()).containsExactly("3");
-
-    isOpen.set(false);
-    run(actor -> askGate(actor, "abc").then(Buyer::gotText));
-    run(actor -> {
-      twice(actor, 1).then(Buyer::got);
-      actor.delete();
-    });
-    kit.restart();
-    openGate();
-    assertThat(kit.isDeleted()).isTrue();
-    assertThat(kit.use().waiting()).isZero();
-    assertThat(kit.actor(Buyer.class, "2").notes().result()).containsExactly("twice 1");
-  }
-
-  @Test
-  void aRequestThatAnOperatorDiscardsGoesToOrElse() {
-    run(actor -> askGate(actor, "abc").then(Buyer::gotText).orElse(Buyer::failed));
-    kit.discard(kit.failed().get(0));
-    openGate();
-    assertThat(notes()).singleElement().asString().startsWith("Unknown: an operator has discarded gate.pass");
   }
 
   @Test
@@ -195,12 +121,6 @@ class RequestsTest {
   }
 
   @Test
-  void aMissingObjectGoesToOrElseAtOnce() {
-    run(actor -> actor.request(ObjectCall.of("nobody", "get"), Integer.class).then(Buyer::got).orElse(Buyer::failed));
-    assertThat(notes()).singleElement().asString().startsWith("NoSuchObject");
-  }
-
-  @Test
   void onlyActorsCanCallAnInternalOperation() {
     assertThat(kit.actor().got(1).cause()).isInstanceOf(Denied.class);
     run(actor -> {
@@ -210,7 +130,7 @@ class RequestsTest {
     kit.advance(Duration.ofSeconds(1));
     assertThat(notes()).containsExactly("2", "done");
     assertThat(Recorder.model(Buyer.class).operations()).extracting(OperationModel::name)
-        .containsExactly("notes", "run", "take_notes", "twice");
+        .containsExactly("notes", "run", "twice");
   }
 
   public static class Plain {

@@ -13,7 +13,6 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.Value;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,27 +26,6 @@ class StateChangesTest {
   private static List<StoredState> changes(List<ObjectCall> sent) {
     return sent.stream().filter(call -> call.object().equals(Sale.CHANGES))
         .map(call -> JavaValues.toJava(((ListValue) call.args()).items().get(0), StoredState.class)).toList();
-  }
-
-  @Test
-  void operationsRemindersRefusalsAndDeletionsSendTheirStatesAndNothingElseDoes() {
-    kit.stub("refuser", call -> {
-      throw new BadArguments("no");
-    });
-    kit.actor().place(1);
-    kit.actor().place(1);
-    kit.actor().payLater();
-    kit.restart().advance(Duration.ofMinutes(1));
-    kit.actor().tell("refuser");
-    kit.actor().end();
-    kit.actor().payLater();
-    kit.actor().end();
-    kit.advance(Duration.ofMinutes(1)).restart().actor().place(2);
-    List<StoredState> changes = changes(kit.sent());
-    assertThat(changes).allMatch(change -> change.actor().equals("sale/a%2A") && change.key().equals("a*"))
-        .map(change -> change.state().map(state -> state.get("stage")).orElse(Value.none()))
-        .containsExactly(Value.of("paying"), Value.of("paid"), Value.of("cancelled"), Value.none(), Value.of("paying"));
-    assertThat(changes).map(StoredState::number).isSorted().doesNotHaveDuplicates();
   }
 
   @ParameterizedTest

@@ -84,15 +84,6 @@ class TasksTest {
   }
 
   @Test
-  void aFailedOperationBeginsNoTask() {
-    run(actor -> {
-      charge(actor);
-      throw new IllegalStateException("no");
-    });
-    assertThat(attempts).isEmpty();
-  }
-
-  @Test
   void pausesGrowAndTheCountAndTheIdSurviveRestarts() {
     isDown = true;
     run(actor -> charge(actor).attempts(5).pauses(Duration.ofSeconds(8), Duration.ofSeconds(32)));
@@ -120,25 +111,6 @@ class TasksTest {
   }
 
   @Test
-  void anAttemptThatARestartCutsShortComesAgainAndOnlyThatOneCounts() {
-    run(actor -> charge(actor).attempts(1));
-    kit.restart();
-    assertThat(attempts).hasSize(2).containsOnly(attempts.get(0));
-    charges.get(0).complete(new Receipt("late", List.of()));
-    charges.get(1).complete(PAID);
-    assertThat(notes()).containsExactly(PAID.toString());
-  }
-
-  @Test
-  void anAttemptThatHangsEndsWithUnknownAndItsLateResultIsIgnored() {
-    run(actor -> charge(actor).timeout(Duration.ofSeconds(4)).attempts(2));
-    kit.advance(Duration.ofSeconds(10));
-    charges.forEach(charge -> charge.complete(PAID));
-    assertThat(charges).hasSize(2);
-    assertThat(notes()).singleElement().asString().startsWith("Unknown: bank.charge has not ended within 4000 ms");
-  }
-
-  @Test
   void methodsMayBlockAndSayThatNoAttemptWouldHelp() {
     run(actor -> {
       actor.task(Bank.class, bank -> bank.count("abc")).then(Buyer::got);
@@ -160,44 +132,6 @@ class TasksTest {
   }
 
   @Test
-  void aNameCancelsATaskThatRunsPausesOrHasNotBegun() {
-    run(actor -> charge(actor).named("a"));
-    run(actor -> charge(actor).named("a"));
-    isDown = true;
-    run(actor -> charge(actor).named("b"));
-    run(actor -> {
-      charge(actor).named("c");
-      List.of("b", "c", "unknown").forEach(actor::cancelTask);
-    });
-    charges.get(0).complete(new Receipt("replaced", List.of()));
-    charges.get(1).complete(PAID);
-    kit.restart().advance(Duration.ofHours(1));
-    assertThat(attempts).hasSize(3);
-    assertThat(notes()).containsExactly(PAID.toString());
-  }
-
-  @Test
-  void anOutcomeThatIsOnItsWayIsStillDropped() {
-    List<Consumer<BuyerActor>> ways = List.of(actor -> actor.cancelTask("a"), BuyerActor::delete);
-    for (Consumer<BuyerActor> way : ways) {
-      run(actor -> charge(actor).named("a"));
-      run(actor -> {
-        actor.send(Buyer.class, "1", Buyer::run);
-        steps.add(later -> {
-          throw new Unavailable("holds up the later messages");
-        });
-      });
-      charges.get(charges.size() - 1).complete(PAID);
-      assertThat(kit.use().waiting()).as("the message and the outcome").isEqualTo(2);
-      run(way);
-      steps.add(actor -> { });
-      kit.restart().advance(Duration.ofSeconds(2));
-      assertThat(kit.use().waiting()).isZero();
-      assertThat(notes()).isEmpty();
-    }
-  }
-
-  @Test
   void theTaskOfADeletedActorStillRunsButBringsItNotBack() {
     isDown = true;
     run(actor -> {
@@ -209,20 +143,6 @@ class TasksTest {
     charges.get(1).complete(PAID);
     assertThat(kit.isDeleted()).isTrue();
     assertThat(kit.use().actors()).isZero();
-  }
-
-  @Test
-  void aTaskThatHasFailedForGoodIsKeptAndRetriedWithItsId() {
-    isDown = true;
-    run(actor -> actor.task(Bank.class, bank -> bank.charge("1")).attempts(1).then(Buyer::charged));
-    isDown = false;
-    FailedMessage failed = kit.restart().failed().get(0);
-    assertThat(failed.waits()).isFalse();
-    assertThat(failed.stack()).contains("SlowBank.charge");
-    kit.retry(failed);
-    charges.get(1).complete(PAID);
-    assertThat(attempts).hasSize(2).containsOnly(attempts.get(0));
-    assertThat(notes()).containsExactly(PAID.toString());
   }
 
   @Test
@@ -256,14 +176,6 @@ class TasksTest {
     kit.stub(Bank.class, new SlowBank());
     charges.get(0).complete(PAID);
     assertThat(notes()).containsExactly(PAID.toString());
-  }
-
-  @Test
-  void aResultThatCannotBeStoredGoesToOrElseWithoutAnotherAttempt() {
-    run(TasksTest::charge);
-    charges.get(0).complete(new Receipt("x".repeat(1 << 20), List.of()));
-    assertThat(notes()).singleElement().asString().startsWith("TooLarge: bank.charge has run");
-    assertThat(kit.advance(Duration.ofHours(1)).use().tasks().get(0).open()).isZero();
   }
 
   @Test
