@@ -1,6 +1,6 @@
 package io.holdfast.host;
 
-import io.holdfast.actor.ActorTable;
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
