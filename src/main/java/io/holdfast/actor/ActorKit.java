@@ -262,7 +262,7 @@ public final class ActorKit<T> {
     Map<K, V> all = new LinkedHashMap<>();
     EntriesCounted stored = data().entries().get(entries);
     if (stored != null) {
-      table.file().entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
+      table.file.entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
           new Asked(KeyRange.ALL, false, Integer.MAX_VALUE, Long.MAX_VALUE)).entries().stream().map(EntryBytes::shown)
           .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys),
               EntryModel.FORM.apply(() -> JavaValues.toJava(entry.value(), values))));

@@ -240,9 +240,9 @@ class EntriesRandomTest {
   }
 
   private long entriesInFile() {
-    life.table.file().flush();
+    life.table.file.flush();
     pass(2_000);
-    return life.table.file().read(open -> open.entries.sizeAsLong());
+    return life.table.file.read(open -> open.entries.sizeAsLong());
   }
 
   static IntStream seeds() {
@@ -320,7 +320,7 @@ class EntriesRandomTest {
     assertThat(cleared.succeeded()).isTrue();
     assertThat(((StoredRecord.Turn) log.get(0)).facts()).singleElement().matches(fact -> fact.length < 200);
     assertThat(await(put(1, 0, 1)).succeeded()).isTrue();
-    assertThat(life.table.file().<Long>read(open -> open.entries.sizeAsLong())).isGreaterThan(1);
+    assertThat(life.table.file.<Long>read(open -> open.entries.sizeAsLong())).isGreaterThan(1);
     assertThat(entriesInFile()).isEqualTo(1);
   }
 
@@ -369,7 +369,7 @@ class EntriesRandomTest {
     slow.finish();
     Future<Value> page = call(0, StateCalls.ENTRIES, pageAfter(Optional.empty(), false));
     run(0, shelf -> Future.succeededFuture(shelf.numbered.clear().put(7L, "v")).mapEmpty());
-    life.table.file().flush();
+    life.table.file.flush();
     assertThat(JavaValues.toJava(await(page).result(), EntryPage.class).entries()).extracting(StoredEntry::key)
         .containsExactly(Value.of(7));
   }

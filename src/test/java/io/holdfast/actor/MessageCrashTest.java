@@ -402,10 +402,10 @@ class MessageCrashTest {
 
     life.table.call(new PromisedCall(CallTarget.of("sender/0"), "drop", Arguments.positional(List.of()),
         Caller.anonymous()));
-    assertThat(life.table.outboxes().messages.hasMessagesFor("target/0")).isTrue();
+    assertThat(life.table.outboxes.messages.hasMessagesFor("target/0")).isTrue();
 
     settle();
-    assertThat(life.table.outboxes().messages.hasMessagesFor("target/0")).isFalse();
+    assertThat(life.table.outboxes.messages.hasMessagesFor("target/0")).isFalse();
   }
 
   @Test

@@ -51,6 +51,9 @@ class PlantedBugsTest {
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another"),
     FORGETS_CONTINUATIONS_WITH_THE_LEADER("actor.store.ActorData", "outcomes.snapshot()",
         "Stream.<ActorFact>empty()", "every message of an actor has arrived"),
+    ENDS_A_TASK_THAT_NEVER_BEGAN("actor.java.TaskClass", "run.began();", "", "cannot go from Offered"),
+    COMMITS_WHILE_AN_OPERATION_RUNS("actor.run.ActorObject", "last = become(IDLE);", "last = phase;",
+        "before its code has ended"),
     FOUNDS_WITH_ANY_HOSTS("host.cluster.Founders", "2 * away.size() < deciding.size()", "true", "a second log"),
     IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", ""),
     FORGETS_ITS_CONSENT("host.cluster.Founding", "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
@@ -72,7 +75,7 @@ class PlantedBugsTest {
     Method run(ClassLoader loader) throws ReflectiveOperationException {
       boolean founds = compareTo(FOUNDS_WITH_ANY_HOSTS) >= 0;
       return loader.loadClass((founds ? FoundingRun.class : RandomRun.class).getName()).getMethod(
-          this == FORGETS_CONTINUATIONS_WITH_THE_LEADER ? "withOrders"
+          !founds && compareTo(FORGETS_CONTINUATIONS_WITH_THE_LEADER) >= 0 ? "withOrders"
               : founds || compareTo(ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
     }
 

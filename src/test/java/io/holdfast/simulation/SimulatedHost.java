@@ -101,7 +101,8 @@ final class SimulatedHost {
         .executorServiceFactory((factory, least, most) -> worker).init().vertx();
     ((VertxInternal) vertx).blockedThreadChecker().close(); // its only real thread
     OwnThreads.substitute(vertx, worker);
-    return vertx.exceptionHandler(e -> world.require(false, () -> this + " has thrown " + e));
+    return vertx.exceptionHandler(e -> world.require(false,
+        () -> e instanceof AssertionError ? e.getMessage() : this + " has thrown " + e));
   }
 
   Host host() {

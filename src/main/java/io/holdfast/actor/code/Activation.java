@@ -1,6 +1,5 @@
 package io.holdfast.actor.code;
 
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;

@@ -4,8 +4,6 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.SortedParts;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -16,11 +14,18 @@ import org.jetbrains.annotations.ApiStatus;
 /** The user's code for one loaded actor. It stores and sends nothing itself. Call it on the actor's loop. */
 @ApiStatus.Internal
 public interface ActorCode {
+  /** The type of the error, which has no stack, of an operation that has killed too many processes. */
+  String KILLS_PROCESSES = "RuntimeError";
+
   /** Throws if the code cannot run at all, because the class cannot be made or cannot take the state. */
   CodeTurn prepare(Activation activation);
 
   /** Has the class check a mended state. Gives, on any thread, the fact with which an operation would store it. */
   Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs);
+
+  /** Drops what it has cached, so that the next operation loads the state anew. */
+  default void forget() {
+  }
 
   /** Whether it enforces deadlines and the time limit itself, because only it knows when an operation really starts. */
   boolean keepsTime();
@@ -62,11 +67,6 @@ public interface ActorCode {
 
     /** Whether a call that reads entries with this token, or with null, comes from this operation. */
     default boolean readsWith(Value token) {
-      return false;
-    }
-
-    /** Whether another attempt after this failure could do harm. */
-    default boolean isHopeless(Failed failure) {
       return false;
     }
   }

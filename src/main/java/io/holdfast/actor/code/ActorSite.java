@@ -9,7 +9,6 @@ import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.OperationContext;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.concurrent.Callable;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What the code of a loaded actor may use of its host. */

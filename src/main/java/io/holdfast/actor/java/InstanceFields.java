@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds a change that an operation has left in a field of its {@link Actor}, where unloading would lose it. It watches
@@ -25,13 +26,8 @@ final class InstanceFields {
   private static final ClassValue<OfClass> OF_CLASS = new ClassValue<>() {
     @Override
     protected OfClass computeValue(Class<?> type) {
-      List<Field> fields = new ArrayList<>();
-      List<Field> lazy = new ArrayList<>();
-      for (Class<?> each = type; each != Actor.class; each = each.getSuperclass()) {
-        Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::isWatched).forEach(fields::add);
-        Arrays.stream(each.getDeclaredFields()).filter(InstanceFields::mayBeLazy).forEach(lazy::add);
-      }
-      return new OfClass(List.copyOf(fields), List.copyOf(lazy));
+      return new OfClass(of(type).filter(InstanceFields::isWatched).toList(),
+          of(type).filter(InstanceFields::mayBeLazy).toList());
     }
   };
 
@@ -57,6 +53,21 @@ final class InstanceFields {
     watched = OF_CLASS.get(made.getClass()).fields();
   }
 
+  /** The fields of an object of this class, without those of {@link Actor}. */
+  static Stream<Field> of(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, each -> each != null && each != Actor.class, Class::getSuperclass)
+        .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()));
+  }
+
+  static Object get(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the field was made accessible", e);
+    }
+  }
+
   private static boolean isWatched(Field field) {
     Class<?> type = field.getType();
     int modifiers = field.getModifiers();
@@ -64,24 +75,20 @@ final class InstanceFields {
         && (ObjectContents.isScalar(type) || type.isRecord() || type == Optional.class);
     boolean changesInPlace = type.isArray() || Collection.class.isAssignableFrom(type)
         || Map.class.isAssignableFrom(type) || type.getPackageName().equals("java.util.concurrent.atomic");
-    return (isReplaced || changesInPlace) && !Modifier.isStatic(modifiers) && !Modifier.isTransient(modifiers)
+    return (isReplaced || changesInPlace) && !Modifier.isTransient(modifiers)
         && !field.isSynthetic() && field.trySetAccessible();
   }
 
   /** Whether it may hold a client or a cache that is made on first use. */
   private static boolean mayBeLazy(Field field) {
-    return (field.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0 && !field.getType().isPrimitive()
+    return !Modifier.isFinal(field.getModifiers()) && !field.getType().isPrimitive()
         && !isWatched(field) && field.trySetAccessible();
   }
 
   private int countUnset() {
     int unset = 0;
     for (Field field : OF_CLASS.get(actor.getClass()).lazy()) {
-      try {
-        unset += field.get(actor) == null ? 1 : 0;
-      } catch (IllegalAccessException e) {
-        throw new IllegalStateException("the field was made accessible", e);
-      }
+      unset += get(field, actor) == null ? 1 : 0;
     }
     return unset;
   }

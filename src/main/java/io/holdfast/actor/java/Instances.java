@@ -8,7 +8,6 @@ import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Strictness;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
@@ -54,9 +53,7 @@ final class Instances {
   private boolean isShared; // an earlier operation has run in the latest instance
 
   private static Stream<Field> fieldsOf(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, each -> each != null && each != Actor.class, Class::getSuperclass)
-        .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-        .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive());
+    return InstanceFields.of(type).filter(field -> !field.getType().isPrimitive());
   }
 
   /** The instance for the next operation. Throws what the factory throws. */

@@ -107,6 +107,12 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   @Override
+  public void forget() {
+    loaded = null;
+    instances.forget();
+  }
+
+  @Override
   public boolean keepsTime() {
     return false;
   }

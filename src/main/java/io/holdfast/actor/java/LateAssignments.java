@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Passes on what a callback assigns to a field of an earlier copy of an actor, such as a cache that loads in the
@@ -30,9 +29,7 @@ final class LateAssignments {
   private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
     @Override
     protected ClassShape computeValue(Class<?> type) {
-      List<Field> all = Stream.<Class<?>>iterate(type, each -> each != Actor.class, Class::getSuperclass)
-          .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-          .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()).toList();
+      List<Field> all = InstanceFields.of(type).filter(Field::trySetAccessible).toList();
       return new ClassShape(all.stream().filter(field -> !Modifier.isFinal(field.getModifiers())).toArray(Field[]::new),
           all.stream().filter(field -> field.getType() == Future.class || field.getType() == Promise.class)
               .toArray(Field[]::new));
@@ -98,7 +95,7 @@ final class LateAssignments {
   /** An operation may wait for such a Future, and then read what an earlier callback of it has assigned. */
   private void listenToFutures(Actor<?> copy) {
     for (int i = 0; i < futures.length; i++) {
-      Object held = get(futures[i], copy);
+      Object held = InstanceFields.get(futures[i], copy);
       Future<?> future = held instanceof Promise<?> promise ? promise.future() : (Future<?>) held;
       if (future != null && future != heard[i] && !future.isComplete()) {
         heard[i] = future;
@@ -117,7 +114,7 @@ final class LateAssignments {
   private void passOnTo(Actor<?> target) {
     for (EarlierCopy earlier : watched.values()) {
       for (int i = 0; i < assignable.length; i++) {
-        Object now = get(assignable[i], earlier.instance);
+        Object now = InstanceFields.get(assignable[i], earlier.instance);
         if (!isSame(i, earlier.values[i], now) && !isBoundToInstance.test(now)) {
           earlier.values[i] = now;
           set(assignable[i], target, now);
@@ -132,16 +129,8 @@ final class LateAssignments {
 
   private Object[] valuesOf(Actor<?> instance) {
     Object[] values = new Object[assignable.length];
-    Arrays.setAll(values, i -> get(assignable[i], instance));
+    Arrays.setAll(values, i -> InstanceFields.get(assignable[i], instance));
     return values;
-  }
-
-  private static Object get(Field field, Actor<?> instance) {
-    try {
-      return field.get(instance);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("the field was made accessible", e);
-    }
   }
 
   private static void set(Field field, Actor<?> instance, Object value) {

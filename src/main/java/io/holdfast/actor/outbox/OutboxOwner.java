@@ -17,7 +17,7 @@ public abstract class OutboxOwner {
    * What an attempt has brought.
    *
    * @param error null if there is a result
-   * @param retry null unless another attempt of this task follows. Otherwise the message ends
+   * @param retry null unless another attempt of this task follows. It gets its time when it is stored
    */
   public record Delivery(MessageSent message, Value result, HoldfastException error, AttemptFailed retry) {
   }

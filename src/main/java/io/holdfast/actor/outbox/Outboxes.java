@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -154,9 +155,10 @@ public final class Outboxes {
 
   // ---------------------------------------------------------------- an operator looks at them
 
-  /** Those of the outbox that are not simply on their way. */
+  /** Those of the outbox that are not simply on their way, the earliest first. */
   public synchronized List<Pending> waiting(OutboxOwner sender, Collection<MessageSent> outbox) {
-    return Stream.concat(messages.waiting(sender, outbox), tasks.waiting(outbox)).toList();
+    return Stream.concat(messages.waiting(sender, outbox), tasks.waiting(outbox))
+        .sorted(Comparator.comparingLong(one -> one.number)).toList();
   }
 
   /** Tells the name of each actor that has such messages. */

@@ -1,7 +1,6 @@
 package io.holdfast.actor.outbox;
 
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
-import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;

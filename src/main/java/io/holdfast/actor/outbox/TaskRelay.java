@@ -41,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -127,7 +126,8 @@ final class TaskRelay {
   /** The only place where a task changes its phase. All lines and counts follow from the phases. */
   private void move(Task task, TaskPhase next) {
     assert Thread.holdsLock(outboxes) && mayFollow(task.phase, next)
-        : loop.defect("the task " + task.number + " cannot go from " + task.phase + " to " + next);
+        : loop.defect("the task " + task.number + " cannot go from " + task.phase.getClass().getSimpleName() + " to "
+            + next.getClass().getSimpleName());
     count(task, -1);
     task.phase = next;
     count(task, 1);
@@ -135,7 +135,9 @@ final class TaskRelay {
       setPauseTimer();
     } else if (next instanceof Ended) {
       byNumber.remove(task.number);
-      task.kind.open--;
+      if (--task.kind.open == 0) {
+        kinds.remove(task.kind.name);
+      }
       task.counts.open.decrementAndGet();
       task.sender.messages--;
       assert task.sender.messages > 0 || task.sender.resultBytes == 0 : loop.defect("a result has outlived its task");
@@ -153,9 +155,7 @@ final class TaskRelay {
       task.counts.running.addAndGet(sign);
     }
     task.door.underWay += phase.run() != null || phase instanceof Storing ? sign : 0;
-    if (task.hasResult()) {
-      task.sender.resultBytes += sign * Weight.of(phase.outcome().result(), Effects.MOST_CALL_BYTES);
-    }
+    task.sender.resultBytes += task.hasResult() ? sign * task.resultBytes : 0;
   }
 
   private static void include(Set<Task> line, Task task, boolean isIn) {
@@ -213,7 +213,7 @@ final class TaskRelay {
     task.trouble = null;
     move(task, new Storing(how instanceof Completion.Threw threw
         ? new Delivery(run.message, null, threw.error(), threw.isFinal() ? null : new AttemptFailed(task.number,
-            run.number, loop.wallMs(), task.terms.pauseMs(run.number), ActorFact.shown(threw.error())))
+            run.number, 0, task.terms.pauseMs(run.number), ActorFact.shown(threw.error())))
         : new Delivery(run.message, ((Completion.Done) how).result(), null, null)));
     return task.phase.outcome();
   }
@@ -245,24 +245,28 @@ final class TaskRelay {
     if (pauseTimer != null) {
       pauseTimer.stop();
     }
-    pauseTimer = outboxes.isClosed() || pausing.isEmpty() ? null : loop.after(pausing.first().untilMs() - loop.nowMs(),
-        () -> endPauses(all -> all.takeWhile(task -> task.untilMs() <= loop.nowMs()).limit(Doors.MOST_UNDER_WAY)));
+    pauseTimer = outboxes.isClosed() || pausing.isEmpty() ? null
+        : loop.after(pausing.first().untilMs() - loop.nowMs(), this::endPauses);
+  }
+
+  private void endPauses() {
+    List<Task> due;
+    synchronized (outboxes) {
+      due = pausing.stream().takeWhile(task -> task.untilMs() <= loop.nowMs()).limit(Doors.MOST_UNDER_WAY).toList();
+      due.forEach(Task::retry);
+      setPauseTimer();
+    }
+    due.stream().map(task -> task.kind).distinct().forEach(this::offer);
   }
 
   /** Call this without the lock. */
   void classesChanged() {
-    endPauses(all -> all.filter(task -> task.trouble != null));
-  }
-
-  private void endPauses(UnaryOperator<Stream<Task>> choice) {
-    List<Kind> open;
+    List<Kind> all;
     synchronized (outboxes) {
-      choice.apply(pausing.stream()).toList().forEach(Task::retry);
-      setPauseTimer();
-      kinds.values().removeIf(kind -> kind.open == 0);
-      open = List.copyOf(kinds.values());
+      pausing.stream().filter(task -> task.trouble != null).toList().forEach(Task::retry);
+      all = List.copyOf(kinds.values());
     }
-    open.forEach(this::offer);
+    all.forEach(this::offer);
   }
 
   /** Ends the task, and hands over an attempt that has to be cancelled. Returns false if there is no such task. */
@@ -300,7 +304,7 @@ final class TaskRelay {
   }
 
   List<String> withoutCode() {
-    return kinds.values().stream().filter(kind -> kind.open > 0 && kind.lacksCode()).map(kind -> kind.name).toList();
+    return kinds.values().stream().filter(Kind::lacksCode).map(kind -> kind.name).toList();
   }
 
   /** The tasks of one {@link TaskCode}. */
@@ -326,6 +330,7 @@ final class TaskRelay {
     private final TaskCounts counts;
     private final boolean wantsResult;
     private TaskPhase phase = MADE;
+    private long resultBytes; // weighed once, and outside the lock
     private int failures;
     private int losses; // only its attempts use this, on the sender's loop
     private int waits; // how often in a row its code has declined
@@ -450,6 +455,9 @@ final class TaskRelay {
     /** Results wait in the heap until their actor has stored them. */
     @Override
     public String whyNotNow() {
+      if (outboxes.isClosed()) { // the attempts that were stopped first have freed their places
+        return "this host no longer runs its actor";
+      }
       return task.sender.resultBytes <= Effects.MOST_OUTBOX_BYTES ? outboxes.journal.refusal(true)
           : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";
     }
@@ -468,9 +476,15 @@ final class TaskRelay {
       if (isAnswered()) {
         return;
       }
+      task.resultBytes = how instanceof Completion.Done done ? Weight.of(done.result(), Effects.MOST_CALL_BYTES) : 0;
       Delivery outcome;
       synchronized (outboxes) {
         outcome = completed(task, this, how);
+      }
+      if (outcome == null) {
+        offer(task.kind);
+      } else {
+        store(task, outcome); // before the answer, which lets the next attempt begin
       }
       if (how instanceof Completion.Done done) {
         succeed(done.result());
@@ -482,11 +496,6 @@ final class TaskRelay {
         fail(threw.error());
       } else {
         fail(((Completion.Declined) how).reason());
-      }
-      if (outcome == null) {
-        offer(task.kind);
-      } else {
-        store(task, outcome);
       }
     }
   }

@@ -41,7 +41,7 @@ public final class ActorCell extends OutboxOwner {
 
   /** @param summary as the totals of the table have it */
   ActorCell(String name, long incarnation, ActorShard shard, Summary summary) {
-    super(name, incarnation, shard.table().totals().of(name));
+    super(name, incarnation, shard.table.totals.of(name));
     this.shard = shard;
     this.summary = summary;
   }
@@ -58,7 +58,7 @@ public final class ActorCell extends OutboxOwner {
 
   @Override
   protected Loop loop() {
-    return shard.loop();
+    return shard.loop;
   }
 
   @Override
@@ -87,12 +87,12 @@ public final class ActorCell extends OutboxOwner {
 
   /** It is in its table now, where {@link #recount} finds it. */
   synchronized void joined() {
-    shares = shard.table().totals().shares();
+    shares = shard.table.totals.shares();
   }
 
   /** Counts the actor as it is now, for its type and its quotas. */
   synchronized void count(Summary now) {
-    shard.table().totals().add(name, counts, shares, summary, now);
+    shard.table.totals.add(name, counts, shares, summary, now);
     summary = now;
   }
 
@@ -103,7 +103,7 @@ public final class ActorCell extends OutboxOwner {
    */
   synchronized boolean recount() {
     List<Share> before = shares;
-    if (before == null || before == shard.table().totals().shares()) {
+    if (before == null || before == shard.table.totals.shares()) {
       return false;
     }
     joined();

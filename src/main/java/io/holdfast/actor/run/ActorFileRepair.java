@@ -12,25 +12,14 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Looks for damage in an {@link ActorFile}, and rebuilds the file of a running table. All methods block. */
+/** Rebuilds the damaged {@link ActorFile} of a running table. All methods block. */
 @ApiStatus.Internal
 public final class ActorFileRepair {
   private static final long LONGEST_TURN_SECONDS = 30;
 
   private ActorFileRepair() {
-  }
-
-  /** See {@link Replica#verifyFiles}. */
-  public static void verify(ReplayedActors actors, LongConsumer pace) {
-    actors.file.verify(pace);
-  }
-
-  /** See {@link Replica#verifyFiles}. */
-  public static void verify(ActorTable table, LongConsumer pace) {
-    table.file().verify(pace);
   }
 
   /**
@@ -40,11 +29,11 @@ public final class ActorFileRepair {
    * an entry. Both take precedence over the file. For everything else, the journal has what the file had.
    */
   public static void rebuild(ActorTable table, Replica.StoredRecords journal) {
-    ActorFile file = table.file();
+    ActorFile file = table.file;
     if (!file.isLost()) {
       return;
     }
-    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host()::layout, file.disk(), Map.of());
+    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk(), Map.of());
     try {
       file.replace(() -> {
         // A turn that has changed the file may not have given its record to the journal yet.

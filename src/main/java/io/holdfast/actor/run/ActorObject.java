@@ -2,6 +2,7 @@ package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.Activation.Cause;
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
@@ -22,6 +23,7 @@ import io.holdfast.overview.Who;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -63,7 +65,8 @@ final class ActorObject extends FactObject {
     OperationPhase last = phase;
     assert (next instanceof Returned || next instanceof Awaited) == last instanceof Running
         && (last instanceof Idle || last instanceof Running || next instanceof Idle)
-        : home.clock().defect("'" + home.name() + "' cannot go from " + last + " to " + next);
+        : home.clock().defect("'" + home.name() + "' cannot go from " + last.getClass().getSimpleName() + " to "
+            + next.getClass().getSimpleName());
     phase = next;
     return last;
   }
@@ -133,14 +136,13 @@ final class ActorObject extends FactObject {
       operation.turn.end(failure == null);
     }
     if (failure != null && !(failure instanceof Unavailable) && operation.call instanceof ReminderCall reminder) {
-      new Settlement(home, reminder, operation.activation.trace())
-          .reminderFailed(reminder, failure, operation.isHopeless(failure));
+      new Settlement(home, reminder, operation.activation.trace()).reminderFailed(reminder, failure);
     }
     return failure;
   }
 
   private HoldfastException finish(Mending mending) {
-    home.renewCode(); // the next operation loads the state anew, in an instance without the earlier caches
+    Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
     try {
       if (mending.facts.succeeded() && !mending.facts.result().isEmpty()) {
         new Commit(home, running(), running().traceOfEffects()).ofMending(mending.facts.result());
@@ -164,7 +166,7 @@ final class ActorObject extends FactObject {
 
   /** Only {@link Commit} calls this and the next. */
   void add(ActorFact fact) {
-    assert phase instanceof Idle : home.clock().defect("'" + home.name() + "' changes in the phase " + phase);
+    assert phase instanceof Idle : home.clock().defect("'" + home.name() + "' changes before its code has ended");
     commit(fact);
   }
 

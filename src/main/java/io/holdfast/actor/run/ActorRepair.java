@@ -82,9 +82,9 @@ public final class ActorRepair {
         names.pollLast();
       }
     };
-    Stream.of(table.totals().failed.navigableKeySet(), table.retrying())
+    Stream.of(table.totals.failed.navigableKeySet(), table.retrying)
         .forEach(sorted -> sorted.tailSet(from).stream().limit(MOST_ACTORS + 1).forEach(note));
-    table.outboxes().sendersThatWait(note);
+    table.outboxes.sendersThatWait(note);
     boolean hasMore = names.size() > MOST_ACTORS;
     List<FailedMessage> shown = new ArrayList<>();
     Future<Void> collected = Future.succeededFuture();
@@ -107,9 +107,8 @@ public final class ActorRepair {
     all.failed.stream().filter(one -> isBehind.test(one.number())).limit(most)
         .forEach(one -> shown.add(new FailedMessage(actor.name(), Long.toString(one.number()), false, one.reminder(),
             one.call(), Math.max(0, wallMs - one.atMs()), one.times(), one.error(), one.stack())));
-    all.messages.stream().sorted(Comparator.comparingLong(message -> message.number))
-        .filter(message -> isBehind.test(message.number)).limit(most)
-        .forEach(message -> shown.add(table.outboxes().shown(message,
+    all.messages.stream().filter(message -> isBehind.test(message.number)).limit(most)
+        .forEach(message -> shown.add(table.outboxes.shown(message,
             actor.data().outcomes().failureOf(message.number))));
     all.reminders.stream().sorted(Comparator.comparing(retry -> retry.due().name()))
         .filter(retry -> isBehind.test(REMINDER + retry.due().name())).limit(most).forEach(retry -> {
@@ -126,7 +125,7 @@ public final class ActorRepair {
     return table.withActor(name, 0, actor -> inTurn(actor, () -> {
       Chosen chosen = Chosen.of(actor, id, true);
       new Settlement(actor, null, null).retry(chosen.failed);
-      table.outboxes().retry(chosen.messages);
+      table.outboxes.retry(chosen.messages);
       chosen.endPauses(actor.cell);
       return chosen.size();
     }));
@@ -135,7 +134,7 @@ public final class ActorRepair {
   /** @param id empty for all that have failed, and with {@code waiting} also all that wait @return how many */
   public Future<Integer> discard(String name, String id, boolean waiting) {
     return table.withActor(name, List.<Pending>of(), actor ->
-        table.outboxes().withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
+        table.outboxes.withdraw(Chosen.of(actor, id, waiting).messages)).compose(stopped ->
         table.withActor(name, 0, actor -> inTurn(actor, () -> {
           Chosen chosen = Chosen.of(actor, id, waiting);
           List<MessageSent> messages = stopped.stream().map(message -> actor.data().message(message.number))
@@ -144,7 +143,7 @@ public final class ActorRepair {
               .discard(chosen.failed, messages, chosen.reminders.stream().map(Retry::due).toList());
           chosen.endPauses(actor.cell);
           return chosen.failed.size() + messages.size() + chosen.reminders.size();
-        })).andThen(done -> table.outboxes().endWithdrawal(stopped, done.succeeded())));
+        })).andThen(done -> table.outboxes.endWithdrawal(stopped, done.succeeded())));
   }
 
   /** @param change throws only before it has committed anything */
@@ -157,7 +156,7 @@ public final class ActorRepair {
     Promise<Integer> count = Promise.promise();
     return actor.runtime.inKeptTurn(() -> {
       try {
-        String refusal = table.journal().refusal(true);
+        String refusal = table.journal.refusal(true);
         if (refusal != null) {
           throw new Unavailable("'" + actor.name() + "' was not changed: " + refusal);
         }

@@ -65,15 +65,15 @@ public final class ActorShard {
   /** One call of so many, a power of two, is timed. */
   private static final int TIMED_OF = 16;
 
-  private final ActorTable table;
-  private final Loop loop;
+  final ActorTable table;
+  final Loop loop;
   private final ActorSpill spill;
   private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
-  private final StallWatch stalls;
-  private final StateReads reads;
+  final StallWatch stalls;
+  final StateReads reads;
   private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
   private final WallClockWatch watch = new WallClockWatch();
   private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
@@ -94,29 +94,13 @@ public final class ActorShard {
     return calls;
   }
 
-  StateReads reads() {
-    return reads;
-  }
-
   /** Completes when what was just read is known to be current, and the removals before it are durable. Any thread. */
   Future<Void> confirmRead() {
     return ActorTable.on(this, () -> lastRemoval).compose(removed -> removed)
-        .compose(durable -> table.journal().confirmRead()).map(confirmed -> {
+        .compose(durable -> table.journal.confirmRead()).map(confirmed -> {
           table.requireOpen();
           return null;
         });
-  }
-
-  StallWatch stalls() {
-    return stalls;
-  }
-
-  ActorTable table() {
-    return table;
-  }
-
-  Loop loop() {
-    return loop;
   }
 
   // ---------------------------------------------------------------- calls
@@ -181,14 +165,14 @@ public final class ActorShard {
           + "calls delete()");
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
         && !call.operation().equals(StateCalls.MEND)) {
-      throw new Unavailable(call + " did not run: " + table.classes().missing(actor.cell.counts.type));
+      throw new Unavailable(call + " did not run: " + table.classes.missing(actor.cell.counts.type));
     } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {
       throw AskCall.changes(call.data());
     } else if (!actor.cell.exists() && caller.repeatable() && caller.callId() >= caller.floor()
-        && table.host().sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed
+        && table.host.sessions().hasRead(caller.session(), caller.callId())) { // the actor that knew may be removed
       throw new BadArguments("call " + caller.callId() + " is below the floor: its session has already confirmed the "
           + "answer, so it was not run. Use a new number for each call");
     }
@@ -199,7 +183,7 @@ public final class ActorShard {
       requireMessageFits(call, actor, common);
     }
     if (call.guard() != null) { // its token is a fact
-      if (table.journal().protocol() < ActorFact.PROTOCOL) {
+      if (table.journal.protocol() < ActorFact.PROTOCOL) {
         throw new Unavailable(call + " did not run: actors need a later version of Holdfast than some hosts of the "
             + "cluster have; 'holdfast cluster status' lists them");
       }
@@ -221,7 +205,7 @@ public final class ActorShard {
   }
 
   private void requireMessageFits(Call message, LoadedActor actor, OperationModel common) {
-    table.host().sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
+    table.host.sessions().requireUndelivered(message); // the actor may have forgotten it since the call was admitted
     if (common == null && actor.code() != null && actor.runtime.type().model().find(message.operation()) == null) {
       throw new Unavailable(message + " did not run: the class at this host has no such operation; deploy the later "
           + "class on every host");
@@ -238,11 +222,11 @@ public final class ActorShard {
 
   private LoadedActor load(ActorCell cell, Future<Void> earlier) {
     spill.withdraw(cell);
-    if (loaded.size() >= Math.min(table.shareOfShard(table.file().disk().mostLoaded()),
-        Math.max(LEAST_LOADED, MOST_LOADED / table.host().layout().count()))) {
+    if (loaded.size() >= Math.min(table.shareOfShard(table.file.disk().mostLoaded()),
+        Math.max(LEAST_LOADED, MOST_LOADED / table.host.layout().count()))) {
       unloadEldest(2, Long.MAX_VALUE);
     }
-    LoadedActor actor = new LoadedActor(cell, table.classes().find(cell.counts.type), earlier);
+    LoadedActor actor = new LoadedActor(cell, table.classes.find(cell.counts.type), earlier);
     actor.usedMs = loop.nowMs();
     loaded.put(cell.name, actor);
     cell.loaded = actor;
@@ -253,7 +237,7 @@ public final class ActorShard {
 
   private LoadedActor use(LoadedActor actor) {
     actor.usedMs = loop.nowMs();
-    if (actor.actorClass() == table.classes().find(actor.cell.counts.type) || actor.isBusy()) {
+    if (actor.actorClass() == table.classes.find(actor.cell.counts.type) || actor.isBusy()) {
       return actor;
     }
     Future<Void> earlier = actor.runtime.lastKept();
@@ -293,15 +277,15 @@ public final class ActorShard {
   /** Unloads an idle actor. One that has nothing is removed, as soon as nobody can repeat a call that it remembers. */
   private void rest(LoadedActor actor) {
     ActorCell cell = actor.cell;
-    SessionLedger sessions = table.host().sessions();
-    boolean getsMessages = table.outboxes().messages.hasMessagesFor(cell.name);
+    SessionLedger sessions = table.host.sessions();
+    boolean getsMessages = table.outboxes.messages.hasMessagesFor(cell.name);
     Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
         Sender.of(session) instanceof Sender.OwnOutbox ? getsMessages : sessions.mayRepeat(session, latest));
     unload(actor, state);
     if (!cell.isStored) {
       remove(cell, lastRemoval);
     } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
-      remove(cell, table.journal().append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
+      remove(cell, table.journal.append(new Dropped(cell.name, cell.incarnation, null), loop.replies()));
     } else if (state.facts().length == 0) {
       plan(cell, loop.wallMs() + ActorCounts.LONGEST_RETRY_MS);
     } else {
@@ -318,7 +302,7 @@ public final class ActorShard {
 
   boolean mayLeave(ActorCell cell) {
     Captured idle = cell.idle;
-    return table.file().disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
+    return table.file.disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
         && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
         && table.isInHeap(cell);
   }
@@ -466,7 +450,7 @@ public final class ActorShard {
   /** Whether more actors with due reminders would only fill the heap. */
   boolean isBehindWithReminders() {
     return !due.isEmpty() && due.first().dueMs <= loop.wallMs()
-        || due.size() > MOST_DUE && table.host().refusalOfGrowth() != null
+        || due.size() > MOST_DUE && table.host.refusalOfGrowth() != null
         && due.first().dueMs <= loop.wallMs() + ActorCounts.LONGEST_RETRY_MS;
   }
 
@@ -482,7 +466,7 @@ public final class ActorShard {
       retry(cell, Map.of()); // an operation has cancelled or replaced them
       planReminder(cell);
       settle(cell);
-    } else if (table.classes().find(cell.counts.type) == null) {
+    } else if (table.classes.find(cell.counts.type) == null) {
       withoutClass.add(cell);
     } else if (reminded.take(cell)) {
       remind(cell, wallMs);
@@ -547,9 +531,9 @@ public final class ActorShard {
   /** From now on, these are the reminders of the actor that are tried again. */
   void retry(ActorCell cell, Map<String, Retry> retries) {
     if (!retries.isEmpty()) {
-      table.retrying().add(cell.name);
+      table.retrying.add(cell.name);
     } else if (!cell.retries.isEmpty()) {
-      table.retrying().remove(cell.name);
+      table.retrying.remove(cell.name);
       cell.counts.caughtUp();
     }
     cell.retries = Map.copyOf(retries);

@@ -49,8 +49,8 @@ final class ActorSpill {
 
   ActorSpill(ActorShard shard) {
     this.shard = shard;
-    table = shard.table();
-    file = table.file();
+    table = shard.table;
+    file = table.file;
   }
 
   // ---------------------------------------------------------------- to the disk
@@ -116,7 +116,7 @@ final class ActorSpill {
       file.inBackground(() -> {
         file.flush();
         return null;
-      }).onComplete(done -> shard.loop().run(() -> flushed(done.succeeded())));
+      }).onComplete(done -> shard.loop.run(() -> flushed(done.succeeded())));
     }
   }
 
@@ -132,7 +132,7 @@ final class ActorSpill {
       writing = null;
       writeIfDue();
     } else {
-      shard.loop().after(RETRY_MS, this::flush);
+      shard.loop.after(RETRY_MS, this::flush);
     }
     List<String> names = List.copyOf(postponed);
     postponed.clear();
@@ -143,7 +143,7 @@ final class ActorSpill {
 
   /** Whether an actor that the heap does not have may be on disk. */
   boolean mayHave(String name) {
-    ActorCounts type = file.isUsed() ? table.totals().byType.get(ActorNames.type(name)) : null;
+    ActorCounts type = file.isUsed() ? table.totals.byType.get(ActorNames.type(name)) : null;
     return type != null && type.onDisk.get() > 0 || arrivals.containsKey(name);
   }
 
@@ -154,7 +154,7 @@ final class ActorSpill {
     if (waitingCalls >= MOST_WAITING_CALLS) {
       call.fail(new Unavailable(call + " did not run: " + waitingCalls + " calls wait for actors that are read from "
           + "disk; try again later"));
-    } else if (known == null && isFull() && file.trouble() != null && table.host().refusalOfGrowth() != null) {
+    } else if (known == null && isFull() && file.trouble() != null && table.host.refusalOfGrowth() != null) {
       call.fail(new Unavailable(call + " did not run: the host is short of memory, and " + file.trouble()));
     } else {
       waitingCalls++;
@@ -180,7 +180,7 @@ final class ActorSpill {
   }
 
   private void read(String name) {
-    file.soon(() -> file.find(name)).onComplete(found -> shard.loop().run(() -> arrived(name, found)));
+    file.soon(() -> file.find(name)).onComplete(found -> shard.loop.run(() -> arrived(name, found)));
   }
 
   private void arrived(String name, AsyncResult<List<IdleActor>> found) {
@@ -217,7 +217,7 @@ final class ActorSpill {
     for (IdleActor earlier : found.subList(1, found.size())) {
       file.remove(earlier.name(), earlier.incarnation());
       EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
-      table.totals().add(earlier.name(), earlier.summary(), Summary.NOTHING);
+      table.totals.add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }
     return cell;
   }

@@ -73,19 +73,20 @@ import org.slf4j.LoggerFactory;
 public final class ActorTable {
   private static final Logger log = LoggerFactory.getLogger(ActorTable.class);
 
-  private final ActorHost host;
-  private final ActorClasses classes;
-  private final Journal journal;
+  final ActorHost host;
+  final ActorClasses classes;
+  final Journal journal;
   private final List<ActorShard> shards;
-  private final Outboxes outboxes;
+  public final Outboxes outboxes;
   private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
-  private final ActorFile file;
+  public final ActorFile file;
   private final DiskReminders reminders;
-  private final ActorTotals totals;
+  final ActorTotals totals;
   private final Map<String, ActorCounts> counts;
-  private final UnfitStates unfit = new UnfitStates();
-  private final FailureLog failureLog;
-  private final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
+  final UnfitStates unfit = new UnfitStates();
+  final FailureLog failureLog;
+  /** The names of the actors that have {@link ActorCell#retries}. */
+  final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
   private final Runnable stopListening;
   private volatile String unreadable; // why the latest read of an actor has failed; null if it has not
   private volatile HoldfastException closed; // null while it is open
@@ -116,10 +117,10 @@ public final class ActorTable {
     } else {
       recount();
     }
-    toLookAt.forEach((shard, own) -> shard.loop().run(() -> shard.begin(own.iterator())));
+    toLookAt.forEach((shard, own) -> shard.loop.run(() -> shard.begin(own.iterator())));
     stopListening = classes.whenChanged(() -> {
       unfit.clear();
-      shards.forEach(shard -> shard.loop().run(shard::classesChanged));
+      shards.forEach(shard -> shard.loop.run(shard::classesChanged));
       loops.get(0).run(reminders::classesChanged);
       loops.get(0).run(outboxes::classesChanged);
     });
@@ -157,13 +158,13 @@ public final class ActorTable {
     if (blocked != null && call.guard() == null && isOpen()) {
       blocked.answerBlocked(call);
     } else {
-      shard.loop().run(() -> shard.call(call));
+      shard.loop.run(() -> shard.call(call));
     }
   }
 
   /** The operation of this actor, if its loop is blocked; else null. */
   RunningOperation blocked(String name) {
-    return shardOf(name).stalls().blocked().stream().filter(one -> one.home.name().equals(name)).findAny().orElse(null);
+    return shardOf(name).stalls.blocked().stream().filter(one -> one.home.name().equals(name)).findAny().orElse(null);
   }
 
   /** Whether the call is a message that this table has sent. */
@@ -186,43 +187,6 @@ public final class ActorTable {
   }
 
   // ---------------------------------------------------------------- for the shards
-
-  ActorHost host() {
-    return host;
-  }
-
-  ActorClasses classes() {
-    return classes;
-  }
-
-  Journal journal() {
-    return journal;
-  }
-
-  public Outboxes outboxes() {
-    return outboxes;
-  }
-
-  UnfitStates unfit() {
-    return unfit;
-  }
-
-  FailureLog failureLog() {
-    return failureLog;
-  }
-
-  /** The names of the actors that have {@link ActorCell#retries}. */
-  NavigableSet<String> retrying() {
-    return retrying;
-  }
-
-  public ActorFile file() {
-    return file;
-  }
-
-  ActorTotals totals() {
-    return totals;
-  }
 
   /** What each shard gets of an amount that is meant for the whole host. */
   long shareOfShard(long amount) {
@@ -343,7 +307,7 @@ public final class ActorTable {
   }
 
   Loop firstLoop() {
-    return shards.get(0).loop();
+    return shards.get(0).loop;
   }
 
   public boolean isInHeap(String name) {
@@ -426,8 +390,8 @@ public final class ActorTable {
   public List<ActorUse> use() {
     classes.models().forEach(model -> counts.computeIfAbsent(model.name(), ActorCounts::new));
     Map<ActorCounts, Event> waiting = outboxes.messages.longestWaiting();
-    long nowMs = shards.get(0).loop().nowMs();
-    Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls().stalls().stream())
+    long nowMs = shards.get(0).loop.nowMs();
+    Map<String, List<Stall>> stalls = shards.stream().flatMap(shard -> shard.stalls.stalls().stream())
         .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
     return counts.values().stream()
         .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type),
@@ -507,7 +471,7 @@ public final class ActorTable {
   }
 
   static <T> Future<T> on(ActorShard shard, Supplier<T> task) {
-    return Future.future(done -> shard.loop().run(() -> {
+    return Future.future(done -> shard.loop.run(() -> {
       try {
         done.complete(task.get());
       } catch (RuntimeException | Error e) {

@@ -37,7 +37,7 @@ final class DiskReminders {
   DiskReminders(ActorTable table, Loop loop) {
     this.table = table;
     this.loop = loop;
-    file = table.file();
+    file = table.file;
   }
 
   /** Whether an actor with a reminder at this time would be brought back in time. Callable from any thread. */
@@ -123,7 +123,7 @@ final class DiskReminders {
       }
       last = due.key();
       if ((due.atMs() <= wallMs || wallMs < due.earliestMs()) && !passedOver.containsKey(type)
-          && table.classes().find(type) != null) {
+          && table.classes.find(type) != null) {
         brought.add(table.bring(due.name()));
       }
     }

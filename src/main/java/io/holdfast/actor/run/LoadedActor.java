@@ -29,7 +29,6 @@ import io.holdfast.model.TraceContext;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
-import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
@@ -59,19 +58,19 @@ public final class LoadedActor implements ActorSite {
   private final String key;
   private final ActorObject object = new ActorObject(this);
   private final CallMeter meter;
-  private ActorCode code;
+  private final ActorCode code;
   private List<Pending> unreleased; // sent in the present task; null for none
 
   /** @param earlier no answer leaves before this is durable */
   LoadedActor(ActorCell cell, ActorClass actorClass, Future<Void> earlier) {
     this.cell = cell;
     this.actorClass = actorClass;
-    table = cell.shard.table();
-    loop = cell.shard.loop();
+    table = cell.shard.table;
+    loop = cell.shard.loop;
     key = ActorNames.key(cell.name);
-    meter = actorClass == null ? CallMeter.NONE : table.host().meter(actorClass.type());
-    renewCode();
-    object.keepsEntriesIn(table.file().entries(), cell.incarnation);
+    meter = actorClass == null ? CallMeter.NONE : table.host.meter(actorClass.type());
+    code = actorClass == null ? null : actorClass.codeFor(this);
+    object.keepsEntriesIn(table.file.entries(), cell.incarnation);
     runtime = new ObjectRuntime(cell.name, cell.incarnation, actorClass == null ? FactObject.STORED : actorClass.type(),
         FactObject.NO_OPTIONS, object, this);
     if (cell.idle != null) {
@@ -87,20 +86,16 @@ public final class LoadedActor implements ActorSite {
     return code;
   }
 
-  void renewCode() {
-    code = actorClass == null ? null : actorClass.codeFor(this);
-  }
-
   ActorObject object() {
     return object;
   }
 
   Outboxes outboxes() {
-    return table.outboxes();
+    return table.outboxes;
   }
 
   StallWatch stalls() {
-    return cell.shard.stalls();
+    return cell.shard.stalls;
   }
 
   long stateNumber() {
@@ -131,7 +126,7 @@ public final class LoadedActor implements ActorSite {
    */
   void requireRoom(BooleanSupplier grows) {
     String ofHost = table.refusalOfGrowth();
-    String ofLimits = cell.exists() ? null : table.host().refusalOfObject();
+    String ofLimits = cell.exists() ? null : table.host.refusalOfObject();
     ofLimits = ofLimits == null ? cell.refusalOfQuotas() : ofLimits;
     if ((ofHost != null || ofLimits != null) && grows.getAsBoolean()) {
       String refused = "'" + cell.name + "' was not changed: ";
@@ -153,7 +148,7 @@ public final class LoadedActor implements ActorSite {
       unreleased = new ArrayList<>(2);
       run(this::release); // the turn is over then
     }
-    Pending message = table.outboxes().add(cell, unnumbered, expected, trace);
+    Pending message = table.outboxes.add(cell, unnumbered, expected, trace);
     unreleased.add(message);
     return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
   }
@@ -162,14 +157,14 @@ public final class LoadedActor implements ActorSite {
     List<Pending> sent = unreleased;
     unreleased = null;
     if (runtime.whyEnded() == null) {
-      runtime.lastKept().onSuccess(durable -> table.outboxes().release(sent));
+      runtime.lastKept().onSuccess(durable -> table.outboxes.release(sent));
     }
   }
 
   void changed() {
     cell.count(object.summary());
     cell.shard.planReminder(cell);
-    cell.shard.reads().changed(cell.name);
+    cell.shard.reads.changed(cell.name);
     journal().skipNumbers(StateNumbers.sum(runtime, data()));
   }
 
@@ -179,7 +174,7 @@ public final class LoadedActor implements ActorSite {
 
   /** As {@code FailureLog.warn}. Callable from any thread. */
   void warn(String kind, String sentence, String stack) {
-    table.failureLog().warn(cell.counts.type + " " + kind, sentence, stack);
+    table.failureLog.warn(cell.counts.type + " " + kind, sentence, stack);
   }
 
   // ---------------------------------------------------------------- ActorSite
@@ -206,12 +201,12 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public ActorClasses classes() {
-    return table.classes();
+    return table.classes;
   }
 
   @Override
   public ActorHost host() {
-    return table.host();
+    return table.host;
   }
 
   @Override
@@ -221,7 +216,7 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public EntryStore entries() {
-    return table.file().entries();
+    return table.file.entries();
   }
 
   @Override
@@ -271,7 +266,7 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public Journal journal() {
-    return table.journal();
+    return table.journal;
   }
 
   @Override
@@ -286,12 +281,12 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public SessionLedger sessions() {
-    return table.host().sessions();
+    return table.host.sessions();
   }
 
   @Override
   public ObjectLimits limits() {
-    return table.host().limits();
+    return table.host.limits();
   }
 
   @Override
@@ -311,7 +306,7 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public long newToken() {
-    return table.host().journal().newNumber();
+    return table.host.journal().newNumber();
   }
 
   @Override
@@ -321,19 +316,19 @@ public final class LoadedActor implements ActorSite {
 
   @Override
   public boolean shortOfMemory() {
-    return table.host().refusalOfGrowth() != null;
+    return table.host.refusalOfGrowth() != null;
   }
 
   @Override
   public void stateIsUnfit(String why) {
-    table.unfit().note(cell.counts.type, cell.name, why);
+    table.unfit.note(cell.counts.type, cell.name, why);
   }
 
   @Override
   public Future<Void> drop() {
     // Until then, the next leader may send them again, so their targets have to remember them.
-    runtime.lastKept().onSuccess(durable -> table.outboxes().forget(cell, object.data().outbox()));
-    EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file().entries());
+    runtime.lastKept().onSuccess(durable -> table.outboxes.forget(cell, object.data().outbox()));
+    EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file.entries());
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();
   }

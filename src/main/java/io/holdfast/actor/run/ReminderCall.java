@@ -1,8 +1,10 @@
 package io.holdfast.actor.run;
 
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -54,9 +56,11 @@ final class ReminderCall extends PromisedCall {
     return failures > 0;
   }
 
-  /** Not if its next time comes first. */
-  boolean mayBeTriedAgain(long wallMs) {
-    return failures + 1 < ATTEMPTS
+  /** Not if an operator has ended it, if it kills workers, or if its next time comes first. */
+  boolean mayBeTriedAgainAfter(HoldfastException failure, long wallMs) {
+    boolean isHopeless = failure instanceof Failed failed && failed.remoteStack().isEmpty()
+        && (failed.type().equals(RunningOperation.ABORTED) || failed.type().equals(ActorCode.KILLS_PROCESSES));
+    return failures + 1 < ATTEMPTS && !isHopeless
         && (due.everyMs() == 0 || wallMs + AFTER_FAILURE.pauseMs(failures) < due.atMs() + due.everyMs());
   }
 

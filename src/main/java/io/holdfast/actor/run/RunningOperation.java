@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** An operation of an actor that has begun. On the loop of that actor, unless a method says otherwise. */
 final class RunningOperation {
   /** The type of the error of a message or a reminder that was aborted. */
-  private static final String ABORTED = "Aborted";
+  static final String ABORTED = "Aborted";
   private static final int MOST_NAMED = 3;
   private static final OperationModel WHO = ObjectOperations.MODEL.operation("who");
 
@@ -84,12 +84,6 @@ final class RunningOperation {
   private HoldfastException aborted() {
     String why = call + " was aborted by an operator, and had no effect";
     return activation.cause().isTriedAgain() ? new Failed(ABORTED, why) : new Cancelled(why); // or it is repeated
-  }
-
-  /** Whether it must not be tried again, because an operator has ended it, or because its code says so. */
-  boolean isHopeless(HoldfastException failure) {
-    return failure instanceof Failed failed
-        && (failed.remoteStack().isEmpty() && failed.type().equals(ABORTED) || turn.isHopeless(failed));
   }
 
   /** @return false if it has just finished */

@@ -17,12 +17,17 @@ import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.ReminderEnded;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
-import io.holdfast.actor.store.Outcomes;
+import io.holdfast.actor.store.Continuation;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.RequestResults;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Failures;
+import io.holdfast.types.pool.ActorReply;
+import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,18 +59,44 @@ final class Settlement {
     if (data.message(message.number()) == null) {
       return true; // a task that was cancelled meanwhile
     } else if (delivery.retry() != null) {
-      commit.add(List.of(delivery.retry()));
+      commit.add(List.of(delivery.retry().at(home.clock().wallMs())));
       return true;
     } else if (error == null && expected != null && expected.then().isPresent()
         && FullOutbox.hasTooManyOutcomes(home.name(), data)) {
       return false;
     }
-    HoldfastException refusal = error != null ? error : Outcomes.refusalOfResult(expected, message, delivery.result());
+    HoldfastException refusal = error != null ? error : refusalOfResult(expected, message, delivery.result());
     if (refusal == null || expected != null && expected.orElse().isPresent()) {
-      commit.add(data.outcomes().end(home.name(), message.number(), delivery.result(), refusal));
+      commit.add(end(message.number(), delivery.result(), refusal));
       return true;
     }
     return home.code() != null && refused(message, refusal, expected);
+  }
+
+  /** Why the result cannot go to its continuation; null if it can. @param expected null for a plain message */
+  private static HoldfastException refusalOfResult(OutcomeExpected expected, MessageSent message, Value result) {
+    boolean isWanted = expected != null && !expected.dropped() && expected.wantsResult();
+    String why = isWanted ? RequestResults.whyUnfit(result) : null;
+    return why == null ? null
+        : new TooLarge(message.call().object() + "." + message.call().op() + " has run, but its result " + why);
+  }
+
+  /**
+   * The end of a message, and the message that takes its outcome to the continuation, if it has one. The two are one
+   * record, so exactly one continuation follows, and the outbox runs it once.
+   *
+   * @param error null if there is a result
+   */
+  private List<ActorFact> end(long number, Value result, HoldfastException error) {
+    ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorFact::shown));
+    OutcomeExpected one = data.outcomes().of(number);
+    Continuation next = one == null || one.dropped() ? null : (error == null ? one.then() : one.orElse()).orElse(null);
+    if (next == null) {
+      return List.of(end);
+    }
+    Value outcome = error == null ? result : JavaValues.toValue(ActorReply.of(error));
+    return List.of(end, new MessageSent(0, next.call(home.name(), outcome), true),
+        OutcomeExpected.ofOutcome(one.name()));
   }
 
   private boolean refused(MessageSent message, HoldfastException error, OutcomeExpected expected) {
@@ -81,11 +112,11 @@ final class Settlement {
     });
   }
 
-  void reminderFailed(ReminderCall call, HoldfastException failure, boolean isHopeless) {
+  void reminderFailed(ReminderCall call, HoldfastException failure) {
     ReminderSet due = call.due();
     Refusal refusal = Refusal.of(home.name(), due, failure);
     call.threw();
-    if (!home.actorClass().handlesRefusals() && !isHopeless && call.mayBeTriedAgain(home.clock().wallMs())) {
+    if (!home.actorClass().handlesRefusals() && call.mayBeTriedAgainAfter(failure, home.clock().wallMs())) {
       home.warn(due.op(), refusal.sentence(home.name()) + ". The reminder is tried again", refusal.stack());
       return;
     }
@@ -188,7 +219,7 @@ final class Settlement {
   void discard(List<MessageFailed> failed, List<MessageSent> waiting, List<ReminderSet> due) {
     List<ActorFact> facts = new ArrayList<>();
     failed.forEach(message -> facts.add(new FailureEnded(message.number())));
-    waiting.forEach(message -> facts.addAll(data.outcomes().end(home.name(), message.number(), null,
+    waiting.forEach(message -> facts.addAll(end(message.number(), null,
         new Unknown("an operator has discarded " + message.call().object() + "." + message.call().op()
             + ", which may have taken effect"))));
     due.forEach(reminder -> facts.add(afterTurn(reminder)));

@@ -71,7 +71,7 @@ public final class StateReads {
   void read(Call call) {
     StateCalls.StateRead asked;
     try {
-      shard.table().requireOpen();
+      shard.table.requireOpen();
       asked = StateCalls.argument(call, StateCalls.StateRead.class);
       if (count >= (asked.waitMs() > 0 && asked.seen().isPresent() ? MOST_WAITING : 2 * MOST_WAITING)) {
         throw new Unavailable(MOST_WAITING + " calls wait for states on this event loop, the limit; try again later");
@@ -103,7 +103,7 @@ public final class StateReads {
   }
 
   void readEntries(Call call) {
-    ActorTable table = shard.table();
+    ActorTable table = shard.table;
     String name = call.target().name();
     Reader reader = admit(call, OF_ENTRIES, null);
     keepDeadline(reader);
@@ -136,7 +136,7 @@ public final class StateReads {
   }
 
   private Future<Value> scan(String name, NumberedState state, EntryRead asked) {
-    return EntryPages.read(shard.table().file().entries(), shard.table()::unreadable, name, state, asked);
+    return EntryPages.read(shard.table.file.entries(), shard.table::unreadable, name, state, asked);
   }
 
   private void keepDeadline(Reader reader) {
@@ -166,11 +166,11 @@ public final class StateReads {
 
   /** Completes when the present state is durable. */
   private Future<NumberedState> find(String name) {
-    ActorTable table = shard.table();
+    ActorTable table = shard.table;
     ActorCell cell = table.cell(name);
     return cell != null ? look(cell).map(Supplier::get)
         : !shard.isAway(name) ? Future.succeededFuture(NumberedState.NONE)
-        : table.file().soon(() -> onDisk(table.file(), name)).recover(e -> Future.failedFuture(table.unreadable(e)));
+        : table.file.soon(() -> onDisk(table.file, name)).recover(e -> Future.failedFuture(table.unreadable(e)));
   }
 
   /** Blocks. */

@@ -82,7 +82,7 @@ public final class StateSearch {
   private StateSearch(ActorTable table, StateQuery query) {
     this.table = table;
     this.query = query;
-    ActorClass code = table.classes().find(query.type);
+    ActorClass code = table.classes.find(query.type);
     StateOutline outline = code == null ? null : code.rules().state().orElse(null);
     conditions = StateCondition.of(query.where, outline);
     mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
@@ -99,7 +99,7 @@ public final class StateSearch {
   public static Future<FoundStates> page(ActorTable table, StateQuery query) {
     if (query.checks && !table.covers(query.type + "/")) {
       return Future.failedFuture(new NoSuchObject("there is nothing to search: "
-          + table.classes().missing(query.type)));
+          + table.classes.missing(query.type)));
     }
     return Future.succeededFuture().compose(now -> new StateSearch(table, query).run())
         .recover(e -> Future.failedFuture(e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e)
@@ -192,7 +192,7 @@ public final class StateSearch {
     boolean inclusive = isInclusive(range);
     int atOnce = range.endsWith("*") ? NAMES_AT_ONCE : 1;
     while (true) {
-      List<Named> onDisk = table.file().names(from, inclusive, atOnce);
+      List<Named> onDisk = table.file.names(from, inclusive, atOnce);
       String until = onDisk.size() < atOnce ? null : onDisk.get(atOnce - 1).name();
       List<Named> names = new ArrayList<>(onDisk);
       (until == null ? inHeap.tailMap(from, inclusive) : inHeap.subMap(from, inclusive, until, true)).keySet().stream()
@@ -226,9 +226,9 @@ public final class StateSearch {
       return false;
     }
     Future<Supplier<NumberedState>> known = inHeap.get(name);
-    Captured idle = known != null || incarnation == null ? null : table.file().facts(name, incarnation);
+    Captured idle = known != null || incarnation == null ? null : table.file.facts(name, incarnation);
     NumberedState state = known != null ? known.result().get()
-        : idle != null ? StateNumbers.read(idle) : StateReads.onDisk(table.file(), name);
+        : idle != null ? StateNumbers.read(idle) : StateReads.onDisk(table.file, name);
     readBytes += state.bytes();
     if (state.state() != null && matches(state.state().state())) {
       pageBytes += state.bytes() + AROUND_STATE_BYTES + 2L * name.length();

@@ -137,7 +137,7 @@ public sealed interface ActorFact {
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
   record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
       Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact {
-    static OutcomeExpected ofOutcome(String name) {
+    public static OutcomeExpected ofOutcome(String name) {
       return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false);
     }
 
@@ -167,6 +167,10 @@ public sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
   record AttemptFailed(long number, int failures, long atMs, long pauseMs, String error) implements ActorFact {
+    public AttemptFailed at(long wallMs) {
+      return new AttemptFailed(number, failures, wallMs, pauseMs, error);
+    }
+
     /** A wall clock that was ahead does not make the pause longer. */
     public long leftMs(long wallMs) {
       return Math.max(0, Math.min(pauseMs, atMs + pauseMs - wallMs));

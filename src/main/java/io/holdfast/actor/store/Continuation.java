@@ -31,7 +31,7 @@ public record Continuation(String op, Value args, Value slot) {
             || slot instanceof IntValue position && position.value() >= 0 && position.value() <= list.items().size());
   }
 
-  ObjectCall call(String actor, Value outcome) {
+  public ObjectCall call(String actor, Value outcome) {
     if (!takesOutcome()) {
       return new ObjectCall(actor, op, args);
     } else if (args instanceof DictValue named) {

@@ -6,17 +6,11 @@ import io.holdfast.actor.store.ActorFact.FailureEnded;
 import io.holdfast.actor.store.ActorFact.MessageDelivered;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
-import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.model.JavaValues;
-import io.holdfast.model.RequestResults;
-import io.holdfast.types.pool.ActorReply;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
@@ -88,31 +82,6 @@ public final class Outcomes {
   /** The latest of a task; null if none has failed. */
   public AttemptFailed failureOf(long number) {
     return failures.get(number);
-  }
-
-  /** Why the result cannot go to its continuation; null if it can. @param expected null for a plain message */
-  public static HoldfastException refusalOfResult(OutcomeExpected expected, MessageSent message, Value result) {
-    boolean isWanted = expected != null && !expected.dropped() && expected.wantsResult();
-    String why = isWanted ? RequestResults.whyUnfit(result) : null;
-    return why == null ? null
-        : new TooLarge(message.call().object() + "." + message.call().op() + " has run, but its result " + why);
-  }
-
-  /**
-   * The end of a message, and the message that takes its outcome to the continuation, if it has one. The two are one
-   * record, so exactly one continuation follows, and the outbox runs it once.
-   *
-   * @param error null if there is a result
-   */
-  public List<ActorFact> end(String actor, long number, Value result, HoldfastException error) {
-    ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorFact::shown));
-    OutcomeExpected one = of(number);
-    Continuation next = one == null || one.dropped() ? null : (error == null ? one.then() : one.orElse()).orElse(null);
-    if (next == null) {
-      return List.of(end);
-    }
-    Value outcome = error == null ? result : JavaValues.toValue(ActorReply.of(error));
-    return List.of(end, new MessageSent(0, next.call(actor, outcome), true), OutcomeExpected.ofOutcome(one.name()));
   }
 
   /** Adds the earliest requests and tasks of the outbox, if it has any. */

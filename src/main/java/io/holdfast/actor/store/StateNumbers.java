@@ -1,7 +1,6 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
-import io.holdfast.actor.store.ActorFact.SortedStateSet;
 import io.holdfast.actor.store.ActorFact.StateNumbered;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
@@ -127,10 +126,9 @@ public final class StateNumbers {
     if (state == null) {
       return NumberedState.NONE;
     }
-    Object fact = FactObject.STORED.facts().decode(state);
+    ActorFact fact = (ActorFact) FactObject.STORED.facts().decode(state);
     return new NumberedState(packed.made().incarnation(), held != 0 ? held : sum,
-        fact instanceof SortedStateSet sorted ? sorted.forWatchers() : (StateSet) fact, EntryFacts.countsIn(packed),
-        state.length);
+        StateSet.in(fact), EntryFacts.countsIn(packed), state.length);
   }
 
   static boolean begins(byte[] fact, byte[] beginning) {

@@ -15,7 +15,6 @@ import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.Internal;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;

@@ -75,8 +75,6 @@ import java.util.stream.Collectors;
  * becomes the {@link Effects}. Nothing has changed before these are committed, so any attempt may be repeated.
  */
 final class WorkerTurn implements ActorCode.CodeTurn {
-  /** The type of the error, which has no stack, of a method that has lost too many workers. */
-  private static final String WORKERS_LOST = "RuntimeError";
   private static final TypeModel POOL = TypeModel.of(SharedPool.class);
   private static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
@@ -129,11 +127,6 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   @Override
   public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
     return List.of(refusal.notice(home.name(), error, expected));
-  }
-
-  @Override
-  public boolean isHopeless(Failed failure) {
-    return failure.remoteStack().isEmpty() && failure.type().equals(WORKERS_LOST);
   }
 
   /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */

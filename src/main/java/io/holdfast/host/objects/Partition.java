@@ -267,9 +267,9 @@ public final class Partition implements Replica {
   public void verifyFiles(LongConsumer pace) {
     ReplayedState now = replayed;
     if (now != null) {
-      ActorFileRepair.verify(now.actors(), pace);
+      now.actors().file.verify(pace);
     } else {
-      actors.tableOf(index).ifPresent(table -> ActorFileRepair.verify(table, pace));
+      actors.tableOf(index).ifPresent(table -> table.file.verify(pace));
     }
   }
 
