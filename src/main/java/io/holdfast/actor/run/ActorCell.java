@@ -8,6 +8,7 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.Loop;
+import io.holdfast.types.Delivery;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -63,19 +64,7 @@ public final class ActorCell extends OutboxOwner {
 
   @Override
   protected Future<Integer> store(List<Delivery> deliveries) {
-    if (isRemoved) {
-      return Future.succeededFuture(0);
-    }
-    LoadedActor actor = shard.load(this);
-    int[] stored = {0};
-    return actor.runtime.inKeptTurn(() -> {
-      for (Delivery delivery : deliveries) {
-        if (!new Settlement(actor, null, actor.data().traces().of(delivery.message())).store(delivery)) {
-          break;
-        }
-        stored[0]++;
-      }
-    }).map(durable -> stored[0]);
+    return isRemoved ? Future.succeededFuture(0) : Settlement.store(shard.load(this), deliveries);
   }
 
   /** The record of its creation. */

@@ -4,6 +4,7 @@ import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.Activation.Cause;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.outbox.FullOutbox;
+import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.state.StateChanges;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
@@ -27,6 +28,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TraceContext;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -113,7 +115,7 @@ final class Commit {
     for (int i = 0; i < facts.size(); i++) {
       if (facts.get(i) instanceof MessageSent message) {
         OutcomeExpected expected = i + 1 < facts.size() && facts.get(i + 1) instanceof OutcomeExpected its ? its : null;
-        MessageSent sent = home.send(message, expected, trace);
+        MessageSent sent = send(message, expected);
         commitTraced(sent);
         if (expected != null) {
           home.object().add(expected.numbered(sent.number()));
@@ -133,10 +135,29 @@ final class Commit {
     home.changed();
   }
 
+  /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
+  private MessageSent send(MessageSent unnumbered, OutcomeExpected expected) {
+    if (home.unreleased == null) {
+      home.unreleased = new ArrayList<>(2);
+      home.run(this::release); // the turn is over then
+    }
+    Pending message = home.outboxes().add(home.cell, unnumbered, expected, trace);
+    home.unreleased.add(message);
+    return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
+  }
+
+  private void release() {
+    List<Pending> sent = home.unreleased;
+    home.unreleased = null;
+    if (home.runtime.whyEnded() == null) {
+      home.runtime.lastKept().onSuccess(durable -> home.outboxes().release(sent));
+    }
+  }
+
   private void sendChange(List<ChangedEntries> changed) {
     long number = StateNumbers.ofChange(StateNumbers.sum(home.runtime, data), home.journal().protocol());
     ObjectCall change = StateChanges.call(home, number, data.state(), data.entries().values(), changed);
-    commitTraced(home.send(new MessageSent(0, change, false), null, trace));
+    commitTraced(send(new MessageSent(0, change, false), null));
     holdNumber(number);
   }
 

@@ -10,8 +10,6 @@ import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Outboxes;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.store.ActorData;
-import io.holdfast.actor.store.ActorFact.MessageSent;
-import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
@@ -25,7 +23,6 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallData;
-import io.holdfast.model.TraceContext;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Failures;
 import io.holdfast.object.Loop;
@@ -37,7 +34,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
@@ -59,7 +55,7 @@ public final class LoadedActor implements ActorSite {
   private final ActorObject object = new ActorObject(this);
   private final CallMeter meter;
   private final ActorCode code;
-  private List<Pending> unreleased; // sent in the present task; null for none
+  List<Pending> unreleased; // sent in the present task; null for none
 
   /** @param earlier no answer leaves before this is durable */
   LoadedActor(ActorCell cell, ActorClass actorClass, Future<Void> earlier) {
@@ -139,25 +135,6 @@ public final class LoadedActor implements ActorSite {
     if (!cell.isStored) {
       cell.isStored = true;
       journal().append(cell.made(), replyContext());
-    }
-  }
-
-  /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
-  MessageSent send(MessageSent unnumbered, OutcomeExpected expected, TraceContext trace) {
-    if (unreleased == null) {
-      unreleased = new ArrayList<>(2);
-      run(this::release); // the turn is over then
-    }
-    Pending message = table.outboxes.add(cell, unnumbered, expected, trace);
-    unreleased.add(message);
-    return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
-  }
-
-  private void release() {
-    List<Pending> sent = unreleased;
-    unreleased = null;
-    if (runtime.whyEnded() == null) {
-      runtime.lastKept().onSuccess(durable -> table.outboxes.release(sent));
     }
   }
 

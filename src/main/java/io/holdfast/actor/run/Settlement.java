@@ -28,6 +28,7 @@ import io.holdfast.model.TraceContext;
 import io.holdfast.object.Failures;
 import io.holdfast.types.pool.ActorReply;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,21 @@ final class Settlement {
     commit = new Commit(home, call, trace);
   }
 
+  /** Implements {@code OutboxOwner.store}. */
+  static Future<Integer> store(LoadedActor actor, List<Delivery> deliveries) {
+    int[] stored = {0};
+    return actor.runtime.inKeptTurn(() -> {
+      for (Delivery delivery : deliveries) {
+        if (!new Settlement(actor, null, actor.data().traces().of(delivery.message())).store(delivery)) {
+          break;
+        }
+        stored[0]++;
+      }
+    }).map(durable -> stored[0]);
+  }
+
   /** Returns false if the outcome can be neither handled nor kept now. Then the message stays. */
-  boolean store(Delivery delivery) {
+  private boolean store(Delivery delivery) {
     MessageSent message = delivery.message();
     OutcomeExpected expected = data.outcomes().of(message.number());
     HoldfastException error = delivery.error();
