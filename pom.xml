@@ -182,7 +182,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.18</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -532,15 +532,12 @@
                   <pattern>org.h2.</pattern>
                   <shadedPattern>io.holdfast.shaded.h2.</shadedPattern>
                 </relocation>
+                <relocation>
+                  <!-- Shade would rename the class for Java 21, but not its file -->
+                  <pattern>META-INF/versions/21/org/h2/</pattern>
+                  <shadedPattern>META-INF/versions/21/io/holdfast/shaded/h2/</shadedPattern>
+                </relocation>
               </relocations>
-              <filters>
-                <filter>
-                  <artifact>com.h2database:h2-mvstore</artifact>
-                  <excludes>
-                    <exclude>META-INF/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
             </configuration>
           </execution>
           <execution>
@@ -657,7 +654,7 @@
             <version>3.12.0</version>
             <configuration>
               <sourcepath>${documented.sources}</sourcepath>
-              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.demo:io.holdfast.pickle:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic</excludePackageNames>
+              <excludePackageNames>io.holdfast.actor.*:io.holdfast.cli:io.holdfast.cli.*:io.holdfast.demo:io.holdfast.pickle:io.holdfast.server.*:io.holdfast.system:io.holdfast.host.*:io.holdfast.journal.*:io.holdfast.types.collection:io.holdfast.types.coordination:io.holdfast.types.lock:io.holdfast.types.queue:io.holdfast.types.schedule:io.holdfast.types.state:io.holdfast.types.topic</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
