@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Scratch;
 import io.holdfast.overview.Loss;
+import io.holdfast.system.ClassPathFault;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
@@ -322,7 +323,8 @@ public final class Pager {
           throw noHeap;
         }
         String why = "Items of '" + live.name + "' " + failure + " disk (" + e + "). "
-            + (e instanceof OutOfMemoryError ? HEAP_ADVICE : advice);
+            + (e instanceof OutOfMemoryError ? HEAP_ADVICE
+            : ClassPathFault.caused(e) ? "None is lost; " + ClassPathFault.ADVICE + "." : advice);
         if (isNews && !isClosed) {
           report(serves, why);
         }

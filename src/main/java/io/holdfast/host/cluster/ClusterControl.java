@@ -227,7 +227,8 @@ public final class ClusterControl {
 
   /** Why this host cannot keep a copy of the objects now; empty if it can, or need not. */
   public Optional<String> problem() {
-    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; " + Survival.HELP);
+    return peers.problem().map(why -> "this host keeps no copy of the objects now: " + why + "; "
+        + Survival.help(why));
   }
 
   private static int voters(List<ClusterHost> hosts) {
@@ -260,7 +261,7 @@ public final class ClusterControl {
     Optional<ClusterHost> ill = hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst();
     if (ill.isPresent()) {
       return survives + ": " + shown(ill.get()) + " keeps no copy now, because " + problems.get(ill.get().id()) + ". "
-          + "There, " + Survival.HELP + ".";
+          + "There, " + Survival.help(problems.get(ill.get().id())) + ".";
     } else if (spare > 0) {
       return survives + ".";
     }

@@ -9,6 +9,7 @@ import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.HostOperations.Partitioning;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.overview.Ranges;
+import io.holdfast.system.ClassPathFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
 
 /** The status of a cluster with partitions: what is stopped now, and which loss of hosts would stop more. */
 final class Survival {
-  static final String HELP = "free some space or check the disk, and the host completes its copy by itself";
   /** Without a quorum, the voters cannot be changed, so nothing that is done to the running cluster helps. */
   static final String RESCUE = "If they cannot come back, follow 'The quorum is lost for good' in docs/running.md.";
   /** Of losses and of tags: the status must fit a frame. */
@@ -45,6 +45,12 @@ final class Survival {
     this.partitions = partitions;
     this.problems = problems;
     running = partitions.stream().filter(PartitionStatus::runs).toList();
+  }
+
+  /** Says what to do on a host that cannot keep a copy for this reason. */
+  static String help(String problem) {
+    return ClassPathFault.isDescribedBy(problem) ? ClassPathFault.ADVICE
+        : "free some space or check the disk, and the host completes its copy by itself";
   }
 
   ClusterStatus status() {
@@ -116,7 +122,7 @@ final class Survival {
   private String ill() {
     return hosts.stream().filter(host -> problems.containsKey(host.id())).findFirst()
         .map(host -> "Host " + shown(host.id()) + " cannot keep all its copies now, because " + problems.get(host.id())
-            + ". There, " + HELP + ".").orElse("");
+            + ". There, " + help(problems.get(host.id())) + ".").orElse("");
   }
 
   private String emptied() {

@@ -5,6 +5,7 @@ import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.system.ClassPathFault;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,8 @@ public final class LogRepair {
 
   public Optional<String> problem() {
     Throwable why = failure.get();
-    return unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
+    return ClassPathFault.caused(why) ? ClassPathFault.describe(why)
+        : unreadable != null ? Optional.of("it cannot read the log (" + unreadable + ")")
         : why != null ? Optional.of("its disk failed (" + why.getMessage() + ")")
         : disk.room().forCalls() ? server.arriving().problem() : Optional.of("its disk is full");
   }
@@ -71,9 +73,9 @@ public final class LogRepair {
     hasFailedWrite = true;
     failedNs = System.nanoTime();
     if (failure.getAndSet(why) == null) {
-      log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects until its "
-          + "disk works and has room; then it completes the copy by itself", disk.files().directory(),
-          why.getMessage());
+      log.error("the journal in {} cannot be written ({}). This host has no complete copy of the objects{}",
+          disk.files().directory(), why.getMessage(), ClassPathFault.caused(why) ? "; " + ClassPathFault.ADVICE
+              : " until its disk works and has room; then it completes the copy by itself");
     }
     stepAside();
   }
@@ -116,6 +118,7 @@ public final class LogRepair {
     failure.set(why);
     log.error("the log cannot be read, so this host stops to follow it: {}{}", unreadable,
         why instanceof HeapTooSmall ? "" : why instanceof OutOfMemoryError ? ". Give it a larger heap (-Xmx)"
+            : ClassPathFault.caused(why) ? "; " + ClassPathFault.ADVICE
             : ". If its version is right, run 'holdfast journal check', or remove it from the cluster and add it "
             + "again with an empty data directory");
     log.debug("the log cannot be read", why);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.system.ClassPathFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,13 @@ class ClusterControlTest {
 
   private static String summary(List<ClusterHost> hosts, boolean available, int spare) {
     return ClusterControl.summary(hosts, available, spare, Map.of());
+  }
+
+  @Test
+  void theSummaryDoesNotBlameTheDiskForALinkageError() {
+    String problem = ClassPathFault.describe(new IllegalStateException(new NoSuchFieldError("size"))).orElseThrow();
+    assertThat(ClusterControl.summary(List.of(OWNER, VOTER, host("abc3", 3, true, true, false)), true, 0,
+        Map.of("abc3", problem))).contains("NoSuchFieldError: size", "check the class path").doesNotContain("space");
   }
 
   @Test

@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,8 @@ class QueueOnDiskTest {
   @TempDir
   private Path directory;
   private long freeBytes = Long.MAX_VALUE;
-  private final DiskRoom room = new DiskRoom(() -> freeBytes, () -> 0, 1_000);
+  private LongSupplier measuring = () -> freeBytes;
+  private final DiskRoom room = new DiskRoom(() -> measuring.getAsLong(), () -> 0, 1_000);
   private ScratchDirectory scratch;
   private ObjectKit kit;
 
@@ -168,6 +170,19 @@ class QueueOnDiskTest {
     assertThat(puts.stream().filter(KitCall::isAnswered).count()).isBetween(30L, 50L);
     kit.runWork();
     assertThat(call("drain").result()).isEqualTo(Value.from(numbers(0, 2 * ITEMS)));
+  }
+
+  @Test
+  void aLinkageErrorIsNotBlamedOnTheDisk() {
+    beginLong();
+    freeBytes = 0;
+    room.look(); // so that the next write measures again
+    measuring = () -> {
+      throw new NoSuchMethodError("of another version");
+    };
+    call("put_many", numbers(ITEMS, ITEMS + 10)).result();
+    assertThat(call("put", -1).failure()).hasMessageContaining("NoSuchMethodError")
+        .hasMessageContaining("check the class path").hasMessageNotContaining("space");
   }
 
   @Test
