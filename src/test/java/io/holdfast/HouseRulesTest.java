@@ -173,8 +173,17 @@ class HouseRulesTest {
   /** The log forces its segments itself. A checkpoint is only a cache, and has checksums. */
   @Test
   void filesGetTheirNamesFromDurableFiles() throws IOException {
-    assertThat(classesWith("\\bFiles\\.move\\(|\\.renameTo\\(|asFileAttribute\\(")).as("use DurableFiles")
+    assertThat(classesWith("\\bFiles\\.move\\(|\\.renameTo\\(")).as("use DurableFiles")
         .isSubsetOf("DurableFiles", "WorkDirectory", "SegmentWriter", "Checkpoints");
+  }
+
+  @Test
+  void whatWindowsLacksIsUsedInOnePlace() throws IOException {
+    assertThat(classesWith("PosixFile|\"(posix|unix)[:\"]|supportedFileAttributeViews|asFileAttribute\\("
+        + "|\\.set(Readable|Writable|Executable|Owner)\\(")).as("use FileModes").containsExactly("FileModes");
+    assertThat(classesWith("\\bcreate(Symbolic)?Link\\b")).as("use DurableFiles.link").containsExactly("DurableFiles");
+    assertThat(classesWith("\\.force\\(|::force\\b")).as("use DurableFiles.sync, which knows about directories")
+        .isSubsetOf("DurableFiles", "WorkDirectory", "SegmentWriter", "SnapshotFile", "LogFiles"); // their own files
   }
 
   @Test

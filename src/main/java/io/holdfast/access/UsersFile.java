@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.system.DurableFiles;
+import io.holdfast.system.FileModes;
 import io.holdfast.value.BadJson;
 import io.holdfast.value.HandwrittenJson;
 import java.io.IOException;
@@ -16,17 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -120,21 +116,11 @@ public record UsersFile(Map<String, UserEntry> users) {
 
   /** Refuses a file that other accounts can read, as ssh does for its keys. */
   private static void requireOwnerOnly(Path file, String shown) throws IOException {
-    if (!DurableFiles.isPosix(file)) {
-      return;
-    }
-    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-    if (!permissions.stream().allMatch(allowedFor(file)::contains)) {
-      throw new BadUsersFile(shown + ": the file contains keys, but has mode "
-          + PosixFilePermissions.toString(permissions)
+    Optional<String> mode = FileModes.tooOpen(file);
+    if (mode.isPresent()) {
+      throw new BadUsersFile(shown + ": the file contains keys, but has mode " + mode.get()
           + "; allow access only to its owner: chmod 600 " + shown);
     }
-  }
-
-  private static Set<PosixFilePermission> allowedFor(Path file) throws IOException {
-    boolean isRoots = file.getFileSystem().supportedFileAttributeViews().contains("unix")
-        && Files.getAttribute(file, "unix:uid").equals(0);
-    return PosixFilePermissions.fromString(isRoots ? "rwxr-----" : "rwx------");
   }
 
   static UsersFile parse(byte[] content) {
@@ -233,25 +219,8 @@ public record UsersFile(Map<String, UserEntry> users) {
     DurableFiles.createDirectories(file.toAbsolutePath().getParent());
     DurableFiles.replacePrivate(target(file), draft -> {
       Files.write(draft, text().getBytes(StandardCharsets.UTF_8));
-      if (DurableFiles.isPosix(file) && Files.exists(file)) {
-        keepReaders(file, draft);
-      }
+      FileModes.keepReaders(file, draft); // otherwise a change by root would lock the host out
     });
-  }
-
-  /** Otherwise a change by root would lock the host out. */
-  private static void keepReaders(Path old, Path written) throws IOException {
-    PosixFileAttributes before = Files.readAttributes(old, PosixFileAttributes.class);
-    PosixFileAttributeView now = Files.getFileAttributeView(written, PosixFileAttributeView.class,
-        LinkOption.NOFOLLOW_LINKS);
-    if (before.permissions().contains(PosixFilePermission.GROUP_READ)
-        && allowedFor(old).contains(PosixFilePermission.GROUP_READ)) {
-      now.setGroup(before.group());
-      now.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
-    }
-    if (!before.owner().equals(now.getOwner())) {
-      now.setOwner(before.owner());
-    }
   }
 
   /** Writes to the target of a symbolic link, so that the link remains. */

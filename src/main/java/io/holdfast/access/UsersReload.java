@@ -1,6 +1,6 @@
 package io.holdfast.access;
 
-import io.holdfast.system.DurableFiles;
+import io.holdfast.system.FileModes;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -86,8 +86,7 @@ public final class UsersReload {
   private static Object stamp(Path file) {
     try {
       Map<String, Object> basic = Files.readAttributes(file, "lastModifiedTime,size,fileKey");
-      Map<String, Object> mode = DurableFiles.isPosix(file)
-          ? Files.readAttributes(file, "posix:permissions,owner,group") : Map.of();
+      Map<String, Object> mode = FileModes.readers(file);
       return Map.of("mode", mode, "time", basic.get("lastModifiedTime"), "size", basic.get("size"),
           "key", String.valueOf(basic.get("fileKey")));
     } catch (IOException e) {

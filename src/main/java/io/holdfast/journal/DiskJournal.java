@@ -27,6 +27,7 @@ import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.model.LogBackend;
+import io.holdfast.system.DurableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -205,6 +206,9 @@ public class DiskJournal implements Journal {
     long term = reading.run();
     long last = reading.getLastAppliedTermIndex().getIndex();
     EntryReplay replayed = reading.replayed();
+    if (!DurableFiles.canMoveOpenFiles(disk.files().directory())) {
+      closeRatis(); // the writer replaces the segment that Ratis has open
+    }
     writer = new LogWriter(SegmentWriter.after(last, disk.files()), term, new Written());
     if (twice) {
       closeRatis();

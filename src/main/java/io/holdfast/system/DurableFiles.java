@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -61,6 +60,9 @@ public final class DurableFiles {
   /** Gives a file its name, in place of any file that has it. The contents of a directory must be on the disk. */
   public static void rename(Path from, Path to) throws IOException {
     sync(from);
+    if (!FileModes.isPosix(to) && Files.isDirectory(from) && Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
+      Files.delete(to); // Windows does not replace an empty directory. As the move would, this fails for any other
+    }
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     sync(parentOf(to));
   }
@@ -93,19 +95,17 @@ public final class DurableFiles {
 
   /** As {@link #createDirectories}. Only its owner can use a new directory, if the system has POSIX permissions. */
   public static Path createPrivateDirectory(Path directory) throws IOException {
-    return !isPosix(directory) ? createDirectories(directory)
-        : createDirectories(directory, PosixFilePermissions.asFileAttribute(
-            PosixFilePermissions.fromString("rwx------")));
+    return createDirectories(directory, FileModes.ofPrivateDirectory(directory));
   }
 
   /** Forces a file to the disk, or the names in a directory if the system can do that. */
   public static void sync(Path path) throws IOException {
     boolean isDirectory = Files.isDirectory(path);
-    if (isDirectory && !(isPosix(path) && Files.isReadable(path))) {
+    if (isDirectory && !(FileModes.isPosix(path) && Files.isReadable(path))) {
       return; // Windows cannot open a directory, and no system opens one that this user may only write
     }
     try (FileChannel channel = FileChannel.open(path,
-        isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
+        FileModes.isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
       channel.force(true);
     } catch (IOException e) {
       // Some network file systems refuse it for directories. Java tells that from a failing disk only in the text.
@@ -115,9 +115,21 @@ public final class DurableFiles {
     }
   }
 
-  /** Whether the file system has owners, groups and modes. */
-  public static boolean isPosix(Path path) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  /** Whether an open file can be replaced, and its directory renamed. Windows refuses both. */
+  public static boolean canMoveOpenFiles(Path path) {
+    return FileModes.isPosix(path);
+  }
+
+  /** Gives a file a second name, for a cache. Unlike the other changes here, that is not forced to the disk. */
+  public static void link(Path name, Path existing) throws IOException {
+    try {
+      Files.createLink(name, existing);
+    } catch (NoSuchFileException | FileAlreadyExistsException e) {
+      throw e;
+    } catch (FileSystemException | UnsupportedOperationException e) {
+      throw new IOException("a hard link cannot be made (" + e.getMessage() + "); check the disk, and use a file "
+          + "system with hard links", e);
+    }
   }
 
   private static Path parentOf(Path path) throws IOException {

@@ -40,7 +40,7 @@ class DurableFilesTest {
   void aFileSystemNeedsNeitherModesNorLinksNorAnFsyncOfDirectories() throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("disk.zip"), Map.of("create", "true"))) {
       Path data = DurableFiles.createPrivateDirectory(zip.getPath("/var/data"));
-      assertThat(DurableFiles.isPosix(data)).isFalse();
+      assertThat(FileModes.isPosix(data)).isFalse();
       DurableFiles.createPrivate(data.resolve("key"), new byte[] {7});
       assertThat(Files.readAllBytes(data.resolve("key"))).containsExactly(7);
     }

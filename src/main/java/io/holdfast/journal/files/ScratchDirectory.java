@@ -4,6 +4,7 @@ import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.system.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -226,7 +227,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   public synchronized FactFile takeOver(String name) throws IOException {
     Path kept = checkpoint().resolve(name);
     Written file = new Written(newNumber(), Math.toIntExact(Files.size(kept)), checksumInName(name).orElseThrow());
-    Files.createLink(file.file(), kept);
+    DurableFiles.link(file.file(), kept);
     factBytes.addAndGet(file.size);
     countData(file.size);
     needed.put(file.number, file);
@@ -332,7 +333,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
     @Override
     public String linkInto(Path checkpoint) throws IOException {
       String name = file().getFileName() + "-" + sum;
-      Files.createLink(checkpoint.resolve(name), file());
+      DurableFiles.link(checkpoint.resolve(name), file());
       return name;
     }
 

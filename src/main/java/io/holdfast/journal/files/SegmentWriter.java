@@ -100,9 +100,11 @@ public final class SegmentWriter implements Closeable {
   private static FileChannel ownCopy(Path segment, long end, Fsync disk) throws IOException {
     Path copy = segment.resolveSibling(COPY);
     FileChannel own = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    try (FileChannel from = FileChannel.open(segment, StandardOpenOption.READ)) {
-      if (from.transferTo(0, end, own) != end) {
-        throw new IOException(segment + " could not be copied completely; check the disk, then restart the host");
+    try {
+      try (FileChannel from = FileChannel.open(segment, StandardOpenOption.READ)) { // Windows replaces no open file
+        if (from.transferTo(0, end, own) != end) {
+          throw new IOException(segment + " could not be copied completely; check the disk, then restart the host");
+        }
       }
       disk.force(own, true);
       Files.move(copy, segment, StandardCopyOption.ATOMIC_MOVE);

@@ -67,6 +67,9 @@ public final class DividedJournal {
         LogFiles.deleteAll(united); // of an interrupted attempt
       }
       write();
+      if (!DurableFiles.canMoveOpenFiles(directory)) {
+        lock.close(); // if another process takes it now, the next step fails
+      }
       DurableFiles.rename(directory, old);
       DurableFiles.rename(united, directory);
     }
