@@ -3,6 +3,7 @@ package io.holdfast.actor.store;
 import io.holdfast.actor.store.CompactFile.Aim;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
+import io.holdfast.system.ClassPathFault;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -198,8 +199,9 @@ public final class ActorFile {
 
   private void failed(UncheckedIOException e) {
     boolean isNews = trouble == null && !isClosed;
-    trouble = "idle actors and entries cannot be written to disk (" + e.getMessage() + "); free space in the data "
-        + "directory, or repair its disk. They stay in memory meanwhile";
+    trouble = "idle actors and entries cannot be written to disk (" + e.getMessage() + "); "
+        + (ClassPathFault.caused(e) ? ClassPathFault.ADVICE : "free space in the data directory, or repair its disk")
+        + ". They stay in memory meanwhile";
     if (isNews) {
       log.warn(trouble);
     }
@@ -553,7 +555,7 @@ public final class ActorFile {
     try {
       return with(task);
     } catch (UncheckedIOException e) {
-      if (!(e.getCause().getCause() instanceof OutOfMemoryError)) {
+      if (!(e.getCause().getCause() instanceof OutOfMemoryError) && !ClassPathFault.caused(e)) {
         lost(file, new IOException(e.getMessage(), e));
       }
       throw e;

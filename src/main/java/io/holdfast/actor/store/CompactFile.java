@@ -2,7 +2,9 @@ package io.holdfast.actor.store;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -63,6 +65,22 @@ class CompactFile extends SingleFileStore {
     super(new HashMap<>(Map.of("cacheSize", cacheMegabytes, "cacheConcurrency", 2)));
     this.sums = sums;
     open(file.toAbsolutePath().toString(), false, (char[]) null);
+    unlock();
+  }
+
+  /**
+   * On Windows, the store's lock would keep checkpoints and the scrubber from reading the file. The journal's lock
+   * keeps other hosts away already. The store has no public way to do without its lock.
+   */
+  private void unlock() {
+    try {
+      Field lock = SingleFileStore.class.getDeclaredField("fileLock");
+      lock.setAccessible(true);
+      ((FileLock) lock.get(this)).release();
+    } catch (IOException | ReflectiveOperationException e) {
+      close();
+      throw new IllegalStateException(this + " cannot be unlocked", e);
+    }
   }
 
   /** The file need not survive a power cut. */
