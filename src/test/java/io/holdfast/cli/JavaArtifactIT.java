@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an application gets with the artifact {@code io.holdfast:holdfast}, and what it does not get. */
 @ReleaseTest
 class JavaArtifactIT {
-  private static final Pattern OPTIONAL = Pattern.compile(
+  static final Pattern OPTIONAL = Pattern.compile(
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);
   /** These words are in the paths of the optional dependencies, and of what they depend on. */
   private static final List<String> NOT_NEEDED = List.of("hazelcast", "ratis", "picocli", "logback", "vertx-web",
