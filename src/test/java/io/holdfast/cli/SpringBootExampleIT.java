@@ -6,6 +6,7 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,9 +49,7 @@ class SpringBootExampleIT {
     copy(boot.equals("4") ? List.of()
         : List.of(ReadmeIT.blocks("diff", Files.readString(EXAMPLE.resolve("README.md"))).get(0).split("\n\n")));
     Files.writeString(Files.createDirectory(directory.resolve("src/main/resources/data")).resolve("prices.csv"), "");
-    Ended built = HoldfastProcess.startCommand(directory, MavenRepository.in(directory),
-        List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
-    assertThat(built.code()).as("%s", built).isZero();
+    build();
 
     try (HoldfastProcess shop = start(AS_IN_AN_IDE)) {
       shop.awaitLine("Started ShopApplication");
@@ -64,13 +64,44 @@ class SpringBootExampleIT {
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
     }
-    try (HoldfastProcess shop = start(JAR + " --holdfast.max-objects=1 --logging.level.org.apache.ratis=info")) {
+    try (HoldfastProcess shop = start(JAR
+        + " --holdfast.config.limits.objects=1 --logging.level.org.apache.ratis=info")) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
       assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
       assertThat(shop.terminate().ended().out()).anyMatch(line -> line.contains("this host has 1 objects"))
           .anyMatch(line -> line.contains("INFO org.apache.ratis"));
     }
+  }
+
+  @Test
+  @StartsCluster
+  void threeShopsFormOneClusterByTheirYaml() throws Exception {
+    copy(List.of("-127.0.0.1:788${node}\n+${address${node}}", "-127.0.0.1:7881\n+'${address1}'",
+        "-127.0.0.1:7882\n+'${address2}'", "-127.0.0.1:7883\n+'${address3}'"));
+    build();
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    Files.writeString(directory.resolve("authkey"), "a key of all clients");
+    String node = JAR + " --spring.profiles.active=cluster --address1=%s --address2=%s --address3=%s --node="
+        .formatted(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
+    try (HoldfastProcess first = start(node + 1)) {
+      String survivor = address;
+      try (HoldfastProcess second = start(node + 2); HoldfastProcess third = start(node + 3)) {
+        for (HoldfastProcess shop : List.of(first, second, third)) {
+          shop.awaitLine("Started ShopApplication");
+        }
+        assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
+        third.kill().ended();
+        address = survivor;
+        assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("700");
+      }
+    }
+  }
+
+  private void build() throws Exception {
+    Ended built = HoldfastProcess.startCommand(directory, MavenRepository.in(directory),
+        List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
+    assertThat(built.code()).as("%s", built).isZero();
   }
 
   /** @param changes each has lines that begin with - and +, as in a diff */

@@ -23,15 +23,24 @@ class VertxClusterExampleIT {
   private Path directory;
 
   @Test
-  void twoNodesOfTheVertxLauncherAndPythonShareAnObject() throws Exception {
+  void setUpHasFewerThan15Lines() throws Exception {
+    String code = Files.readString(EXAMPLE.resolve("Node.java"));
+    assertThat((code.substring(code.indexOf("public class")) + Files.readString(EXAMPLE.resolve("node.json"))).lines())
+        .hasSizeLessThan(15);
+  }
+
+  @Test
+  void threeNodesOfTheVertxLauncherLoseTheirLeaderAndNothingElse() throws Exception {
     int port = Integer.parseInt(ClusterOfHosts.freeAddress().split(":")[1]);
     Path file = Files.writeString(directory.resolve("cluster.xml"), Files.readString(Path.of("cluster.xml"))
         .replaceAll("<member>127.0.0.1:(7880|570[23])</member>", "").replace("5701", "" + port));
     List<String> shown = Files.readString(EXAMPLE.resolve("README.md")).split("```text\n")[1].split("```")[0].lines()
         .toList();
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of("CLUSTER_XML", file.toString()),
-        List.of(EXAMPLE.resolve("run").toString()))) {
-      run.awaitLine("node 1", HoldfastProcess.BUILD_S);
+    String addresses = String.join(" ", ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(),
+        ClusterOfHosts.freeAddress());
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory,
+        Map.of("CLUSTER_XML", file.toString(), "ADDRESSES", addresses), List.of(EXAMPLE.resolve("run").toString()))) {
+      run.awaitLine("the leader", HoldfastProcess.BUILD_S);
       Ended ended = run.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
       assertThat(ended.out()).as("%s", ended).isEqualTo(shown);

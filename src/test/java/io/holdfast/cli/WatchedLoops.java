@@ -63,7 +63,11 @@ public final class WatchedLoops {
       }
     }
     hound.install();
-    Main.main(arguments);
+    if (arguments[0].startsWith("{")) { // the config of a verticle
+      VerticleHost.main(arguments);
+    } else {
+      Main.main(arguments);
+    }
   }
 
   private static boolean isLoop(Thread thread) {

@@ -1,0 +1,19 @@
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Strict;
+import io.vertx.core.Future;
+
+@Strict
+public class DoorActor extends Actor<DoorActor.State> implements Door {
+  public record State(long visitors) {}
+
+  @Override
+  protected State initial() {
+    return new State(0);
+  }
+
+  @Override
+  public Future<Long> enter() {
+    setState(new State(state().visitors() + 1));
+    return Future.succeededFuture(state().visitors());
+  }
+}
