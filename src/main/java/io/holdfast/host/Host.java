@@ -349,7 +349,8 @@ public final class Host implements Shareable {
     HostOptions own = new HostOptions(options);
     return HostStart.prepare(vertx, own, platform).compose(types -> {
       Host host = new Host(vertx, own, options.getData(), types, platform);
-      Future<Host> started = host.begin().onComplete(host.ready);
+      Future<Host> started = Future.succeededFuture(host).compose(Host::begin)
+          .recover(failed -> host.stop().transform(stopped -> Future.failedFuture(failed))).onComplete(host.ready);
       starting.accept(host);
       return started;
     });
@@ -358,8 +359,7 @@ public final class Host implements Shareable {
   private Future<Host> begin() {
     ((VertxInternal) vertx).addCloseHook(closeHook);
     if (vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).putIfAbsent(SHARED_MAP, this) != null) {
-      return stop().compose(stopped -> Future.failedFuture(new IllegalStateException("this Vert.x instance has a host "
-          + "already; Host.of(vertx) returns it")));
+      throw new IllegalStateException("this Vert.x instance has a host already; Host.of(vertx) returns it");
     }
     Future<Void> started;
     if (directory instanceof ClusterDirectory cluster) {
@@ -370,8 +370,7 @@ public final class Host implements Shareable {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
     return partitions.heap().watch(started.compose(connected -> address.open()).compose(open -> directory.ready()))
-        .compose(reached -> actors.offered().look()).map(this)
-        .recover(failed -> stop().transform(stopped -> Future.failedFuture(failed)));
+        .compose(reached -> actors.offered().look()).map(this);
   }
 
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */

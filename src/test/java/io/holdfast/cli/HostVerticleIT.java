@@ -178,7 +178,7 @@ class HostVerticleIT {
   void processNeedsNoLogbackBlocksNoLoopAndEndsByItself(boolean isCluster) throws Exception {
     List<String> command = WatchedLoops.command();
     command.set(command.indexOf("-cp") + 1, Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(jar -> !jar.matches(".*(logback|picocli|hazelcast).*"))
+        .filter(jar -> !jar.matches(".*(logback|picocli|hazelcast).*")).map(jar -> new File(jar).getAbsolutePath())
         .collect(Collectors.joining(File.pathSeparator)));
     command.add((isCluster ? VerticleHost.config(directory, 1) : VerticleHost.config(directory)).encode());
     try (HoldfastProcess application = HoldfastProcess.startCommand(directory, Map.of(), command)) {
