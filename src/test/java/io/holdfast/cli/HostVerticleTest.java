@@ -25,11 +25,14 @@ import io.holdfast.server.HostVerticle;
 import io.holdfast.value.DictValue;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A {@link HostVerticle} among the other verticles of an application. */
@@ -71,6 +75,17 @@ class HostVerticleTest {
     @Override
     public void restore(State state) {
       cents = state.cents();
+    }
+  }
+
+  /** Has an operation that runs until the test lets it end. */
+  public static class Oven {
+    private final Promise<Void> begun = Promise.promise();
+    private final Promise<Integer> loaves = Promise.promise();
+
+    public Future<Integer> bake() {
+      begun.complete();
+      return loaves.future();
     }
   }
 
@@ -141,6 +156,36 @@ class HostVerticleTest {
     await(vertx.deployVerticle(context -> Future.all(new HostVerticle().deploy(context),
         SharedVerticle.ofPlain("back", new Till()).deploy(context)), new DeploymentOptions().setConfig(config)));
     assertThat(Host.of(vertx).orElseThrow()).matches(Host::isDurable).matches(host -> host.has("back"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stopAnswersRunningCallsAndReportsHealthUntilTheEnd(boolean closesVertx) throws IOException {
+    Vertx application = Vertx.vertx();
+    try {
+      final String id = await(deploy(application, config.put("inMemory", true)));
+      Host host = Host.of(application).orElseThrow();
+      Oven oven = new Oven();
+      await(host.deployPlain("oven", oven));
+      final Future<?> call = SharedObjects.connect(vertx, config.getString("bridge"), directory.resolve("key"))
+          .compose(remote -> remote.call("oven", "bake"));
+      await(oven.begun.future());
+      assertThat(health()).isEqualTo(200);
+
+      final Future<Void> stopped = closesVertx ? application.close() : application.undeploy(id);
+      until(vertx, "the bridge stops", () -> !host.ports().containsKey("bridge"));
+      assertThat(health()).isEqualTo(503);
+      oven.loaves.complete(3);
+      assertThat(await(call)).hasToString("3");
+      await(stopped);
+    } finally {
+      await(application.close());
+    }
+  }
+
+  private int health() throws IOException {
+    URI ready = URI.create("http://" + config.getJsonObject("http").getString("address") + "/health/ready");
+    return ((HttpURLConnection) ready.toURL().openConnection()).getResponseCode();
   }
 
   @Test
