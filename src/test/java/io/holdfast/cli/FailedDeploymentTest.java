@@ -52,6 +52,13 @@ class FailedDeploymentTest {
 
   @LongTest
   @ParameterizedTest
+  @EnumSource(names = {"UNKNOWN_KEY", "PYTHON_PORT"})
+  void firstAndLastStepLeaveNothing(Mistake mistake) throws Exception {
+    failAndRetry(mistake, VerticleHost.config(directory));
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
   @EnumSource(names = "CLUSTER.*", mode = EnumSource.Mode.MATCH_NONE)
   void singleHostLeavesNothing(Mistake mistake) throws Exception {
     failAndRetry(mistake, VerticleHost.config(directory));
