@@ -194,7 +194,8 @@ class JavaArtifactIT {
 
   private Ended javaWithoutThem(String program) throws Exception {
     String classPath = String.join(File.pathSeparator, Stream.of(System.getProperty("java.class.path")
-        .split(File.pathSeparator)).filter(entry -> NOT_NEEDED.stream().noneMatch(entry::contains)).toList());
+        .split(File.pathSeparator)).filter(entry -> NOT_NEEDED.stream().noneMatch(entry::contains))
+        .map(entry -> new File(entry).getAbsolutePath()).toList());
     return HoldfastProcess.startCommand(directory, Map.of(), List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         directory + File.pathSeparator + classPath, program)).ended();
