@@ -166,7 +166,6 @@ class HouseRulesTest {
         + "|.*(?:\\* \\(?(?:[\\d.]+ \\*\\*|1L? <<) [a-zA-Z(]|\\b(?:pow|scalb|ldexp)\\())").asPredicate();
     assertThat(linesThat(multiplies.and(grows))).as("use Backoff, backoff.py or backoff.js")
         .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
-        .filteredOn(place -> !place.contains("/actor/"))
         .allMatch(place -> place.matches(".*/[bB]ackoff\\.\\w+:\\d+"));
   }
 
