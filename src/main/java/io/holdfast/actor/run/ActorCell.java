@@ -8,7 +8,6 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.object.Loop;
-import io.holdfast.types.Delivery;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
