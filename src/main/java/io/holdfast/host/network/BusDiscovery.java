@@ -2,6 +2,8 @@ package io.holdfast.host.network;
 
 import io.holdfast.host.link.Scheduler;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 
 /**
@@ -36,7 +38,7 @@ final class BusDiscovery {
   /** Begins to listen. The place is empty if this node has no log. */
   void open(String place) {
     own = place;
-    consumer = busThread.ask(() -> Future.succeededFuture(core.vertx.eventBus().consumer(address, message -> {
+    consumer = busThread.ask(() -> Future.succeededFuture(bus().consumer(address, message -> {
       if (message.body() instanceof String line && line.length() <= LONGEST_LINE && !line.equals(place)) {
         core.run(() -> hear(line));
       }
@@ -52,7 +54,7 @@ final class BusDiscovery {
   void tick(boolean isAlone) {
     if (++ticks % TICKS_TO_REPEAT == 0 || isAlone || isAsked || !hasSearched()) {
       isAsked = false;
-      busThread.run(() -> core.vertx.eventBus().publish(address, own));
+      busThread.run(() -> bus().publish(address, own));
     }
   }
 
@@ -63,5 +65,10 @@ final class BusDiscovery {
   Future<Void> close() {
     return consumer == null ? Future.succeededFuture()
         : busThread.ask(() -> consumer.compose(MessageConsumer::unregister));
+  }
+
+  /** The method of the internal interface has another result type in Vert.x 5.0, and would not link there. */
+  private EventBus bus() {
+    return ((Vertx) core.vertx).eventBus();
   }
 }
