@@ -71,7 +71,7 @@ import org.slf4j.LoggerFactory;
  */
 @ApiStatus.Internal
 public final class ActorTable {
-  private static final Logger log = LoggerFactory.getLogger(ActorTable.class);
+  private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
 
   final ActorHost host;
   final ActorClasses classes;
