@@ -11,6 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,18 +22,25 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class JournalLock implements Closeable {
   private static final int MOST_SAID = 200;
+  /**
+   * The locks of this process by their files; guarded by the class. On POSIX, closing any descriptor of a file releases
+   * the process's lock on it. So a second user within the process has to be refused before it opens the file.
+   */
+  private static final Map<Object, JournalLock> HELD = new HashMap<>();
 
   private final FileChannel channel;
   private final FileLock lock;
 
-  private JournalLock(FileChannel channel, FileLock lock) {
+  private JournalLock(Path file, FileChannel channel, FileLock lock) throws IOException {
     this.channel = channel;
     this.lock = lock;
+    HELD.put(identityOf(file), this);
   }
 
   /** @throws JournalInUse if another process uses the journal; the message names it */
-  public static JournalLock take(Path directory) throws IOException {
+  public static synchronized JournalLock take(Path directory) throws IOException {
     Path file = directory.resolve("lock");
+    requireNotHeldHere(directory, file);
     FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
         StandardOpenOption.WRITE);
     FileLock lock = tryLock(channel, false);
@@ -47,7 +57,7 @@ public final class JournalLock implements Closeable {
       channel.close();
       throw e;
     }
-    return new JournalLock(channel, lock);
+    return new JournalLock(file, channel, lock);
   }
 
   /**
@@ -56,18 +66,30 @@ public final class JournalLock implements Closeable {
    * @return null if there is no file to lock, which every host leaves behind
    * @throws JournalInUse as {@link #take}
    */
-  public static JournalLock takeToRead(Path directory) throws IOException {
+  public static synchronized JournalLock takeToRead(Path directory) throws IOException {
     Path file = directory.resolve("lock");
     if (!Files.exists(file)) {
       return null;
     }
+    requireNotHeldHere(directory, file);
     FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
     FileLock lock = tryLock(channel, true);
     if (lock == null) {
       channel.close();
       throw inUse(directory, holder(file));
     }
-    return new JournalLock(channel, lock);
+    return new JournalLock(file, channel, lock);
+  }
+
+  private static void requireNotHeldHere(Path directory, Path file) throws IOException {
+    if (Files.exists(file) && HELD.containsKey(identityOf(file))) {
+      throw inUse(directory, "process " + ProcessHandle.current().pid());
+    }
+  }
+
+  private static Object identityOf(Path file) throws IOException {
+    Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    return key != null ? key : file.toRealPath();
   }
 
   /** Null if another has the lock. */
@@ -98,9 +120,12 @@ public final class JournalLock implements Closeable {
 
   @Override
   public void close() throws IOException {
-    if (channel.isOpen()) {
-      lock.release();
-      channel.close();
+    synchronized (JournalLock.class) {
+      HELD.values().remove(this);
+      if (channel.isOpen()) {
+        lock.release();
+        channel.close();
+      }
     }
   }
 }
