@@ -66,7 +66,8 @@ final class ServeProcess implements HostProgram {
       return vertx.deployVerticle(new HostVerticle(server));
     }).compose(deployed -> {
       setup.cluster().ifPresent(ready -> Cluster.joinEventBus(vertx)); // earlier, it would slow the start
-      return stopRequested.future();
+      // Vert.x refuses new work as soon as it begins to close, but the host serves until it has handed over.
+      return stopRequested.future().compose(stop -> vertx.undeploy(deployed).otherwiseEmpty());
     }).onComplete(served);
     return served.future().eventually(() -> vertx == null ? closeUnused(setup) : vertx.close()).map(ExitCode.OK);
   }
