@@ -63,7 +63,9 @@ class Settings(NamedTuple):
 
 
 def addresses_of(given: Union[str, Address, Sequence[Union[str, Address]]]) -> Tuple[Address, ...]:
-    """Reads "host:7870", "host", ("host", 7870), or a list of these."""
+    """Reads "host:7870", "host", ("host", 7870), or several of these in a list or with commas between them."""
+    if isinstance(given, str) and "," in given:
+        given = [one.strip() for one in given.split(",") if one.strip()]
     if isinstance(given, str):
         host, colon, port = given.rpartition(":")
         if not colon or given.endswith("]"):

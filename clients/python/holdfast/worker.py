@@ -183,6 +183,10 @@ class Worker:
                     return
             except (OSError, EOFError):
                 time.sleep(0.1)  # the host is away, or this connection alone broke
+            except managers.RemoteError as error:
+                if not str(error.args[0]).startswith("holdfast.Cancelled:"):
+                    raise
+                time.sleep(0.1)  # a host that stops ends the session before it closes the connection
             except Gone:
                 return
 
@@ -191,7 +195,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 194, r'''
+_MODULES["holdfast_worker.calls"] = 198, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -267,7 +271,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.dev"] = 270, r'''
+_MODULES["holdfast_worker.dev"] = 274, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -405,7 +409,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 408, r'''
+_MODULES["holdfast_worker.forks"] = 412, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -459,7 +463,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 462, r'''
+_MODULES["holdfast_worker.functions"] = 466, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -582,7 +586,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 585, r'''
+_MODULES["holdfast_worker.keys"] = 589, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -612,7 +616,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 615, r'''
+_MODULES["holdfast_worker.lending"] = 619, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -683,7 +687,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 686, r'''
+_MODULES["holdfast_worker.links"] = 690, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import pickle
@@ -801,7 +805,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 804, r'''
+_MODULES["holdfast_worker.objects"] = 808, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -1007,7 +1011,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1010, r'''
+_MODULES["holdfast_worker.offers"] = 1014, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1073,7 +1077,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1076, r'''
+_MODULES["holdfast_worker.pickles"] = 1080, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1242,7 +1246,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1245, r'''
+_MODULES["holdfast_worker.pools"] = 1249, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1374,7 +1378,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1377, r'''
+_MODULES["holdfast_worker.stops"] = 1381, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1413,7 +1417,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1416, r'''
+_MODULES["holdfast_worker.supervisor"] = 1420, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import os
@@ -1513,7 +1517,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1516, r'''
+_MODULES["holdfast_worker.tasks"] = 1520, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1690,7 +1694,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1693, r'''
+_MODULES["holdfast_worker.backoff"] = 1697, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

@@ -86,6 +86,7 @@ class ProtocolTest(unittest.TestCase):
     def test_addresses(self):
         self.assertEqual((("h", 7870),), addresses_of("h"))
         self.assertEqual((("::1", 5),), addresses_of("[::1]:5"))
+        self.assertEqual((("a", 1), ("::1", 5), ("b", 7870)), addresses_of("a:1,[::1]:5, b"))
         self.assertEqual((("a", 1), ("b", 2)), addresses_of(["a:1", ("b", 2)]))
         for wrong in ("h:x", []):
             with self.assertRaises(ValueError):

@@ -121,6 +121,10 @@ class Worker:
                     return
             except (OSError, EOFError):
                 time.sleep(0.1)  # the host is away, or this connection alone broke
+            except managers.RemoteError as error:
+                if not str(error.args[0]).startswith("holdfast.Cancelled:"):
+                    raise
+                time.sleep(0.1)  # a host that stops ends the session before it closes the connection
             except Gone:
                 return
 

@@ -73,6 +73,7 @@ final class SettingsReload {
     List<String> waiting = EnumSet.complementOf(atOnce).stream()
         .filter(setting -> !Objects.equals(first.value(setting), now.value(setting))).map(Setting::key).toList();
     waiting.forEach(key -> log.warn("{} has changed; the new value applies after a restart", key));
-    return use.apply(now.keeping(first, atOnce), input).map(waiting);
+    return use.apply(now.keeping(first, atOnce), input)
+        .map(now.embedding().isEmpty() ? waiting : List.of("any change of the verticle's config")); // it cannot be read
   }
 }

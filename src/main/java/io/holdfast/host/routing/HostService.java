@@ -14,7 +14,16 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOperations.Backup;
+import io.holdfast.host.HostOperations.ClientPage;
+import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.HostOperations.Created;
+import io.holdfast.host.HostOperations.EndedSession;
+import io.holdfast.host.HostOperations.Page;
 import io.holdfast.host.HostOperations.PartitionStatus;
+import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.host.HostOperations.TypeInfo;
+import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.backup.Backups;
 import io.holdfast.host.cluster.ClusterControl;
@@ -555,7 +564,7 @@ public final class HostService implements HostOperations {
 
   private ClusterControl cluster() {
     return overview.cluster().orElseThrow(() -> new BadArguments("this host has no cluster; to make it part of "
-        + "one, restart it with --cluster HOST:PORT"));
+        + "one, restart it with --cluster HOST:PORT, or with the setting cluster.address"));
   }
 
   @Override
