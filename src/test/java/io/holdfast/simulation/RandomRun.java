@@ -116,6 +116,11 @@ public final class RandomRun {
     clients.add(reader);
     reader.connect(cluster.leader());
     readAgainAndAgain(reader);
+    if (hasOrders) { // the faults may leave the clients no time to draw one
+      world.await("the first order", change("id0" + Customer.STEPS.get(0), cluster.client(cluster.leader(), 60_000)
+          .call("customer/0", "order", Value.of(cluster.ledger), Value.of("id0"), Value.of("1")),
+          step -> promises.ordered("id0")));
+    }
     for (int i = 0; i < FAULTS; i++) {
       world.run(world.random.nextInt(LONGEST_CALM_MS));
       do {
