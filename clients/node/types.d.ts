@@ -803,16 +803,16 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
-      object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean } | null;
-      entries?: object | null; entries_token?: Integer | null }, args?: readonly V[], named?: object, waits?: boolean):
-      Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string;
-      at_ms: number; every_ms: number | null; op: string; args: any })[]; cancelled: string[]; to_actors: boolean[];
-      plans?: ({ message: number | null; task: { function: string; args: any; name: string | null; timeout_ms: number;
-      attempts: number; first_pause_ms: number; longest_pause_ms: number } | null; then: { op: string; args: any; slot:
-      any } | null; or_else: { op: string; args: any; slot: any } | null; dropped: boolean })[] | null;
-      cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[]
-      | null } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?:
-      string[] | null }>;
+      object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
+      Integer | null; losses?: Integer | null } | null; entries?: object | null; entries_token?: Integer | null },
+      args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version:
+      number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op: string; args:
+      any })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: { function: string;
+      args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number; longest_pause_ms:
+      number } | null; then: { op: string; args: any; slot: any } | null; or_else: { op: string; args: any; slot: any }
+      | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared:
+      boolean; put: any[][]; removed: any[] })[] | null } | null; messages: ({ object: string; op: string; args: any
+      })[]; lacks: string | null; warnings?: string[] | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -930,8 +930,16 @@ export interface SharedPool<V = any> extends SharedObject {
       type: 'call_actor'; id: number; turn: { type: string; key: string; method: string; version: number; state: any;
       reminders: any; now_ms: number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?:
       boolean | null; trace?: any | null; takes_plans?: boolean | null; task?: { id: string; number: number;
-      wants_result: boolean } | null; entries?: any | null; entries_token?: number | null }; args: V[]; named: any } | {
-      type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      wants_result: boolean; token?: number | null; losses?: number | null } | null; entries?: any | null;
+      entries_token?: number | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type:
+      'cancel_task'; id: number })[]>;
+
+  /**
+   * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,
+   * arguments] for the task's actor. 'first' is how many came before, so the call can be repeated. Does nothing if
+   * nobody waits for the attempt. A user needs only the permission for take.
+   */
+  taskReports(worker: string, task: Integer, first: Integer, reports: readonly V[]): Promise<void>;
 
   /**
    * Changes some of the object's options, all or none, and returns all its options. The object keeps what it has,

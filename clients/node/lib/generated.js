@@ -253,6 +253,7 @@ exports.TYPES = {
     offered: '',
     run: 'code args named tries',
     take: 'worker done most wait thread',
+    task_reports: 'worker task first reports',
   },
   queue: {
     acknowledge: 'id',

@@ -1455,6 +1455,12 @@ class PoolOperations(ObjectOperations, Generic[V]):
         attached."""
         return self._call("take", worker, [] if done is None else done, most, in_ms(timeout), thread)
 
+    def task_reports(self, worker: str, task: int, first: int, reports: List[V]) -> Answer[None]:
+        """Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is
+        [method, arguments] for the task's actor. 'first' is how many came before, so the call can be repeated. Does
+        nothing if nobody waits for the attempt. A user needs only the permission for take."""
+        return self._call("task_reports", worker, task, first, reports)
+
 
 class QueueOperations(ObjectOperations, Generic[V]):
     """A queue: first in first out, last in first out, or smallest first. Options: kind, one of fifo, lifo and priority;

@@ -51,8 +51,9 @@ set.name set.value set_aside_one.error set_aside_one.id set_aside_one.position s
 set_range.start set_slice.items set_slice.start set_slice.step set_slice.stop setdefault.default_value setdefault.key
 setdefault.name shutdown.immediate signal.condition signal.n signal_all.condition sort.reverse subscribe.from
 subscribe.name symmetric_difference.other symmetric_difference_update.other take.done take.most take.thread take.wait
-take.worker take_dead_letter.id trace_of.id trim.start trim.stop try_acquire.permits ttl.key union.others
-unsubscribe.name update.entries update.keywords update.others who.most
+take.worker take_dead_letter.id task_reports.first task_reports.reports task_reports.task task_reports.worker
+trace_of.id trim.start trim.stop try_acquire.permits ttl.key union.others unsubscribe.name update.entries
+update.keywords update.others who.most
 """.split())
 
 
@@ -1410,6 +1411,12 @@ class PoolOperations(ObjectOperations, Generic[V]):
         declines a call that has not begun: it waits for another worker. Fails with ObjectGone if the worker is not
         attached."""
         return self._call("take", worker, [] if done is None else done, most, in_ms(timeout), thread)
+
+    def task_reports(self, worker: str, task: int, first: int, reports: List[V]) -> None:
+        """Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is
+        [method, arguments] for the task's actor. 'first' is how many came before, so the call can be repeated. Does
+        nothing if nobody waits for the attempt. A user needs only the permission for take."""
+        return self._call("task_reports", worker, task, first, reports)
 
 
 class QueueOperations(ObjectOperations, Generic[V]):

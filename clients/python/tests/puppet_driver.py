@@ -23,14 +23,18 @@ class Driver:
     def detach(self) -> None:
         self._manager.shutdown()
 
-    def attempts(self) -> list[tuple[str, int]]:
-        return [(attempt.id, attempt.number) for attempt, _ in puppets.runs]
+    def attempts(self) -> list[tuple[str, int, bool]]:
+        return [(task.attempt.id, task.attempt.number, task.is_cancelled()) for task, _ in puppets.runs]
+
+    def report(self, index: int, actions: Any) -> None:
+        puppets.report(puppets.runs[index][0], actions)
 
     def finish(self, index: int, result: Any) -> None:
         puppets.runs[index][1].set_result(result)
 
     def forget_attempts(self) -> None:
         puppets.runs.clear()
+        puppets.counts.clear()
 
     # ---------------------------------------------------------------- only with a kit
 
@@ -83,6 +87,8 @@ class Driver:
 
     def restart(self, version: int) -> None:
         self._classes = puppets.classes(version)
+        for task in puppets.TASKS.values():
+            self._kit.stub(task, puppets.begin)
         self._kit.restart(*self._classes.values())
 
     def advance(self, ms: int) -> None:

@@ -1,6 +1,7 @@
 """Actors that do what their arguments say; see clients/contract/actors/README.md. Their twin is PuppetActor.java."""
 import asyncio
 import time
+from collections import Counter
 from concurrent.futures import Future
 from datetime import timedelta
 from functools import partial
@@ -11,7 +12,8 @@ from holdfast.errors import BY_CODE
 
 MILLISECOND = timedelta(milliseconds=1)
 LONGEST_NOTED_RESULT = 1_000
-runs: "list[tuple[holdfast.TaskAttempt, Future[Any]]]" = []
+runs: "list[tuple[holdfast.TaskContext, Future[Any]]]" = []
+counts: "Counter[str]" = Counter()  # of runs, by the id of their task
 
 
 def expanded(value: Any) -> Any:
@@ -37,8 +39,14 @@ def begin(actions: Any) -> Any:
     attempt = holdfast.TaskAttempt.current()
     outcome: "Future[Any]" = Future()
     outcome.set_running_or_notify_cancel()  # so that a case can still complete it after its attempt was cancelled
-    verb, *args = actions[min(sum(each.id == attempt.id for each, _ in runs), len(actions) - 1)]
-    runs.append((attempt, outcome))
+    verb, *args = actions[min(counts[attempt.id], len(actions) - 1)]
+    counts[attempt.id] += 1
+    runs.append((holdfast.TaskContext.current(), outcome))
+    if verb == "report":
+        report(holdfast.TaskContext.current(), [args[1]] * args[0])
+        verb, *args = args[2]
+    if verb == "retry_after":
+        raise RuntimeError("busy") from holdfast.RetryAfter(args[0] * MILLISECOND)
     if verb == "fail":
         raise RuntimeError("down")
     if verb == "give_up":
@@ -46,16 +54,22 @@ def begin(actions: Any) -> Any:
     return expanded(args[0]) if verb == "return" else {"actor": attempt.actor, "hang": outcome}[verb]
 
 
+def report(task: holdfast.TaskContext, actions: Any) -> None:
+    for action in actions:
+        task.report(Puppet).hidden(padded([action]))
+
+
 async def work(actions: Any) -> Any:
     outcome = begin(actions)
     return await asyncio.wrap_future(outcome) if isinstance(outcome, Future) else outcome
 
 
-TASKS = {each.name: each for each in (
-    holdfast.task(name="quick", at_once=2, timeout=3_600, attempts=3, pauses=(0.01, 0.01))(work),
-    holdfast.task(name="hasty", at_once=2, timeout=0.1, attempts=2, pauses=(0.01, 0.01))(work),
-    holdfast.task(name="slow", at_once=2, timeout=100, attempts=5, pauses=(80, 320))(work),
-    holdfast.task(name="usual", at_once=2)(work))}
+OPTIONS: dict[str, dict[str, Any]] = {
+    "quick": dict(timeout=3_600, attempts=3, pauses=(0.01, 0.01)),
+    "hasty": dict(timeout=0.1, attempts=2, pauses=(0.01, 0.01)),
+    "slow": dict(timeout=100, attempts=5, pauses=(80, 320)),
+    "usual": {}}
+TASKS: dict[str, Any] = {}
 
 
 class Puppet(holdfast.Actor, type="puppet", strict=True):
@@ -180,5 +194,8 @@ class Limited(Puppet, type="limited", time_limit=0.2):
 
 
 def classes(version: int) -> dict[str, Any]:
-    """By type, with this version of `puppet`."""
+    """By type, with this version of `puppet`. Defines the tasks of that version, too."""
+    for name, options in OPTIONS.items():
+        options = options if version == 1 else dict(OPTIONS["quick"], timeout=0.25)
+        TASKS[name] = holdfast.task(name=name, at_once=2, **options)(work)
     return {"puppet": Puppet if version == 1 else Second, "handler": Handler, "feeder": Feeder, "limited": Limited}

@@ -6,7 +6,6 @@ import time
 from decimal import Decimal
 from functools import partial
 from typing import Any, Callable
-from unittest import mock
 
 import holdfast
 from holdfast.actors import worker
@@ -144,10 +143,10 @@ class HostedTasksTest(BuyerCase):
         self.do(lambda a: [a.cancel_task(str(each)) for each in range(300)])
         self.assertEqual(["cancelled"] * 300, self.hear(300))
 
-    def test_a_thread_that_hangs_keeps_its_place_and_the_operator_is_told(self) -> None:
+    def test_threads_that_hang_free_their_places_up_to_a_limit_and_the_operator_is_told(self) -> None:
         self.addCleanup(gate.set)
         self.do(lambda a: a.task(block, then=a.done, or_else=a.failed)())
-        self.listed("1 attempts were given up and still run")
+        self.listed("10 attempts were given up and still run")
         gate.set()
         self.m.host.retry_messages("buyer/" + self.key)
         self.assertEqual(["done"], self.hear())
@@ -155,8 +154,8 @@ class HostedTasksTest(BuyerCase):
     def test_a_worker_that_ends_leaves_its_task_to_the_next_one(self) -> None:
         self.do(lambda a: a.task(dream, name="n")())
         self.assertEqual(["begun"], self.hear())
-        with mock.patch.object(worker, "TASK_GRACE_S", 0):
-            self.worker.leave()
+        self.worker.retire(0)
+        self.worker.close()
         self.assertEqual(["cancelled"], self.hear())
         self.assertTrue(self.listed("no attached worker has")["waits"])
         self.start_worker()

@@ -40,6 +40,7 @@ MOST_STEPS = 100_000
 MOST_BYTES, MOST_RESULT_BYTES, MOST_BOUND_BYTES = 1 << 20, 1_000_000, 32 << 10
 MOST_MESSAGES, MOST_REMINDERS, LONGEST_REMINDER_NAME, LATEST_MS = 10_000, 1_000, 200, 10 ** 13 - 1
 MOST_TOTAL_BYTES = 16 << 20  # of the outbox of one actor, of its failed messages, and of its reminders
+FOR_CONTINUATIONS = 10  # how many outboxes they may fill
 LONGEST_NAME = 255
 LONGEST_WAIT_MS = 3_600_000  # for an object that nobody has created
 PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
@@ -75,7 +76,7 @@ class ActorKit(Generic[A]):
         self._failed: Dict[str, List[Letter]] = {}
         self._kept: Dict[str, Load] = defaultdict(Load)  # of those
         self._running: List[str] = []
-        self._tasks = KitTasks(self._deliver)
+        self._tasks = KitTasks(self._deliver, self._run)
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
         self._delivers = False
@@ -152,6 +153,7 @@ class ActorKit(Generic[A]):
         `concurrent.futures.Future`, the attempt runs until the test completes that, or its time is over."""
         if isinstance(name, Task):
             self._tasks.stubs[name.name] = name, answer
+            self._tasks.terms[name.name] = name.terms
             self._deliver()
         elif isinstance(name, str):
             self._stubs[name] = answer
@@ -286,8 +288,9 @@ class ActorKit(Generic[A]):
         try:
             for _ in range(MOST_STEPS):
                 self._deliver_messages()
+                reports = self._tasks.reports
                 ended = self._tasks.run(self._now_ms) or self._tasks.run(self._now_ms)  # one may complete another
-                if not ended:
+                if not ended and reports == self._tasks.reports:
                     return
                 for letter, result in ended:
                     self._count(letter, -1)
@@ -518,6 +521,8 @@ class ActorKit(Generic[A]):
         if more.count and (self._unsent[name] + more).exceeds(limit * outboxes):
             is_own = outboxes > 1 and letter and letter.actor == name
             if is_own and (self._to_itself[name] + more).exceeds(limit * outboxes):
+                if self._planned.get(name) and not (self._unsent[name] + more).exceeds(limit * FOR_CONTINUATIONS):
+                    return
                 raise TooLarge("the outbox of %s is full, and would never have room, because it sends to itself. "
                                "Keep the backlog in a queue, and send fewer messages at a time" % name)
             self._full.add(name)
@@ -543,6 +548,7 @@ class ActorKit(Generic[A]):
         for plan in effects.get("plans", ()):
             if task := plan.get("task"):
                 self._tasks_made += 1
+                self._tasks.terms[task["function"]] = task
                 plan = dict(plan, id=str(uuid3(NAMESPACE_OID, "%s#%d" % (name, self._tasks_made))),
                             name=None if plan["dropped"] else task["name"])
                 self._post(Letter(name, Message("%s.%s" % (name.partition("/")[0], task["function"]), "run",

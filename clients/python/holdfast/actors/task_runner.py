@@ -4,27 +4,33 @@ import functools
 import inspect
 import queue
 import threading
-from typing import Any, Awaitable, Callable, ContextManager, Dict, Optional, Set, Tuple
+from typing import Any, Awaitable, Callable, ContextManager, Dict, List, Optional, Set, Tuple
 
 from ..outages import tell
 from .calls import Mismatch
+from .failure_log import FailureLog
 from .links import REFUSALS, Link, described_error, worker
-from .tasks import Task, attempting, is_final, result_sent
+from .tasks import MOST_AT_ONCE, Channel, Task, attempting, is_final, named_pause_ms, result_sent
 
 THREAD = "tasks"  # the pool hands out attempts only under this name
 FINAL = "final:"  # before the type of an error after which the host does not try again
+AFTER = "after:%d:"  # before the type of an error that names the next pause
+GIVEN_UP_PER_PLACE = 10
 PAUSE_S = 0.2  # before an answer is handed in again
 
 
-class _Attempt:
-    def __init__(self, given: Dict[str, Any], task: Task[Any, Any], link: Link) -> None:
+class _Attempt(Channel):
+    def __init__(self, given: Dict[str, Any], task: Task[Any, Any], link: Link,
+                 answers: "queue.SimpleQueue[Any]") -> None:
+        super().__init__(lambda: answers.put((self, None)))
         self.id, self.turn, self.task, self.link = given["id"], given["turn"], task, link
-        self.is_stopped = False  # nobody waits for its outcome
+        self.reported = 0  # how many reports the host has got
+        self.unconfirmed: List[List[Any]] = []  # the next ones, which it may have got
         self.job: "Optional[asyncio.Task[None]]" = None  # on the event loop
 
 
 class TaskRunner:
-    """One connection takes all attempts, and one hands in the answers. A plain function gets a thread of its own."""
+    """One connection takes all attempts, and one hands in reports and answers. A plain function gets a thread."""
 
     def __init__(self, name: str, tasks: Dict[str, Task[Any, Any]],
                  connect: Callable[[], ContextManager[Link]]) -> None:
@@ -36,6 +42,7 @@ class TaskRunner:
         self._answers: "queue.SimpleQueue[Optional[Tuple[_Attempt, Dict[str, Any]]]]" = queue.SimpleQueue()
         self._loop: Optional[asyncio.AbstractEventLoop] = None
         self._is_closed = False
+        self._failures = FailureLog()
 
     def serve(self, link: Link, worker_id: str) -> None:
         """Takes attempts until the link fails. The host gives them to others then."""
@@ -54,12 +61,6 @@ class TaskRunner:
                 self._stop(attempt)
             answers.put(None)
 
-    def give_back(self) -> None:
-        """Other workers get the attempts that still run, and these do not count as failed."""
-        for attempt in list(self._open.values()):
-            self._answers.put((attempt, {"lacks": "the time to finish it (%s has ended)" % self._name}))
-            self._stop(attempt)
-
     def close(self) -> None:
         with self._lock:
             self._is_closed = True
@@ -67,13 +68,14 @@ class TaskRunner:
                 self._loop.call_soon_threadsafe(self._loop.stop)
 
     def _begin(self, given: Dict[str, Any], link: Link) -> None:
-        attempt = self._open[given["id"]] = _Attempt(given, self.tasks[given["turn"]["method"]], link)
+        attempt = self._open[given["id"]] = _Attempt(given, self.tasks[given["turn"]["method"]], link, self._answers)
         task = attempt.task
         with self._lock:
             running = self._running[task.name]
-            late = sum(each.is_stopped for each in running) if len(running) >= task.at_once else 0
+            most = min(GIVEN_UP_PER_PLACE * task.at_once, MOST_AT_ONCE)
+            late = sum(each.is_stopped for each in running) if len(running) >= most else 0
             running.add(attempt)
-        if late:  # no thread can be stopped, so their number would have no limit
+        if late >= most:  # no thread can be stopped, so their number would have no limit
             return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
                                                 "calls a timeout, and restart %s)" % (late, self._name)})
         try:
@@ -92,24 +94,24 @@ class TaskRunner:
 
     def _call(self, attempt: _Attempt, call: Callable[[], Any]) -> None:
         try:
-            with attempting(attempt.turn):
+            with attempting(attempt.turn, attempt):
                 result = call()
             if inspect.iscoroutine(result):  # a decorator has hidden that it is async
                 return self._on_loop(attempt, lambda: result)
             answer = _returned(attempt, result)
         except BaseException as error:  # sys.exit() too
-            answer = _raised(attempt, error)
+            answer = self._raised(attempt, error)
         self._end(attempt, answer)
 
     def _on_loop(self, attempt: _Attempt, call: Callable[[], Awaitable[Any]]) -> None:
         async def run() -> None:
             attempt.job = asyncio.current_task()
             try:
-                with attempting(attempt.turn):
+                with attempting(attempt.turn, attempt):
                     result = None if attempt.is_stopped else await call()
                 answer = _returned(attempt, result)
             except BaseException as error:  # SystemExit would end the loop of all tasks
-                answer = _raised(attempt, error)
+                answer = self._raised(attempt, error)
             self._end(attempt, answer)
 
         with self._lock:
@@ -120,6 +122,14 @@ class TaskRunner:
             if self._loop is not None and not self._is_closed:
                 asyncio.run_coroutine_threadsafe(run(), self._loop)
 
+    def _raised(self, attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
+        if not attempt.is_stopped:
+            self._failures.raised(attempt.turn, error)
+        described = described_error(attempt.link, error)
+        pause_ms = named_pause_ms(error) if attempt.turn["task"].get("token") is not None else None  # else a 0.4 host
+        prefix = FINAL if is_final(error) else AFTER % pause_ms if pause_ms else ""
+        return {"error": dict(described, type=prefix + described["type"])}
+
     def _stop(self, attempt: _Attempt) -> None:
         with self._lock:
             attempt.is_stopped = True
@@ -129,6 +139,7 @@ class TaskRunner:
     def _end(self, attempt: _Attempt, answer: Dict[str, Any]) -> None:
         with self._lock:
             self._running[attempt.task.name].discard(attempt)
+            attempt.has_ended = True
             if not attempt.is_stopped:
                 self._answers.put((attempt, answer))
 
@@ -149,23 +160,32 @@ class TaskRunner:
                 answers.put(next_one)
                 threading.Event().wait(PAUSE_S)
 
-    def _hand_in_one(self, link: Link, worker_id: str, attempt: _Attempt, answer: Dict[str, Any]) -> None:
+    def _hand_in_one(self, link: Link, worker_id: str, attempt: _Attempt, answer: Optional[Dict[str, Any]]) -> None:
+        """@param answer: None if there are only reports"""
         if self._open.get(attempt.id) is attempt:
             try:
+                _report(link, worker_id, attempt)  # what a lost connection has left
+                attempt.unconfirmed = attempt.take()
+                _report(link, worker_id, attempt)
+                if answer is None:
+                    return
                 link.call("take", worker_id, [dict(answer, id=attempt.id)], 0, 0)
             except REFUSALS as error:
-                why = worker.refused("the task has run, but the host cannot take its answer: %s" % error)
+                why = worker.refused("the task has run, but the host cannot take its answer or report: %s" % error)
+                self._stop(attempt)
                 link.call("take", worker_id, [{"id": attempt.id, "error": dict(why, type=FINAL + "TypeError")}], 0, 0)
             self._open.pop(attempt.id, None)
 
 
+def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
+    if attempt.unconfirmed:
+        link.call("task_reports", worker_id, attempt.id, attempt.reported, attempt.unconfirmed)
+        attempt.reported += len(attempt.unconfirmed)
+        attempt.unconfirmed = []
+
+
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
     return attempt.link.result(result_sent(attempt.task, result) if attempt.turn["task"]["wants_result"] else None)
-
-
-def _raised(attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
-    described = described_error(attempt.link, error)
-    return {"error": dict(described, type=FINAL + described["type"]) if is_final(error) else described}
 
 
 def _run(loop: asyncio.AbstractEventLoop) -> None:

@@ -1,17 +1,20 @@
 """Functions that actors run as tasks: after their call is durable, beside them, and again if they fail."""
 import contextlib
 import contextvars
+import copy
 import functools
 import inspect
 import re
 import sys
-from typing import TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, NamedTuple, Optional, Tuple, TypeVar, overload
+import threading
+from typing import (TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional, Tuple, Type,
+                    TypeVar, cast, overload)
 
 from ..actor_names import actor_at, defined_tasks
-from ..errors import TooLarge
-from ..times import Span, interval_ms
+from ..errors import TooLarge, Unavailable
+from ..times import Span, in_ms, interval_ms
 from ..values import encoded
-from .calls import Method
+from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
 
 if sys.version_info >= (3, 10):
@@ -23,17 +26,32 @@ else:
 
 W = ParamSpec("W")
 R = TypeVar("R")
+A = TypeVar("A")
 # The limits of a host.
 MOST_AT_ONCE, MOST_ATTEMPTS, LONGEST_MS = 2_000, 2 ** 31 - 1, 30 * 86_400_000
 # No such result has 1 MB or less as JSON. The host checks that limit, but a far larger result would not reach it.
 _MOST_BYTES = 6 << 20
 _MOST_CAUSES = 16
-_attempt: "contextvars.ContextVar[TaskAttempt]" = contextvars.ContextVar("holdfast attempt")
+MOST_REPORTS, LARGEST_REPORT, MOST_REPORT_BYTES = 10_000, 1 << 20, 4 << 20
+_context: "contextvars.ContextVar[TaskContext]" = contextvars.ContextVar("holdfast attempt")
 
 
 class DoNotRetry(Exception):
     """Raise it in a task when another attempt would not help. It may also be a base class, or the cause, of your
     error."""
+
+
+class RetryAfter(Exception):
+    """Raise it in a task to name the pause before the next attempt, as the HTTP header Retry-After does:
+    `RetryAfter(20, "rate limit")`. The attempt counts as failed. It may also be a base class, or the cause, of your
+    error."""
+
+    def __init__(self, pause: Span, message: str = "") -> None:
+        super().__init__(pause, message)
+        self.pause, self._ms = pause, max(1, min(in_ms(pause), LONGEST_MS))
+
+    def __str__(self) -> str:
+        return str(self.args[-1]) or "the next attempt follows in %g s" % (self._ms / 1000)
 
 
 class TaskAttempt(NamedTuple):
@@ -47,11 +65,95 @@ class TaskAttempt(NamedTuple):
     @staticmethod
     def current() -> "TaskAttempt":
         """The attempt that the calling code belongs to. Raises RuntimeError outside a task."""
+        return TaskContext.current().attempt
+
+
+class Channel:
+    """What the code of one attempt shares with the worker or the kit that runs it."""
+
+    def __init__(self, wake: Callable[[], None]) -> None:
+        """@param wake: hears that reports wait"""
+        self.is_stopped = False  # nobody waits for its outcome
+        self.has_ended = False  # its code has
+        self._wake, self._lock = wake, threading.Lock()
+        self._waiting: List[List[Any]] = []
+        self._bytes = 0
+
+    def add(self, op: str, args: Any) -> None:
+        size = len(encoded((args,)))
+        with self._lock:
+            if self.is_stopped or self.has_ended:
+                return
+            if size > LARGEST_REPORT:
+                raise TooLarge("a report to %s() has more than 1 MiB, the limit; report it in parts" % op)
+            if len(self._waiting) >= MOST_REPORTS or self._bytes + size > MOST_REPORT_BYTES:
+                raise TooLarge("the task reports faster than its actor can follow, and at most %d reports or 4 MiB may "
+                               "wait; report less often" % MOST_REPORTS)
+            self._waiting.append([op, args])
+            self._bytes += size
+            is_first = len(self._waiting) == 1
+        if is_first:
+            self._wake()
+
+    def take(self) -> List[List[Any]]:
+        """Removes the reports that wait. Each is the name of a method and its arguments."""
+        with self._lock:
+            taken, self._waiting, self._bytes = self._waiting, [], 0
+        return taken
+
+
+class TaskContext:
+    """Connects the code of a task with its actor, for one attempt. Any thread may use it."""
+
+    def __init__(self, turn: Dict[str, Any], channel: Channel) -> None:
+        self._turn, self._channel = turn, channel
+
+    @staticmethod
+    def current() -> "TaskContext":
+        """The context of the calling code. Raises RuntimeError outside a task."""
         try:
-            return _attempt.get()
+            return _context.get()
         except LookupError:
-            raise RuntimeError("no task runs here; call TaskAttempt.current() in the function of the task, and let "
-                               "an actor run that with self.task()") from None
+            raise RuntimeError("no task runs here; call TaskAttempt.current() or TaskContext.current() in the function "
+                               "of the task, and let an actor run that with self.task()") from None
+
+    @property
+    def attempt(self) -> TaskAttempt:
+        """The id of the task, its actor, and the number of this attempt."""
+        turn = self._turn
+        return TaskAttempt(turn["task"]["id"], actor_at(turn["type"], turn["key"]).name, turn["task"]["number"])
+
+    def is_cancelled(self) -> bool:
+        """True once nobody waits for this attempt: the task was cancelled, replaced or discarded, the attempt has timed
+        out or ended, or the worker has lost its host."""
+        return self._channel.is_stopped or self._channel.has_ended
+
+    def report(self, kind: Type[A]) -> A:
+        """Calls a method of the actor that has made the task, without waiting: `task.report(Chat).streamed(word)`.
+        Reports run in order, and before the continuation. If one fails, the attempt fails with its error. They are
+        dropped once the attempt is cancelled, or the actor has deleted itself."""
+        if getattr(kind, "_type", None) != self._turn["type"]:
+            raise TypeError("this task reports to '%s', which is no %r; pass the class of the actor that has made the "
+                            "task" % (self.attempt.actor, kind))
+        if self._turn["task"].get("token") is None:
+            raise Unavailable("reports need a later version of Holdfast than the host has; upgrade the hosts")
+        return cast(A, _Reporter(kind, self._channel))
+
+
+class _Reporter:
+    def __init__(self, kind: Any, channel: Channel) -> None:
+        self._kind, self._channel = kind, channel
+
+    def __getattr__(self, op: str) -> Callable[..., None]:
+        method = None if op.startswith("_") else method_of(self._kind, op)
+        if method is None:
+            raise AttributeError("the actor of this task has no method '%s'; check the name" % op)
+
+        def report(*args: Any, **named: Any) -> None:
+            method.require_fit(args, named)
+            sent, sent_named = copy.deepcopy(method.as_data(args, named))
+            self._channel.add(op, {**sent_named, ARGS: list(sent)})
+        return report
 
 
 class Task(Generic[W, R]):
@@ -95,7 +197,8 @@ def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60
          pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100, name: Optional[str] = None) -> Any:
     """Marks a plain or async function that actors run with `self.task`. Each attempt has `timeout`, and so many
     `attempts` may fail. The `pauses` between them double from the first to the longest. A host runs `at_once` for each
-    type of actors. Waiting tasks find the function by `name`, which is its own by default."""
+    type of actors. Waiting tasks find the function by `name`, which is its own by default. Changed options also
+    reach the tasks that wait or have failed."""
     limit_ms, first_ms, longest_ms = (interval_ms(each) or 0 for each in (timeout, *pauses))
     if not (0 < limit_ms <= LONGEST_MS and 0 < first_ms <= longest_ms <= LONGEST_MS):
         raise ValueError("a task has timeout=%r and pauses=%r; use times from 0.001 s to 30 days, and the shorter "
@@ -134,15 +237,14 @@ def _is_defined_again(one: Any, other: Any) -> bool:
 # ---------------------------------------------------------------- an attempt, in a worker or in the test kit
 
 @contextlib.contextmanager
-def attempting(turn: Dict[str, Any]) -> Iterator[None]:
+def attempting(turn: Dict[str, Any], channel: Channel) -> Iterator[None]:
     """Gives the code its attempt, its trace and its log fields."""
-    token = _attempt.set(TaskAttempt(turn["task"]["id"], actor_at(turn["type"], turn["key"]).name,
-                                     turn["task"]["number"]))
+    token = _context.set(TaskContext(turn, channel))
     try:
         with entered(turn["type"], turn["method"], turn):
             yield
     finally:
-        _attempt.reset(token)
+        _context.reset(token)
 
 
 def result_sent(of: Task[Any, Any], result: Any) -> Any:
@@ -158,10 +260,19 @@ def result_sent(of: Task[Any, Any], result: Any) -> Any:
     return data
 
 
-def is_final(error: Optional[BaseException]) -> bool:
+def is_final(error: BaseException) -> bool:
+    return _cause(error, DoNotRetry) is not None
+
+
+def named_pause_ms(error: BaseException) -> Optional[int]:
+    """None unless the error names the next pause."""
+    return getattr(_cause(error, RetryAfter), "_ms", None)
+
+
+def _cause(error: Optional[BaseException], kind: type) -> Optional[BaseException]:
     """A framework may have wrapped what the code has raised."""
     for _ in range(_MOST_CAUSES):
-        if error is None or isinstance(error, DoNotRetry):
-            return error is not None
+        if error is None or isinstance(error, kind):
+            return error
         error = error.__cause__
-    return False
+    return None

@@ -21,6 +21,7 @@ from ..proxy import classes as proxy_classes
 from . import Actor, Effects, Message
 from . import turns as actor_turns
 from .calls import Mismatch
+from .failure_log import FailureLog
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
 from .rules import rules_of
 from .sends import by_type
@@ -33,7 +34,6 @@ MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 WARNINGS_S = 10.0  # how often a worker repeats its warnings, because a host keeps them only in memory
-TASK_GRACE_S = 5.0  # for so long, a worker that ends waits for its tasks
 
 
 class _Stay:
@@ -64,8 +64,11 @@ class ActorWorker:
         self.tasks = dict(defined_tasks)
         self._runner = TaskRunner(name, self.tasks, self._link)
         self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
+        for offer in self._offers.values() if self.tasks else ():
+            offer["rules"]["task_terms"] = {each.name: each.terms for each in self.tasks.values()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
+        self._failures = FailureLog()
         self._links: Set[Link] = set()
         self._own_objects: Set[str] = set()  # not built in. They may be busy, so each is asked for its type only once
         self._stay = _Stay()
@@ -91,14 +94,9 @@ class ActorWorker:
         with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
             link.call("leave", self._stay.id, wait_ms)
 
-    def leave(self, finishes_tasks: bool = False) -> None:
-        """Finishes the calls that run, and closes. Tasks may take hours, so by default other workers get them."""
-        limit = threading.Timer(TASK_GRACE_S, self._runner.give_back)
-        limit.daemon = True
-        if self.tasks and not finishes_tasks:
-            limit.start()
+    def leave(self) -> None:
+        """Finishes the calls and tasks that run, and closes. The supervisor ends this process after --grace."""
         self.retire(None)
-        limit.cancel()
         self.close()
 
     def close(self) -> None:
@@ -281,6 +279,10 @@ class ActorWorker:
                 answer["error"] = described_error(link, TypeError(str(mismatch)))
         except BaseException as error:  # sys.exit() too: the caller has to know
             is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
+            has_no_caller = is_refusal or turn.get("waits_for_code") or actor_turns.is_internal(
+                self._classes[turn["type"]], turn["method"])
+            if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
+                self._failures.raised(turn, error)
             answer = {"error": described_error(link, error, keeps_code=not is_refusal or bool(unread))}
         finally:
             self._count(stay, -1)
@@ -377,7 +379,7 @@ class InProgram:
                 stop_at_exit(self.close)
             else:
                 old.retire(0)
-                threading.Thread(target=old.leave, args=(True,), daemon=True).start()
+                threading.Thread(target=old.leave, daemon=True).start()
 
     def close(self) -> None:
         if self._worker is not None:

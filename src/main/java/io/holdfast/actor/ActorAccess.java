@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
@@ -54,8 +55,8 @@ public final class ActorAccess {
     return actor.declaredEntries();
   }
 
-  public static Runnable enter(TaskAttempt attempt, ContextInternal context) {
-    return attempt.enter(context);
+  public static Runnable enter(TaskRun run, ContextInternal context) {
+    return new TaskContext(run).enter(context);
   }
 
   /** The copy gets entries of its own, so that they refuse an earlier operation's code as its methods do. */

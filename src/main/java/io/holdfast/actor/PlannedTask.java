@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * A task of an actor, while the operation that makes it runs. Say here how it is tried, and which operations of that
- * actor get its outcome, as for a {@link PlannedRequest}.
+ * actor get its outcome, as for a {@link PlannedRequest}. These options are stored with the task, and a
+ * {@link TaskPolicy} on its method overrides them.
  */
 public final class PlannedTask {
   private final PlannedRequest<Object> request;

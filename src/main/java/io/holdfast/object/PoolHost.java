@@ -12,8 +12,8 @@ public interface PoolHost {
   /** Runs a call if its operation only reads. */
   Future<Value> read(CallData question);
 
-  /** Has an actor read its entries, wherever it runs. */
-  Future<Value> readEntries(CallData read);
+  /** Makes one of the host's own calls of an actor, such as a read of its entries, wherever that runs. */
+  Future<Value> callActor(CallData call);
 
   /** Makes types of actors known to all hosts. @param types their classes, by their names */
   Future<Void> publish(DictValue types);

@@ -44,6 +44,7 @@ final class WorkerAdapters {
         .unchecked("actor_sends", "actor_sends")
         .unchecked("actor_asks", "actor_asks")
         .unchecked("actor_entries", "actor_entries")
+        .unchecked("task_reports", "task_reports")
         .unchecked("leave", "leave")
         .unchecked("offered", "offered")
         .method("workers.call(function, args=(), named=None, tries=3)", call -> task(call, "call"))

@@ -55,6 +55,8 @@ final class ActorCaseRun {
       case "jobs" -> expect(value, () -> target.items(kind));
       case "changes" -> expect(partly(value), this::changes);
       case "attempts" -> expect(value, this::attempts);
+      case "cancelled" -> expect(value, () -> target.attempts().stream().map(each -> list(each).get(2)).toList());
+      case "report" -> target.report(number(value), list(fields.remove("each")));
       case "finish" -> target.finish(number(value), fields.remove("with"));
       case "retry" -> target.retry(number(value));
       case "discard" -> target.discard(number(value));

@@ -31,8 +31,10 @@ interface ActorTarget extends AutoCloseable {
 
   Object items(String queue);
 
-  /** The id and the number of each attempt of a task so far. */
+  /** The id and the number of each attempt of a task so far, and whether it is cancelled. */
   List<Object> attempts();
+
+  void report(int attempt, List<Object> actions);
 
   void finish(int attempt, Object result);
 

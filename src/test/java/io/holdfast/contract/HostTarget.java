@@ -165,6 +165,15 @@ final class HostTarget implements ActorTarget {
   }
 
   @Override
+  public void report(int attempt, List<Object> actions) {
+    if (worker == null) {
+      tasks.report(attempt, actions);
+    } else {
+      worker.call("report", attempt, actions);
+    }
+  }
+
+  @Override
   public void finish(int attempt, Object result) {
     if (worker == null) {
       tasks.finish(attempt, result);

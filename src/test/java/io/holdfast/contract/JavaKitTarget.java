@@ -94,6 +94,11 @@ final class JavaKitTarget implements ActorTarget {
   }
 
   @Override
+  public void report(int attempt, List<Object> actions) {
+    tasks.report(attempt, actions);
+  }
+
+  @Override
   public void finish(int attempt, Object result) {
     tasks.finish(attempt, result);
   }

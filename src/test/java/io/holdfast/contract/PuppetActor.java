@@ -37,8 +37,10 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
 
   /** All classes, with this version of the type {@code puppet}. */
   static Actors classes(int version, PuppetTasks tasks) {
-    return Actors.of(HandlerActor.class, FeederActor.class, LimitedActor.class)
-        .and(version == 1 ? FirstActor.class : SecondActor.class).withTasks(PuppetTasks.Work.class, tasks::begin, 2);
+    Actors all = Actors.of(HandlerActor.class, FeederActor.class, LimitedActor.class)
+        .and(version == 1 ? FirstActor.class : SecondActor.class);
+    return version == 1 ? all.withTasks(PuppetTasks.Work.class, tasks::begin, 2)
+        : all.withTasks(PuppetTasks.Deployed.Work.class, tasks::begin, 2);
   }
 
   @Override
@@ -244,7 +246,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     return value;
   }
 
-  private static List<Object> padded(Object actions) {
+  static List<Object> padded(Object actions) {
     return list(actions).stream().map(each -> list(each).get(0).equals("padding")
         ? List.of("padding", "x".repeat(((Long) list(each).get(1)).intValue())) : each).toList();
   }

@@ -67,6 +67,11 @@ final class PythonKitTarget implements ActorTarget {
   }
 
   @Override
+  public void report(int attempt, List<Object> actions) {
+    python.call("report", attempt, actions);
+  }
+
+  @Override
   public void finish(int attempt, Object result) {
     python.call("finish", attempt, result);
   }

@@ -107,15 +107,17 @@ class HostedTasksTest {
   }
 
   @Test
-  void aThreadThatIgnoresItsTimeLimitKeepsItsPlaceAndIsShown() {
+  void threadsThatIgnoreTheirTimeLimitFreeTheirPlacesUpToALimitWhichIsShown() {
     deployBank();
-    run(actor -> actor.bank(Bank::ring).timeout(Duration.ofMillis(200)).attempts(1).orElse(Buyer::failed));
-    assertThat(notes(1).get(0)).startsWith("Unknown: bank.ring has not ended");
-    run(actor -> actor.bank(Bank::ring).then(Buyer::done));
+    run(actor -> actor.bank(Bank::ring).timeout(Duration.ofMillis(20)).attempts(10_000).named("hangs")
+        .pauses(Duration.ofMillis(1), Duration.ofMillis(1)));
+    Events.until(() -> bell.getQueueLength() == 10, "ten threads for one place");
     Events.until(() -> problems().stream().anyMatch(text -> text.contains("have not returned")), "the advice");
-    assertThat(bell.getQueueLength()).isOne();
-    bell.release(2);
-    assertThat(notes(2)).endsWith("done");
+    run(actor -> actor.bank(code -> code.charge("1")).named("hangs").then(Buyer::done));
+    assertThat(await(objects.describe("buyer/1")).get("tasks").toString()).contains("'running': False");
+    bell.release();
+    assertThat(notes(1)).containsExactly("done");
+    assertThat(bell.getQueueLength()).isEqualTo(9);
   }
 
   @Test

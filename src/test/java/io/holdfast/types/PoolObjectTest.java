@@ -740,7 +740,7 @@ class PoolObjectTest {
   private KitCall attempt(String function) {
     return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
         Map.of(), 0, Optional.empty(), Optional.of(4_000L), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true)))));
+        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.empty())))));
   }
 
   private KitCall takeAttempt(String worker) {

@@ -1,22 +1,25 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.types.pool.ActorRules;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Runs the tasks of one name, for all partitions of a host. Only so many run at once. Thread-safe. */
+/**
+ * Runs the tasks of one name, for all partitions of a host. A limited number run at once, and actors take turns.
+ * Thread-safe.
+ */
 @ApiStatus.Internal
 public abstract class TaskCode {
   /** The highest limit. Each partition offers as many attempts. */
   static final int MOST_AT_ONCE = ActorRules.MOST_AT_ONCE;
   public static final int AT_ONCE = 100;
+  private static final int GIVEN_UP_PER_PLACE = 10;
 
   public final String name;
   final int atOnce;
-  private final Set<TaskRun> waiting = new LinkedHashSet<>(); // this and the rest: guarded by this
-  private final Set<TaskRun> placed = new LinkedHashSet<>();
+  private final Rota<TaskRun> waiting = new Rota<>(TaskRun::actor); // this and the rest: guarded by this
+  private int placed;
+  private int givenUp; // attempts that have ended, but whose threads have not returned
   private boolean isReplaced;
 
   /** @throws IllegalArgumentException if the limit is out of its range */
@@ -29,16 +32,18 @@ public abstract class TaskCode {
     this.atOnce = atOnce;
   }
 
-  /**
-   * Begins an attempt, on its loop. It has to be ended, also if it is cancelled.
-   *
-   * @param release gives its place to the next. Call it once, on any thread
-   */
-  protected abstract void begin(TaskRun run, Runnable release);
+  /** Begins an attempt, on its loop. It has to be ended, also if it is cancelled. That frees its place. */
+  protected abstract void begin(TaskRun run);
+
+  /** Returns the stored terms of a task, with what the code that is deployed now overrides. */
+  public abstract TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes);
+
+  /** How users set a timeout that reaches stored tasks, for errors. */
+  protected abstract String timeoutOption();
 
   public final void run(TaskRun run) {
     Runnable withdraw = () -> {
-      if (leave(waiting, run)) {
+      if (leave(run)) {
         run.loop().run(run::stopped);
       }
     };
@@ -52,42 +57,52 @@ public abstract class TaskCode {
     beginNext();
   }
 
-  private synchronized boolean leave(Set<TaskRun> runs, TaskRun run) {
-    return runs.remove(run);
+  private synchronized boolean leave(TaskRun run) {
+    return waiting.remove(run);
   }
 
   private void beginNext() {
     for (TaskRun next = place(); next != null; next = place()) {
       TaskRun run = next;
-      Runnable release = () -> {
-        leave(placed, run);
-        beginNext();
-      };
       run.loop().run(() -> {
         String whyNot = run.whyNotNow();
         if (isReplaced() || run.isCancelled()) {
           run.stopped();
-          release.run();
         } else if (whyNot != null) {
           run.cannotRun(whyNot);
-          release.run();
         } else {
-          begin(run, release);
+          run.placedAt(this);
+          begin(run);
         }
+        run.answer().onComplete(ended -> release()); // last, so that a thread which goes on is counted before
       });
     }
   }
 
   /** Null if none waits, or none may begin. */
   private synchronized TaskRun place() {
-    if (waiting.isEmpty() || placed.size() >= atOnce && !isReplaced) {
-      return null;
-    }
-    Iterator<TaskRun> earliest = waiting.iterator();
-    TaskRun run = earliest.next();
-    earliest.remove();
-    placed.add(run);
+    TaskRun run = isReplaced || placed < atOnce && !hasTooManyGivenUp() ? waiting.poll() : null;
+    placed += run == null ? 0 : 1;
     return run;
+  }
+
+  private void release() {
+    synchronized (this) {
+      placed--;
+    }
+    beginNext();
+  }
+
+  /** Counts the threads that go on after their attempts have ended. Nothing can stop them, so they have a limit. */
+  protected final void countGivenUp(int more) {
+    synchronized (this) {
+      givenUp += more;
+    }
+    beginNext();
+  }
+
+  private boolean hasTooManyGivenUp() {
+    return givenUp >= Math.min(GIVEN_UP_PER_PLACE * atOnce, MOST_AT_ONCE);
   }
 
   private synchronized boolean isReplaced() {
@@ -104,9 +119,7 @@ public abstract class TaskCode {
 
   /** What the operator has to know; null for nothing. */
   final synchronized String problem() {
-    long late = placed.stream().filter(run -> run.answer().isComplete()).count();
-    return waiting.isEmpty() || 2 * late < atOnce ? null : late + " of the " + atOnce + " places for tasks of " + name
-        + " are held by attempts that were interrupted and have not returned, so other tasks wait; give the calls in "
-        + "that code a timeout, and restart this host to free them.";
+    return !hasTooManyGivenUp() ? null : givenUp + " attempts of the tasks of " + name + " were interrupted and have "
+        + "not returned, so no further attempt begins; give the calls in that code a timeout, and restart this host.";
   }
 }

@@ -6,10 +6,14 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.CallData;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An attempt of a task, as its {@link TaskCode} sees it. The first method that ends it counts. Runs on its loop. */
@@ -19,21 +23,35 @@ public abstract class TaskRun extends PromisedCall {
   public sealed interface Completion {
     record Done(Value result) implements Completion { }
 
-    record Threw(HoldfastException error, boolean isFinal) implements Completion { }
+    record Threw(HoldfastException error, boolean isFinal, long pauseMs) implements Completion { }
 
     /** It has not run to its end, and does not count as an attempt. */
     record Declined(HoldfastException reason) implements Completion { }
   }
 
-  public final TaskTerms terms;
   /** 1 for the first attempt. */
   public final int number;
+  private final Reports reports = new Reports(this);
+  private TaskTerms terms;
+  private TaskCode code; // null until it has a place
 
   protected TaskRun(CallData call, TaskTerms terms, int number) {
     super(call);
     this.terms = terms;
     this.number = number;
   }
+
+  /** The stored terms; once it has a place, with what its code overrides. */
+  public final TaskTerms terms() {
+    return terms;
+  }
+
+  final void placedAt(TaskCode runner) {
+    code = runner;
+    terms = code.terms(operation(), terms, classes());
+  }
+
+  public abstract ActorClasses classes();
 
   /** That of its actor. */
   public abstract Loop loop();
@@ -48,6 +66,14 @@ public abstract class TaskRun extends PromisedCall {
 
   /** The process that ran it is lost. Returns how often that has happened to this task. */
   public abstract int countLoss();
+
+  public abstract int losses();
+
+  /** Returns a new token, with which a worker's reports find this attempt until it ends. */
+  public abstract long admitReports();
+
+  /** Has its actor run a report. Completes on any thread. */
+  protected abstract Future<Value> deliver(ObjectCall report);
 
   /** Why it must not begin now; null if it may. */
   public abstract String whyNotNow();
@@ -65,21 +91,67 @@ public abstract class TaskRun extends PromisedCall {
     return terms.id(actor());
   }
 
-  public final void returned(Value result) {
-    end(new Completion.Done(result));
+  /** Whether nobody waits for it any more. Callable from any thread. */
+  public final boolean isOver() {
+    return isCancelled() || isAnswered();
   }
 
-  /** @param mayRetry false if the code says that another attempt would not help */
+  public final void report(ObjectCall call) {
+    reports.add(call);
+  }
+
+  /**
+   * Takes reports of a worker, which repeats them after a lost connection.
+   *
+   * @param first how many the attempt has made before these
+   */
+  public final void report(long first, List<ObjectCall> calls) {
+    calls.stream().skip(Math.max(0, reports.count() - first)).forEach(reports::add);
+  }
+
+  public final void returned(Value result) {
+    reports.thenEnd(() -> end(new Completion.Done(result)));
+  }
+
+  /**
+   * Its code has failed.
+   *
+   * @param mayRetry false if the code says that another attempt would not help
+   */
   public final void threw(HoldfastException error, boolean mayRetry) {
-    end(new Completion.Threw(error, !mayRetry || number >= terms.attempts()));
+    reports.thenEnd(() -> failed(error, mayRetry, terms.pauseMs(number)));
+  }
+
+  /** Its code has failed, and has named the next pause. */
+  public final void retryAfter(HoldfastException error, long pauseMs) {
+    reports.thenEnd(() -> failed(error, true, Math.max(1, Math.min(pauseMs, TaskTerms.LONGEST_MS))));
+  }
+
+  /** Fails it, although its code may still run. The reports that wait are dropped. */
+  final void giveUp(HoldfastException why) {
+    failed(why, true, terms.pauseMs(number));
+  }
+
+  private void failed(HoldfastException error, boolean mayRetry, long pauseMs) {
+    end(new Completion.Threw(error, !mayRetry || number >= terms.attempts(), pauseMs));
+  }
+
+  /** Its timeout begins now. */
+  public final void limitTime() {
+    Clock.Timer limit = loop().after(terms.timeoutMs(), this::tookTooLong);
+    answer().onComplete(ended -> limit.stop());
   }
 
   public final void tookTooLong() {
-    threw(new Unknown(this + " has not ended within " + terms.timeoutMs() + " ms, its time limit, and may still take "
-        + "effect; check what it calls, or raise the limit"), true);
+    giveUp(new Unknown(this + " has not ended within " + terms.timeoutMs() + " ms, its time limit, and may still take "
+        + "effect; check what it calls, or raise the limit with " + code.timeoutOption()));
   }
 
-  /** It waits for other code, and this is no attempt. @param why with what to do about it */
+  /**
+   * It waits for other code, and this is no attempt.
+   *
+   * @param why with what to do about it
+   */
   public final void cannotRun(String why) {
     end(new Completion.Declined(new Unavailable(why)));
   }

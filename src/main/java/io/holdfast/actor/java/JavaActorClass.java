@@ -89,7 +89,8 @@ public final class JavaActorClass implements ActorClass {
         Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
         Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
             .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
-        Optional.of(StateOutline.of(state.version(), recordOf(implementation))));
+        Optional.of(StateOutline.of(state.version(), recordOf(implementation))),
+        Optional.empty());
   }
 
   /** Clients could call an operation that has the mark only in the class. */

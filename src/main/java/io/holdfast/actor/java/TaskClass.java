@@ -2,24 +2,33 @@ package io.holdfast.actor.java;
 
 import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.DoNotRetry;
-import io.holdfast.actor.TaskAttempt;
+import io.holdfast.actor.RetryAfter;
+import io.holdfast.actor.TaskPolicy;
+import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.CallSpan;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
-import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
 import io.holdfast.object.OperationContext;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -39,6 +48,7 @@ public final class TaskClass extends TaskCode {
   private final TypeModel model;
   private final Object implementation;
   private final ActorDeployment deployment;
+  private final Map<Method, TaskTerms> policies = new HashMap<>();
 
   /** @throws IllegalArgumentException if the interface breaks a rule; the message says what to change */
   public TaskClass(Class<?> declaration, Object implementation, int atOnce, ActorDeployment deployment) {
@@ -46,10 +56,43 @@ public final class TaskClass extends TaskCode {
     model = Recorder.modelOfTasks(declaration);
     this.implementation = declaration.cast(implementation);
     this.deployment = deployment;
+    model.operations().forEach(operation -> readPolicy(operation.method()));
+    for (Method own : implementation.getClass().getMethods()) {
+      if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(TaskPolicy.class)) {
+        throw new IllegalArgumentException("@TaskPolicy has no effect on " + own + "; put it on the method of " + this);
+      }
+    }
+  }
+
+  private void readPolicy(Method method) {
+    TaskPolicy policy = method.getAnnotation(TaskPolicy.class);
+    if (policy != null) {
+      TimeUnit unit = policy.unit();
+      TaskTerms terms = new TaskTerms(unit.toMillis(policy.timeout()), policy.attempts(),
+          unit.toMillis(policy.firstPause()), unit.toMillis(policy.longestPause()), 0);
+      try {
+        TaskTerms.DEFAULT.overriddenBy(terms).checked();
+      } catch (BadArguments e) {
+        throw new IllegalArgumentException(e.getMessage() + "; correct the @TaskPolicy of " + this + "."
+            + method.getName());
+      }
+      policies.put(method, terms);
+    }
   }
 
   @Override
-  protected void begin(TaskRun run, Runnable release) {
+  public TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes) {
+    return Optional.ofNullable(model.find(operation)).map(found -> policies.get(found.method()))
+        .map(stored::overriddenBy).orElse(stored);
+  }
+
+  @Override
+  protected String timeoutOption() {
+    return "@TaskPolicy(timeout = …) on its method";
+  }
+
+  @Override
+  protected void begin(TaskRun run) {
     OperationModel method;
     try {
       method = model.operation(run.operation());
@@ -57,10 +100,9 @@ public final class TaskClass extends TaskCode {
     } catch (RuntimeException unfit) { // another version of the interface has made it
       run.cannotRun("the code at this host cannot run it (" + unfit.getMessage() + "); deploy code that can, or "
           + "discard it with 'holdfast failed'");
-      release.run();
       return;
     }
-    new Execution(run, method, release).start();
+    new Execution(run, method).start();
   }
 
   @Override
@@ -72,16 +114,15 @@ public final class TaskClass extends TaskCode {
   private final class Execution {
     private final TaskRun run;
     private final OperationModel method;
-    private final Runnable release;
     private final boolean blocks;
     private final ActorDeployment.OnLoop where; // null in a test kit
     private Thread thread; // guarded by this; null unless it runs the method
     private boolean isGivenUp; // guarded by this
+    private boolean isCounted; // among the attempts whose threads go on
 
-    Execution(TaskRun run, OperationModel method, Runnable release) {
+    Execution(TaskRun run, OperationModel method) {
       this.run = run;
       this.method = method;
-      this.release = release;
       where = deployment.on(run.loop());
       blocks = method.method().getReturnType() != Future.class && where != null;
     }
@@ -93,12 +134,11 @@ public final class TaskClass extends TaskCode {
         run.enters(CallSpan.CallPhase.OBJECT);
       }
       OperationContext around = new OperationContext(context, run.originOfCalls(), run.toString(), run);
-      Clock.Timer limit = run.loop().after(run.terms.timeoutMs(), run::tookTooLong);
+      run.limitTime();
       run.began();
       awaits(1);
       run.onCancel(() -> run.loop().run(run::stopped));
       run.answer().onComplete(ended -> {
-        limit.stop();
         awaits(-1);
         giveUp();
       });
@@ -110,7 +150,6 @@ public final class TaskClass extends TaskCode {
         THREADS.execute(() -> callBlocking(around));
       } catch (OutOfMemoryError noThread) {
         run.cannotRun("this host cannot start another thread; let fewer tasks run at once");
-        release.run();
       }
     }
 
@@ -120,16 +159,23 @@ public final class TaskClass extends TaskCode {
       }
     }
 
-    /** A thread keeps its place until it returns, or their number would have no limit. A Future cannot be stopped. */
+    /** A thread may ignore the interrupt. A Future cannot be stopped, but holds no thread. */
     private void giveUp() {
       synchronized (this) {
         isGivenUp = true;
         if (thread != null) {
           thread.interrupt();
+          isCounted = true;
         }
       }
-      if (!blocks) {
-        release.run();
+      if (isCounted) {
+        countGivenUp(1);
+      }
+    }
+
+    private void threadHasReturned() {
+      if (isCounted) {
+        countGivenUp(-1);
       }
     }
 
@@ -142,7 +188,7 @@ public final class TaskClass extends TaskCode {
       } finally {
         runsOn(null);
         Thread.currentThread().setContextClassLoader(TaskClass.class.getClassLoader());
-        run.loop().run(release); // after its answer
+        run.loop().run(this::threadHasReturned);
       }
     }
 
@@ -155,8 +201,7 @@ public final class TaskClass extends TaskCode {
     private void call(OperationContext around) {
       Future<?> result;
       Runnable leave = around.enter();
-      Runnable forget = ActorAccess.enter(new TaskAttempt(run.id(), run.actor(), run.number),
-          where == null ? null : ContextInternal.current());
+      Runnable forget = ActorAccess.enter(run, where == null ? null : ContextInternal.current());
       try {
         Object returned = method.run(implementation, run.arguments());
         result = method.method().getReturnType() != Future.class ? Future.succeededFuture(returned)
@@ -170,9 +215,16 @@ public final class TaskClass extends TaskCode {
       result.onComplete(done -> run.loop().run(() -> ended(done)));
     }
 
+    private void failed(Throwable thrown) {
+      boolean mayRetry = causeOf(thrown, DoNotRetry.class).isEmpty();
+      causeOf(thrown, RetryAfter.class).filter(named -> mayRetry).ifPresentOrElse(
+          named -> run.retryAfter(Failures.of(thrown), TimeUnit.MILLISECONDS.convert(named.pause())),
+          () -> run.threw(Failures.of(thrown), mayRetry));
+    }
+
     private void ended(AsyncResult<?> done) {
       if (done.failed()) {
-        run.threw(Failures.of(done.cause()), mayRetry(done.cause()));
+        failed(done.cause());
         return;
       }
       try {
@@ -186,11 +238,8 @@ public final class TaskClass extends TaskCode {
   }
 
   /** A framework may have wrapped what the code has thrown. */
-  private static boolean mayRetry(Throwable thrown) {
-    Throwable cause = thrown;
-    for (int i = 0; i < MOST_CAUSES && cause != null && !(cause instanceof DoNotRetry); i++) {
-      cause = cause.getCause();
-    }
-    return !(cause instanceof DoNotRetry);
+  private static <E> Optional<E> causeOf(Throwable thrown, Class<E> type) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES).filter(type::isInstance)
+        .map(type::cast).findFirst();
   }
 }

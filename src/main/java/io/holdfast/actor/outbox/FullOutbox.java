@@ -25,25 +25,36 @@ public final class FullOutbox {
   private static final String BEGINNING = "Unavailable: the outbox of ";
   private static final Pattern WAITS = Pattern.compile("waits for '([^']*)'");
   private static final int LONGEST_CHAIN = 16;
+  /** How many outboxes the continuations of an actor may fill. This ends tasks that multiply for ever. */
+  private static final int FOR_CONTINUATIONS = 10;
 
   private FullOutbox() {
   }
 
   /**
    * @param call of the operation; null for none
-   * @param hasRoom whether the operation's messages would have room beside so many
+   * @param times how many outboxes the operation may fill
    */
-  public static void requireRoom(OutboxOwner actor, ActorData data, Outboxes outboxes, Call call,
-      Predicate<Load> hasRoom) {
+  public static void requireRoom(OutboxOwner actor, ActorData data, Outboxes outboxes, Call call, Effects wanted,
+      int times) {
+    Predicate<Load> hasRoom = beside -> wanted.hasRoomInOutbox(beside, times);
     Load all = new Load(data.outbox().size(), data.outboxBytes());
-    if (hasRoom.test(all)) {
+    boolean isOwn = call instanceof Attempt own && own.from == actor;
+    if (hasRoom.test(all) || isOwn && holdsUpOutcomes(actor.name, data, hasRoom)
+        && wanted.hasRoomInOutbox(all, FOR_CONTINUATIONS)) {
       return;
-    } else if (!(call instanceof Attempt own && own.from == actor && hasTooManyOutcomes(actor.name, data))) {
+    } else if (!(isOwn && hasTooManyOutcomes(actor.name, data))) {
       throw error(actor.name, data, outboxes.messages, call, hasRoom);
     } else if (!hasRoom.test(all.minus(data.outboxByTarget().get(actor.name)))) { // results wait for this operation
       throw new TooLarge("the outbox of '" + actor.name + "' is full, at " + Effects.OUTBOX_LIMIT + ", and its results "
           + "wait for this call, which had no effect. Make fewer requests and tasks at a time, or smaller ones");
     }
+  }
+
+  /** Whether waiting would not help a message of the actor to itself, because the outcomes queue up behind it. */
+  private static boolean holdsUpOutcomes(String actor, ActorData data, Predicate<Load> hasRoom) {
+    return hasTooManyOutcomes(actor, data)
+        || data.outcomes().outboxBytes() > 0 && !hasRoom.test(data.outboxByTarget().getOrDefault(actor, Load.NONE));
   }
 
   /** Results may be much larger than their requests. The others wait until these continuations have run. */

@@ -38,6 +38,9 @@ public abstract class OutboxOwner {
 
   protected abstract Loop loop();
 
+  /** Has the actor run a report of one of its tasks. Runs on its loop. */
+  protected abstract void call(ReportCall report);
+
   /** Stores these in one turn, up to the first that has to wait, and gives how many are durable. Runs on its loop. */
   protected abstract Future<Integer> store(List<Delivery> deliveries);
 }

@@ -7,12 +7,15 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Journal;
 import io.holdfast.model.Call;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
+import io.holdfast.types.pool.WorkerReports;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -145,6 +148,21 @@ public final class Outboxes {
 
   boolean isClosed() {
     return closed;
+  }
+
+  /** Answers a call with {@link WorkerReports}. It does not wait for the actor. */
+  public void report(Call call) {
+    try {
+      tasks.report(call);
+      call.succeed(Value.none());
+    } catch (HoldfastException malformed) {
+      call.fail(malformed);
+    }
+  }
+
+  /** Lets no further attempt begin. Completes when those that run have ended, and their outcomes are durable. */
+  public synchronized Future<Void> finishTasks() {
+    return tasks.finish();
   }
 
   /** The next leader runs the tasks again, so those that run here are stopped. */

@@ -4,6 +4,7 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.Rota;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.code.TaskRun.Completion;
@@ -28,8 +29,12 @@ import io.holdfast.model.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.system.Backoff;
+import io.holdfast.types.pool.WorkerReports;
+import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,12 +45,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Gives the tasks of all actors to their {@link TaskCode}, until an attempt is final. Tasks have no order, and each
- * pauses by itself. Guarded by the lock of its {@link Outboxes}.
+ * Gives the tasks of all actors to their {@link TaskCode}, until an attempt is final. Actors take turns, and each
+ * task pauses by itself. Guarded by the lock of its {@link Outboxes}.
  *
  * <pre>
  * Made ─► Ready ─► Offered ─► Running ─► Storing ─► Ended
@@ -99,6 +105,9 @@ final class TaskRelay {
   private final TreeSet<Task> pausing = new TreeSet<>(Comparator.comparingLong(Task::untilMs)
       .thenComparingLong(task -> task.number));
   private Clock.Timer pauseTimer; // one serves all; null if none is set
+  private final Map<Long, Run> byToken = new ConcurrentHashMap<>(); // the attempts at workers
+  private int atWork; // the tasks that are Running or Storing
+  private volatile Promise<Void> finished; // null unless the host is about to stop
 
   TaskRelay(Outboxes outboxes, FailureLog failureLog) {
     this.outboxes = outboxes;
@@ -131,6 +140,9 @@ final class TaskRelay {
     count(task, -1);
     task.phase = next;
     count(task, 1);
+    if (finished != null && atWork == 0) {
+      loop.run(finished::tryComplete);
+    }
     if (next instanceof Pausing && pausing.first() == task) {
       setPauseTimer();
     } else if (next instanceof Ended) {
@@ -146,15 +158,18 @@ final class TaskRelay {
 
   private void count(Task task, int sign) {
     TaskPhase phase = task.phase;
-    if (phase instanceof Ready) {
-      include(task.door.ready, task, sign > 0 && !task.isWithdrawn);
+    if (phase instanceof Ready && sign > 0 && !task.isWithdrawn) {
+      task.kind.ready.add(task);
+    } else if (phase instanceof Ready) {
+      task.kind.ready.remove(task);
     } else if (phase instanceof Pausing) {
       include(pausing, task, sign > 0);
       task.counts.pausing.addAndGet(sign);
     } else if (phase instanceof Running) {
       task.counts.running.addAndGet(sign);
     }
-    task.door.underWay += phase.run() != null || phase instanceof Storing ? sign : 0;
+    atWork += phase instanceof Running || phase instanceof Storing ? sign : 0;
+    task.kind.underWay += phase.run() != null || phase instanceof Storing ? sign : 0;
     task.sender.resultBytes += task.hasResult() ? sign * task.resultBytes : 0;
   }
 
@@ -187,7 +202,7 @@ final class TaskRelay {
     List<Runnable> steps = new ArrayList<>(1);
     synchronized (outboxes) {
       TaskCode code = outboxes.isOpen() ? outboxes.classes.tasks(kind.name) : null;
-      for (Task next = code == null ? null : kind.doors.next(); next != null; next = kind.doors.next()) {
+      for (Task next = code == null ? null : kind.next(); next != null; next = kind.next()) {
         Task task = next;
         Delivery outcome = task.phase.outcome();
         Run run = outcome == null ? new Run(task, task.call()) : null;
@@ -213,7 +228,7 @@ final class TaskRelay {
     task.trouble = null;
     move(task, new Storing(how instanceof Completion.Threw threw
         ? new Delivery(run.message, null, threw.error(), threw.isFinal() ? null : new AttemptFailed(task.number,
-            run.number, 0, task.terms.pauseMs(run.number), ActorFact.shown(threw.error())))
+            run.number, 0, threw.pauseMs(), ActorFact.shown(threw.error())))
         : new Delivery(run.message, ((Completion.Done) how).result(), null, null)));
     return task.phase.outcome();
   }
@@ -279,6 +294,20 @@ final class TaskRelay {
     return task != null;
   }
 
+  /** Hands a worker's reports to their attempt, unless that has ended. Call this without the lock. */
+  void report(Call call) {
+    WorkerReports given = WorkerReports.in(call);
+    Run run = byToken.get(given.token());
+    if (run != null && run.actor().equals(call.target().name())) {
+      run.loop().run(() -> run.report(given.first(), given.calls()));
+    }
+  }
+
+  Future<Void> finish() {
+    finished = finished == null ? Promise.promise() : finished;
+    return atWork == 0 ? Future.succeededFuture() : finished.future();
+  }
+
   /** Call this without the lock. */
   void close() {
     List<Run> underWay;
@@ -310,11 +339,17 @@ final class TaskRelay {
   /** The tasks of one {@link TaskCode}. */
   private final class Kind {
     private final String name;
-    private final Doors<Task> doors = new Doors<>(Comparator.comparingLong(task -> task.number));
+    private final Rota<Task> ready = new Rota<>(task -> task.sender.name);
+    private int underWay;
     private int open;
 
     Kind(String name) {
       this.name = name;
+    }
+
+    /** Takes the next task that may be offered, or returns null. */
+    Task next() {
+      return underWay < Doors.MOST_UNDER_WAY ? ready.poll() : null;
     }
 
     boolean lacksCode() {
@@ -324,7 +359,7 @@ final class TaskRelay {
 
   private final class Task extends Pending {
     private final Kind kind;
-    private final Doors<Task>.Door door;
+    private final String operation;
     private final byte[] arguments; // as values they would take five times the heap
     private final TaskTerms terms;
     private final TaskCounts counts;
@@ -339,7 +374,7 @@ final class TaskRelay {
     Task(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace) {
       super(sender, fact.number(), trace, loop.nowMs());
       kind = kinds.computeIfAbsent(fact.call().object(), Kind::new);
-      door = kind.doors.of(fact.call().op());
+      operation = fact.call().op().intern();
       arguments = ValueJson.toBytes(fact.call().args());
       terms = expected.task().orElseThrow();
       counts = sender.counts.tasks(kind.name);
@@ -361,7 +396,7 @@ final class TaskRelay {
 
     @Override
     ObjectCall call() {
-      return new ObjectCall(kind.name, door.operation, ValueJson.fromBytes(arguments));
+      return new ObjectCall(kind.name, operation, ValueJson.fromBytes(arguments));
     }
 
     @Override
@@ -378,9 +413,11 @@ final class TaskRelay {
 
     @Override
     String trouble(AttemptFailed latest) {
-      String why = kind.lacksCode() ? ActorClasses.missingTasks(kind.name) : trouble;
+      TaskCode code = outboxes.classes.tasks(kind.name);
+      String why = code == null ? ActorClasses.missingTasks(kind.name) : trouble;
       return why != null ? ActorFact.shown(why) : latest == null ? ""
-          : "attempt " + latest.failures() + " of " + terms.attempts() + " has failed: " + latest.error();
+          : "attempt " + latest.failures() + " of " + code.terms(operation, terms, outboxes.classes).attempts()
+              + " has failed: " + latest.error();
     }
 
     @Override
@@ -392,7 +429,7 @@ final class TaskRelay {
 
     @Override
     PromisedCall withdraw() {
-      door.ready.remove(this);
+      kind.ready.remove(this);
       return phase.run();
     }
 
@@ -406,13 +443,13 @@ final class TaskRelay {
       if (isDiscarded && !(phase instanceof Ended)) {
         move(this, ENDED);
       } else if (phase instanceof Ready) {
-        door.ready.add(this);
+        kind.ready.add(this);
       }
     }
 
     @Override
     public String toString() {
-      return kind.name + "." + door.operation + " of '" + sender.name + "'";
+      return kind.name + "." + operation + " of '" + sender.name + "'";
     }
   }
 
@@ -452,11 +489,38 @@ final class TaskRelay {
       return ++task.losses;
     }
 
+    @Override
+    public int losses() {
+      return task.losses;
+    }
+
+    @Override
+    public ActorClasses classes() {
+      return outboxes.classes;
+    }
+
+    @Override
+    public long admitReports() {
+      long token = outboxes.host.journal().newNumber();
+      byToken.put(token, this);
+      answer().onComplete(ended -> byToken.remove(token));
+      return token;
+    }
+
+    @Override
+    protected Future<Value> deliver(ObjectCall report) {
+      ReportCall call = new ReportCall(this, task.number, report);
+      task.sender.call(call);
+      return call.answer();
+    }
+
     /** Results wait in the heap until their actor has stored them. */
     @Override
     public String whyNotNow() {
       if (outboxes.isClosed()) { // the attempts that were stopped first have freed their places
         return "this host no longer runs its actor";
+      } else if (finished != null) {
+        return "this host is stopping; the next leader runs the task";
       }
       return task.sender.resultBytes <= Effects.MOST_OUTBOX_BYTES ? outboxes.journal.refusal(true)
           : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";
@@ -489,7 +553,7 @@ final class TaskRelay {
       if (how instanceof Completion.Done done) {
         succeed(done.result());
       } else if (how instanceof Completion.Threw threw) {
-        String sentence = "Attempt " + number + " of " + terms.attempts() + " of the task " + task + " has failed: "
+        String sentence = "Attempt " + number + " of " + terms().attempts() + " of the task " + task + " has failed: "
             + ActorFact.shown(threw.error());
         task.counts.failed(loop.nowMs(), sentence);
         failureLog.warn(task.sender.counts.type + " task " + this, sentence, Refusal.stackOf(threw.error()));

@@ -1,6 +1,7 @@
 package io.holdfast.actor.run;
 
 import io.holdfast.actor.outbox.OutboxOwner;
+import io.holdfast.actor.outbox.ReportCall;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorTotals.Share;
@@ -64,6 +65,11 @@ public final class ActorCell extends OutboxOwner {
   @Override
   protected Future<Integer> store(List<Delivery> deliveries) {
     return isRemoved ? Future.succeededFuture(0) : Settlement.store(shard.load(this), deliveries);
+  }
+
+  @Override
+  protected void call(ReportCall report) {
+    shard.call(report);
   }
 
   /** The record of its creation. */

@@ -6,6 +6,7 @@ import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
+import io.holdfast.actor.outbox.ReportCall;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact;
@@ -81,7 +82,8 @@ final class ActorObject extends FactObject {
     }
     ReminderSet due = call instanceof ReminderCall reminder ? reminder.due() : null;
     if (due != null && data().reminders().get(due.name()) != due
-        || call instanceof Attempt message && !message.arrivesAt(data())) {
+        || call instanceof Attempt message && !message.arrivesAt(data())
+        || call instanceof ReportCall report && !report.arrivesAt(data())) {
       return Value.none(); // it was replaced or cancelled while its call was queued
     }
     boolean waitsForCode = due != null ? !home.actorClass().handlesRefusals() : Attempt.waitsForCode(call);
@@ -106,6 +108,8 @@ final class ActorObject extends FactObject {
   static Cause causeOf(Call call) {
     if (call.sender() instanceof Sender.Outbox) {
       return call instanceof Attempt && call.operation().equals(Refusal.NOTICE) ? Cause.REFUSAL : Cause.MESSAGE;
+    } else if (call instanceof ReportCall) {
+      return Cause.MESSAGE;
     }
     return call instanceof ReminderCall ? Cause.REMINDER : call instanceof AskCall ? Cause.QUESTION : Cause.CLIENT;
   }

@@ -30,6 +30,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.WallClockWatch;
+import io.holdfast.types.pool.WorkerReports;
 import io.holdfast.value.IntValue;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -111,6 +112,8 @@ public final class ActorShard {
       reads.read(call);
     } else if (call.operation().equals(StateCalls.ENTRIES)) {
       reads.readEntries(call);
+    } else if (call.operation().equals(WorkerReports.OPERATION)) {
+      table.outboxes.report(call);
     } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
       spill.bring(call);
     } else {

@@ -88,8 +88,7 @@ final class Commit {
     home.object().requireAllReadable(facts);
     wanted.reserveFor(StateChanges.causedBy(facts, home));
     wanted.requireRoomForFailures();
-    FullOutbox.requireRoom(home.cell, data, home.outboxes(), call,
-        beside -> wanted.hasRoomInOutbox(beside, cause.outboxes));
+    FullOutbox.requireRoom(home.cell, data, home.outboxes(), call, wanted, cause.outboxes);
     if (cause != Cause.REFUSAL) { // a handler may exceed a quota, because it makes up for what was accepted before
       home.requireRoom(() -> wanted.grows(facts));
     }
@@ -105,7 +104,11 @@ final class Commit {
     add(facts);
   }
 
-  /** @param facts a message has no number yet, nor has the {@link OutcomeExpected} that follows it */
+  /**
+   * Commits facts without a check.
+   *
+   * @param facts a message has no number yet, nor has the {@link OutcomeExpected} that follows it
+   */
   void add(List<ActorFact> facts) {
     home.store();
     StateSet before = data.state();
@@ -135,7 +138,11 @@ final class Commit {
     home.changed();
   }
 
-  /** Gives a message its number. It leaves when its turn is durable. @param expected null for a plain message */
+  /**
+   * Gives a message its number. It leaves when its turn is durable.
+   *
+   * @param expected null for a plain message
+   */
   private MessageSent send(MessageSent unnumbered, OutcomeExpected expected) {
     if (home.unreleased == null) {
       home.unreleased = new ArrayList<>(2);

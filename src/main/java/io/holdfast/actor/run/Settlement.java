@@ -87,7 +87,11 @@ final class Settlement {
     return home.code() != null && refused(message, refusal, expected);
   }
 
-  /** Why the result cannot go to its continuation; null if it can. @param expected null for a plain message */
+  /**
+   * Why the result cannot go to its continuation; null if it can.
+   *
+   * @param expected null for a plain message
+   */
   private static HoldfastException refusalOfResult(OutcomeExpected expected, MessageSent message, Value result) {
     boolean isWanted = expected != null && !expected.dropped() && expected.wantsResult();
     String why = isWanted ? RequestResults.whyUnfit(result) : null;
@@ -208,7 +212,11 @@ final class Settlement {
     return true;
   }
 
-  /** @param isFirst false if the log has the stack of an earlier attempt */
+  /**
+   * Stores and logs a failure.
+   *
+   * @param isFirst false if the log has the stack of an earlier attempt
+   */
   private void keep(Refusal refusal, long number, boolean isFirst) {
     commit.add(List.of(refusal.fact(data, number, home.clock().wallMs())));
     home.failed(refusal.sentence(home.name()));
@@ -216,7 +224,11 @@ final class Settlement {
         + home.cell.counts.type + "/' lists, retries and discards it", isFirst ? refusal.stack() : "");
   }
 
-  /** Sends failed messages again. @throws HoldfastException before any change */
+  /**
+   * Sends failed messages again.
+   *
+   * @throws HoldfastException before any change
+   */
   void retry(List<MessageFailed> failed) {
     List<ActorFact> again = new ArrayList<>();
     for (MessageFailed one : failed) {

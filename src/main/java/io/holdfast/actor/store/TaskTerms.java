@@ -17,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record TaskTerms(long timeoutMs, int attempts, long firstPauseMs, long longestPauseMs, long firstNumber) {
   public static final TaskTerms DEFAULT = new TaskTerms(60_000, 10, 1_000, 300_000, 0);
   /** Thirty days. More is a mistake, such as a wrong unit. */
-  private static final long LONGEST_MS = 30 * 86_400_000L;
+  public static final long LONGEST_MS = 30 * 86_400_000L;
 
   /** @throws BadArguments if one is out of its range */
   public TaskTerms checked() {
@@ -30,6 +30,13 @@ public record TaskTerms(long timeoutMs, int attempts, long firstPauseMs, long lo
           + " to " + longestPauseMs + " ms");
     }
     return this;
+  }
+
+  /** These terms with what the deployed code says. Where that has 0, they stay. */
+  public TaskTerms overriddenBy(TaskTerms code) {
+    TaskTerms pauses = code.firstPauseMs == 0 && code.longestPauseMs == 0 ? this : code;
+    return new TaskTerms(code.timeoutMs == 0 ? timeoutMs : code.timeoutMs,
+        code.attempts == 0 ? attempts : code.attempts, pauses.firstPauseMs, pauses.longestPauseMs, firstNumber);
   }
 
   TaskTerms begunAs(long number) {

@@ -1,7 +1,9 @@
 package io.holdfast.actor.worker;
 
+import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -17,6 +19,8 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A function that the workers of one type of actors run as a task. The pool gives each attempt to a worker, and keeps
@@ -27,6 +31,8 @@ final class WorkerTasks extends TaskCode {
   static final String RUN = "run";
   /** Before the type of an error after which the task is not tried again. */
   private static final String FINAL = "final:";
+  /** The type of an error that names the next pause, in milliseconds. */
+  private static final Pattern AFTER = Pattern.compile("after:(\\d{1,18}):(.*)");
   /** Workers are killed for many reasons. From this loss on, the task may be the cause, so each is a failed attempt. */
   private static final int FIRST_COUNTED_LOSS = 5;
 
@@ -40,18 +46,29 @@ final class WorkerTasks extends TaskCode {
   }
 
   @Override
-  protected void begin(TaskRun run, Runnable release) {
+  public TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes) {
+    return Optional.ofNullable(classes.find(type)).flatMap(code -> code.rules().taskTerms())
+        .map(all -> all.get(function)).map(now -> stored.overriddenBy(
+            new TaskTerms(now.timeoutMs(), now.attempts(), now.firstPauseMs(), now.longestPauseMs(), 0)))
+        .orElse(stored);
+  }
+
+  @Override
+  protected String timeoutOption() {
+    return "@holdfast.task(timeout=…)";
+  }
+
+  @Override
+  protected void begin(TaskRun run) {
     ActorTurn turn = new ActorTurn(type, ActorNames.key(run.actor()), function, 0, DictValue.of(), Map.of(),
-        run.loop().wallMs(), Optional.empty(), Optional.of(run.terms.timeoutMs()), Optional.empty(),
+        run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
-        Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult())));
+        Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
+            Optional.of(run.losses()))));
     PromisedCall inPool = WorkerTurn.act(turn, run.arguments(), false, Call.NO_DEADLINE, null);
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
-    run.answer().onComplete(ended -> {
-      inPool.cancel();
-      release.run();
-    });
+    run.answer().onComplete(ended -> inPool.cancel());
     inPool.answer().map(WorkerTurn::outcomeIn)
         .onSuccess(outcome -> run.loop().run(() -> outcome.lacks().ifPresentOrElse(
             what -> run.cannotRun("no attached worker has " + what + "; start one that does"),
@@ -77,12 +94,19 @@ final class WorkerTasks extends TaskCode {
     }
   }
 
+  private static HoldfastException withType(String type, Failed error) {
+    return WorkerTurn.errorOf(new Failed(type, error.getMessage(), error.arguments(), error.remoteStack(),
+        error.instance()));
+  }
+
   private static void raised(TaskRun run, Failed error) {
+    Matcher after = AFTER.matcher(error.type());
     if (error.type().equals(ActorTurn.TOO_LONG)) {
       run.tookTooLong();
     } else if (error.type().startsWith(FINAL)) {
-      run.threw(WorkerTurn.errorOf(new Failed(error.type().substring(FINAL.length()), error.getMessage(),
-          error.arguments(), error.remoteStack(), error.instance())), false);
+      run.threw(withType(error.type().substring(FINAL.length()), error), false);
+    } else if (after.matches()) {
+      run.retryAfter(withType(after.group(2), error), Long.parseLong(after.group(1)));
     } else {
       run.threw(WorkerTurn.errorOf(error), true);
     }

@@ -94,8 +94,8 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   }
 
   @Override
-  public Future<Value> readEntries(CallData read) {
-    PromisedCall call = new PromisedCall(read);
+  public Future<Value> callActor(CallData data) {
+    PromisedCall call = new PromisedCall(data);
     router.call(call);
     return call.answer();
   }

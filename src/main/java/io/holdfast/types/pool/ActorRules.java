@@ -24,11 +24,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param tasks the functions that its actors can run as tasks, and how many of each may run at once
  * @param changesTo the queue that gets each change of a state; empty for none
  * @param state empty unless its workers check mended states
+ * @param taskTerms by function; workers before version 0.5 tell none
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
-    @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state) {
+    @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state,
+    @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms) {
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
@@ -56,7 +58,8 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
 
   /** Without anything else. */
   public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
-    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty());
   }
 
   /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */

@@ -28,7 +28,7 @@ final class ActorTask {
   /** A method that loses its worker so often is taken for the cause. */
   static final int TRIES = 5;
   /** One loss says nothing: workers are killed for many reasons, and suspects run one after the other. */
-  private static final int LOSSES_OF_SUSPECT = 2;
+  static final int LOSSES_OF_SUSPECT = 2;
   /** A suspect that has run for so long lets the next one begin. It is twice the time in which a loss is noticed. */
   static final long TRIAL_MS = 10_000;
   /** Of one type that no worker offers. Further ones wait at their actors, and leave the pool to other calls. */

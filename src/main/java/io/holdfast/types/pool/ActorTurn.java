@@ -44,9 +44,12 @@ public record ActorTurn(String type, String key, String method, long version, Di
    * @param id that all attempts of the task share
    * @param number 1 for the first
    * @param wantsResult false if no continuation takes the result
+   * @param token by which its reports find it. Absent if a host is too old for reports and for named pauses
+   * @param losses how many workers were lost while they ran this task
    */
   @ApiStatus.Internal
-  public record AttemptOfTask(String id, int number, boolean wantsResult) {
+  public record AttemptOfTask(String id, int number, boolean wantsResult, @AbsentIfEmpty Optional<Long> token,
+      @AbsentIfEmpty Optional<Integer> losses) {
   }
 
   /** The stored entries of one name. @param version of the class that has changed them last */

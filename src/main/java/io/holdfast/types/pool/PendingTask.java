@@ -30,6 +30,7 @@ final class PendingTask {
   private int refusals;
   private long declinedAtMs;
   private ActorTask actor; // null unless it is a method of an actor
+  private ActorTurn attempt; // null unless it is the attempt of a task
   private Clock.Timer limit; // null unless a worker runs it as the attempt of a task
   private TaskAnswer<Value> answer;
   private HoldfastException failure;
@@ -67,9 +68,27 @@ final class PendingTask {
     return actor;
   }
 
+  PendingTask attempting(ActorTurn turn) {
+    attempt = turn;
+    if (losses() >= ActorTask.LOSSES_OF_SUSPECT) {
+      suspect();
+    }
+    return this;
+  }
+
+  /** Null unless it is the attempt of a task. */
+  ActorTurn attempt() {
+    return attempt;
+  }
+
+  /** How many workers were lost while they ran earlier attempts of this task. */
+  int losses() {
+    return attempt.task().orElseThrow().losses().orElse(0);
+  }
+
   /** Whether it is an attempt of an actor's task. */
   boolean isAttempt() {
-    return need != null && need.kind() == Need.Kind.TASK;
+    return attempt != null;
   }
 
   /** Stops the earlier timer. @param timer null for none */

@@ -378,13 +378,27 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       all.add(taken);
       if (task.actor() != null) {
         setTimers(task, task.actor());
-      } else if (taken instanceof WorkerTask.CallActor<Value> attempt) {
-        limit(task, attempt.turn());
+      } else if (task.isAttempt()) {
+        limit(task, task.attempt());
+        isolate(task, worker);
       }
     }
     latest = given;
     commit(new TasksTaken(worker.number(), given.tasks.stream().map(PendingTask::id).toList()));
     return all;
+  }
+
+  /**
+   * Suspects begin one after the other, as methods do. But a task may kill its worker after minutes. So before a loss
+   * counts against it, it keeps the other suspects away for as long as it runs.
+   */
+  private void isolate(PendingTask attempt, PoolWorker worker) {
+    if (attempt.need().isSuspect()) {
+      worker.beginTrial(attempt);
+      if (attempt.losses() < ActorTask.TRIES - 1) {
+        after(ActorTask.TRIAL_MS, () -> worker.endTrial(attempt));
+      }
+    }
   }
 
   private void limit(PendingTask attempt, ActorTurn turn) {
@@ -515,7 +529,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     }
     long id = newToken();
     return ask(task(id, need, 1, weight(args, named),
-        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)),
+        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)).attempting(turn),
         task -> new ActorOutcome<>(task.answer().result(), Optional.empty(), List.of(), task.answer().lacks()));
   }
 
@@ -555,7 +569,22 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       throw new BadArguments("only the pool '" + WORKERS + "' reads the entries of actors; attach the worker there");
     }
     CallData call = method.readOfEntries(range, nowMs());
-    return awaitHost(host -> host.readEntries(call), PoolObject::replyOf);
+    return awaitHost(host -> host.callActor(call), PoolObject::replyOf);
+  }
+
+  @Override
+  public Future<Void> taskReports(String worker, long id, long first, List<Value> reports) {
+    PendingTask task = tasks.find(id, workers.find(worker));
+    if (task == null || !task.isAttempt() || !runsActors()) { // in a pool of their own, anybody could make up a turn
+      return Future.succeededFuture();
+    }
+    CallData call = WorkerReports.call(task.attempt(), first, reports, nowMs());
+    return awaitHost(host -> host.callActor(call), taken -> {
+      if (taken.failed()) {
+        throw Call.errorOf(taken.cause());
+      }
+      return null;
+    });
   }
 
   private static ActorReply replyOf(AsyncResult<Value> answer) {
@@ -577,16 +606,17 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     workers.all().stream().filter(worker -> worker.isOf(session)).forEach(this::detach);
     if (takers.remove(session)) {
       workers.all().forEach(worker -> worker.sessions().remove(session));
-      tasks.taken(task -> task.isTakenBy(session)).forEach(this::lose);
+      tasks.taken(task -> task.isTakenBy(session)).forEach(task -> lose(task, task.worker().isLeaving()));
       methods.lost(task -> task.isTakenBy(session));
     }
   }
 
   private void detach(PoolWorker worker) {
+    boolean wasLeaving = worker.isLeaving();
     retire(worker);
     worker.leave();
     commit(new WorkerLost(worker.number()));
-    tasks.taken(task -> task.worker() == worker).forEach(this::lose);
+    tasks.taken(task -> task.worker() == worker).forEach(task -> lose(task, wasLeaving));
     methods.lost(task -> task.worker() == worker);
   }
 
@@ -613,7 +643,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   }
 
   /** Who ran it is gone. */
-  private void lose(PendingTask task) {
+  private void lose(PendingTask task, boolean wasLeaving) {
     PoolWorker worker = task.worker();
     tasks.takeBack(task);
     task.lose();
@@ -626,6 +656,10 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     } else if (task.actor() != null) {
       task.fail(new Failed("RuntimeError", ActorTask.TRIES + " workers were lost while they ran this method, the last "
           + "one " + worker.name() + ". The call had no effect; see the output of the workers for why they end"));
+    } else if (task.isAttempt() && wasLeaving) { // a deployment must not make a long task a suspect
+      task.giveBack();
+      task.fail(new Unavailable("the worker " + worker.name() + " was stopped before this task had ended, so another "
+          + "one runs it again; a longer --grace lets it finish"));
     } else {
       task.fail(new Unknown("the worker " + worker.name() + " was lost while it ran this call, so nobody knows how far "
           + "it came"));

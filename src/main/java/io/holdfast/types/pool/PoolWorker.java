@@ -46,6 +46,7 @@ final class PoolWorker {
   private final Map<String, Integer> methods = new HashMap<>(); // that it runs, by the type of their actors
   private final Set<String> sessions = new LinkedHashSet<>(); // that take its calls, or have attached it
   private int suspects;
+  private PendingTask onTrial; // the attempt that keeps other suspect attempts away; null for none
   private int running;
   private boolean leaving;
   private boolean gone;
@@ -159,8 +160,23 @@ final class PoolWorker {
 
   /** Whether it offers that, and has room for such a call now. */
   boolean mayTake(Need need) {
+    if (need.kind() == Need.Kind.TASK && need.isSuspect() && onTrial != null) {
+      return false;
+    }
     return offers(need) && (need.kind() != Need.Kind.ACTOR
         || methods.getOrDefault(need.name(), 0) < MOST_OF_TYPE && !(need.isSuspect() && suspects > 0));
+  }
+
+  void beginTrial(PendingTask attempt) {
+    onTrial = attempt;
+  }
+
+  /** Does nothing unless this call is the one on trial. */
+  void endTrial(PendingTask task) {
+    if (onTrial == task) {
+      onTrial = null;
+      threadOfTasks().takers().look();
+    }
   }
 
   /** It runs one more method of an actor, or one less. */

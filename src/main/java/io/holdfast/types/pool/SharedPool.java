@@ -113,4 +113,9 @@ public interface SharedPool<V> {
   @Operation("Reads a page of the entries of the actor whose method this session has taken. Returns the page or the "
       + "error. A user needs only the permission for take. Fails with Cancelled if nobody waits for the method.")
   Future<ActorReply> actorEntries(String worker, long task, Map<String, V> range);
+
+  @Operation("Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is "
+      + "[method, arguments] for the task's actor. 'first' is how many came before, so the call can be repeated. Does "
+      + "nothing if nobody waits for the attempt. A user needs only the permission for take.")
+  Future<Void> taskReports(String worker, long task, long first, List<V> reports);
 }

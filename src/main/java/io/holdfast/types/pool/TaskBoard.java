@@ -171,6 +171,7 @@ final class TaskBoard {
   private void untake(PendingTask task) {
     taken.remove(task.id());
     task.limitedBy(null);
+    task.worker().endTrial(task);
     task.worker().running(-1);
   }
 

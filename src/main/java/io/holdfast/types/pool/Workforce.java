@@ -142,7 +142,8 @@ final class Workforce {
       ActorRules rules = latest.orElse(ActorRules.UNKNOWN);
       entry.put(Value.of(ActorRules.KEY), JavaValues.toValue(new ActorRules(rules.handlesRefusals(),
           rules.timeLimitMs(), Optional.of(List.copyOf(internal)).filter(names -> !names.isEmpty()),
-          Optional.of(tasks).filter(names -> !names.isEmpty()), rules.changesTo(), rules.state())));
+          Optional.of(tasks).filter(names -> !names.isEmpty()), rules.changesTo(), rules.state(),
+          rules.taskTerms())));
     }
     return DictValue.of(type, new DictValue(entry));
   }

@@ -1,0 +1,100 @@
+package io.holdfast.actor;
+
+import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.scope.Recorder;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Strictness;
+import io.vertx.core.internal.ContextInternal;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Connects the code of a task with its actor, for one attempt. Any thread may use it.
+ *
+ * <pre>{@code
+ * TaskContext task = TaskContext.current();
+ * while (words.hasNext() && !task.isCancelled()) {
+ *   task.report(Chat.class, chat -> chat.streamed(words.next()));
+ * }
+ * }</pre>
+ */
+public final class TaskContext {
+  private static final ThreadLocal<TaskContext> OF_THREAD = new ThreadLocal<>();
+
+  private final TaskRun run;
+  private final TaskAttempt attempt;
+
+  TaskContext(TaskRun run) {
+    this.run = run;
+    attempt = new TaskAttempt(run.id(), run.actor(), run.number);
+  }
+
+  /**
+   * Returns the context of the calling code: the method of a task, or on a host also a Vert.x callback of it.
+   *
+   * @throws IllegalStateException anywhere else
+   */
+  public static TaskContext current() {
+    if (OF_THREAD.get() != null) {
+      return OF_THREAD.get();
+    }
+    ContextInternal context = ContextInternal.current();
+    Map<Object, Object> locals = context != null && context.isDuplicate() ? ContextInternal.LOCAL_MAP.get(context)
+        : null;
+    if (locals != null && locals.get(TaskContext.class) instanceof TaskContext own) {
+      return own;
+    }
+    throw new IllegalStateException("no task runs here; call TaskAttempt.current() or TaskContext.current() first in "
+        + "the method of the task");
+  }
+
+  /** The id of the task, its actor, and the number of this attempt. */
+  public TaskAttempt attempt() {
+    return attempt;
+  }
+
+  /**
+   * Returns true once nobody waits for this attempt: the task was cancelled, replaced or discarded, the attempt has
+   * timed out or ended, or the host no longer runs its actor.
+   */
+  public boolean isCancelled() {
+    return run.isOver();
+  }
+
+  /**
+   * Calls an operation of the actor that has made the task, usually an internal one, and returns without waiting.
+   * Reports run in order, and before the continuation. If one fails, the attempt fails with its error. They are dropped
+   * once the attempt {@link #isCancelled is cancelled}, or the actor has deleted itself.
+   *
+   * @param type the interface of that actor
+   * @param call calls an operation of the proxy that it is given
+   * @throws BadArguments if the actor has another type, or an argument has no value
+   */
+  public <T> void report(Class<T> type, Consumer<? super T> call) {
+    if (!Recorder.model(type).name().equals(ActorNames.type(attempt.actor()))) {
+      throw new BadArguments("this task reports to '" + attempt.actor() + "', which is no " + type.getSimpleName()
+          + "; give the interface of the actor that has made the task");
+    }
+    List<ObjectCall> reports = Recorder.calls(type, attempt.actor(), Strictness.ALWAYS, call);
+    if (!run.isOver()) {
+      run.loop().run(() -> reports.forEach(run::report));
+    }
+  }
+
+  /**
+   * Makes this {@link #current}, until the result is run.
+   *
+   * @param context the attempt's own; null in a test kit
+   */
+  Runnable enter(ContextInternal context) {
+    if (context != null) {
+      ContextInternal.LOCAL_MAP.get(context, ConcurrentHashMap::new).put(TaskContext.class, this);
+    }
+    OF_THREAD.set(this);
+    return OF_THREAD::remove;
+  }
+}
