@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.Strictness;
@@ -23,6 +24,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,8 +87,8 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * is next used, and the result is stored with the next change.
    *
    * @param version the {@link StateVersion} of that class
-   * @param parts the components of its record, by their names in snake case. They have the types that {@code
-   *     docs/java-values.md} gives for {@code Object}; a record is a {@code Map}
+   * @param parts the components of its record, by their names in snake case; {@code get} also takes the names in Java.
+   *     They have the types that {@code docs/java-values.md} gives for {@code Object}; a record is a {@code Map}
    */
   protected S upgrade(long version, Map<String, Object> parts) {
     throw new IllegalStateException("implement upgrade(long, Map) in " + getClass().getName());
@@ -170,7 +172,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
   protected final void send(ObjectCall message) {
-    effects().send(message, false);
+    effects().send(ParameterNames.attach(message, List.of()), false);
   }
 
   /**
@@ -204,7 +206,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * @param result its class; {@code Value} takes any
    */
   protected final <R> PlannedRequest<R> request(ObjectCall call, Class<R> result, Void... none) {
-    return planned(effects().send(call, false), result);
+    return planned(effects().send(ParameterNames.attach(call, List.of()), false), result);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.error.HoldfastException;
@@ -51,7 +52,7 @@ public final class ActorAccess {
     actor.refused(call, error);
   }
 
-  public static Map<String, ?> entriesOf(Actor<?> actor) {
+  public static Map<String, EntryForm> entriesOf(Actor<?> actor) {
     return actor.declaredEntries();
   }
 

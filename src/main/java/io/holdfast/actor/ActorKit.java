@@ -252,7 +252,8 @@ public final class ActorKit<T> {
     List<S> read = new ArrayList<>(1);
     if (stored != null) {
       StateModel form = StateModel.ofActor(record, record);
-      form.read(form.version(), stored.state(), data().sorted(), null, state -> read.add(record.cast(state)));
+      form.read(form.version(), stored.state(), data().sorted(), classes.schemas().of(ActorNames.type(name)), null,
+          state -> read.add(record.cast(state)));
     }
     return read.stream().findAny();
   }

@@ -11,6 +11,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.RequestResults;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Failures;
@@ -89,7 +90,7 @@ final class KitHost implements ActorHost {
   }
 
   private static ObjectCall shown(CallData call) {
-    Arguments arguments = call.arguments();
+    Arguments arguments = ParameterNames.strip(call.arguments());
     List<Value> values = IntStream.range(0, arguments.size()).mapToObj(arguments::value).toList();
     Map<Value, Value> named = new LinkedHashMap<>();
     for (int i = arguments.positionalCount(); i < values.size(); i++) {

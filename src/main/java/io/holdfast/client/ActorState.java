@@ -1,8 +1,9 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.StateModel;
+import io.holdfast.model.TypedReads;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -19,15 +20,17 @@ import java.util.Map;
 public final class ActorState<S> {
   private final StoredState stored;
   private final Class<S> type;
+  private final TypedReads reads;
 
-  private ActorState(StoredState stored, Class<S> type) {
+  ActorState(StoredState stored, Class<S> type, TypedReads reads) {
     this.stored = stored;
     this.type = type;
+    this.reads = reads;
   }
 
   /** Reads an item of the queue that a class names in {@code ChangesTo}. */
   public static <S> ActorState<S> of(StoredState item, Class<S> type) {
-    return new ActorState<>(item, type);
+    return new ActorState<>(item, type, TypedReads.WITHOUT_CLASS);
   }
 
   /** The key of the actor. */
@@ -57,11 +60,12 @@ public final class ActorState<S> {
    */
   public S state() {
     try {
-      return exists() ? StateModel.toJava(stored.state().get(), type) : null;
+      return exists() ? reads.state(version(), stored.state().get(), type) : null;
     } catch (IllegalArgumentException e) {
       DictValue parts = stored.state().get();
       throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "
-          + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or as a Map", List.of(parts), "");
+          + type.getName() + ": " + e.getMessage() + ". Run 'holdfast migrate "
+          + ActorNames.type(stored.actor()) + "/'. Read it with stored(), or as a Map, meanwhile", List.of(parts), "");
     }
   }
 

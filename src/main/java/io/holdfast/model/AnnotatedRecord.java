@@ -14,7 +14,6 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +47,7 @@ final class AnnotatedRecord implements Conversion {
   private final Set<Value> plainNames;
   private final Set<Value> onlyPlain;
   private final Set<Value> onlyAnnotated = new HashSet<>();
-  private final Map<Value, Type> entries = new HashMap<>();
+  private final Set<Value> entries = new HashSet<>();
   private final List<Integer> hidden = new ArrayList<>(); // the components that the annotations leave out
   private boolean isFreeForm;
   private String refusal; // why the annotations cannot be followed; null if they can
@@ -73,17 +73,14 @@ final class AnnotatedRecord implements Conversion {
     BeanDescription written = mapper.getSerializationConfig().introspect(type);
     boolean isOneValue = written.findJsonValueAccessor() != null
         || written.getClassInfo().hasAnnotation(JsonSerialize.class);
-    boolean unwraps = false;
     boolean swaps = false;
     for (BeanPropertyDefinition property : written.findProperties()) {
       AnnotatedMember member = property.getAccessor();
       Value key = Value.of(property.getName());
       if (member != null && !isOneValue) {
         mayWarnOfForms |= member.hasAnnotation(JsonDeserialize.class) && !RecordForm.isSetExplicitly();
-        unwraps |= member.hasAnnotation(JsonUnwrapped.class);
         swaps |= plainNames.contains(key) && !property.getName().equals(Names.snakeCase(property.getInternalName()));
-        entries.put(key, BeanProperties.isOurs(member) && !RecordMapper.isLeftToJackson(member)
-            ? member.getType() : Object.class);
+        entries.add(key);
       }
     }
     if (!isOneValue) {
@@ -93,8 +90,15 @@ final class AnnotatedRecord implements Conversion {
       throw new IllegalArgumentException("the annotations of the record " + name + " swap the names of its "
           + "components, so stored values would be misread; rename the components instead");
     }
-    isFreeForm = isOneValue || unwraps || written.findAnyGetter() != null
-        || written.getClassInfo().hasAnnotation(JsonTypeInfo.class);
+    isFreeForm = isFreeForm(written);
+  }
+
+  /** Whether the annotations may write other entries than the properties. */
+  static boolean isFreeForm(BeanDescription written) {
+    return written.findJsonValueAccessor() != null || written.findAnyGetter() != null
+        || Stream.of(JsonSerialize.class, JsonTypeInfo.class).anyMatch(written.getClassInfo()::hasAnnotation)
+        || written.findProperties().stream().map(BeanPropertyDefinition::getAccessor)
+            .anyMatch(member -> member != null && member.hasAnnotation(JsonUnwrapped.class));
   }
 
   private void findNamesThatAreRead(JavaType type, ObjectMapper mapper) {
@@ -111,12 +115,7 @@ final class AnnotatedRecord implements Conversion {
       property.findAliases().forEach(alias -> onlyAnnotated.add(Value.of(alias.getSimpleName())));
     }
     onlyAnnotated.removeAll(plainNames);
-    onlyAnnotated.forEach(key -> entries.putIfAbsent(key, Object.class));
-  }
-
-  /** The types of its entries by their names, {@code Object} for those with a form of their own; null if any goes. */
-  Map<Value, Type> entries() {
-    return isFreeForm ? null : entries;
+    entries.addAll(onlyAnnotated);
   }
 
   /** Returns why the annotations cannot be followed, or null. Version 0.4 refused such records, so all are plain. */
@@ -144,7 +143,7 @@ final class AnnotatedRecord implements Conversion {
       return plain.expects();
     }
     return isFreeForm ? "what the annotations of " + plain.name() + " describe"
-        : "a dict with " + entries.keySet().stream().map(key -> JavaValues.toJava(key).toString()).sorted()
+        : "a dict with " + entries.stream().map(key -> JavaValues.toJava(key).toString()).sorted()
             .collect(Collectors.joining(", "));
   }
 

@@ -47,7 +47,7 @@ final class Conversions {
   /** Types of which only the object says what it is. */
   private static final Set<Class<?>> OPEN = Set.of(Object.class, Number.class, Comparable.class, Serializable.class);
 
-  private static final Set<Class<?>> TAKE_NONE = Set.of(Optional.class, OptionalInt.class, OptionalLong.class,
+  static final Set<Class<?>> TAKE_NONE = Set.of(Optional.class, OptionalInt.class, OptionalLong.class,
       OptionalDouble.class, Wait.class);
 
   private final TypeUse use;

@@ -90,11 +90,12 @@ public final class EntryModel {
     }
   }
 
-  /** Throws as {@link #toValue}, and if the class lacks a component that the value has. */
-  public Object toJava(Value stored) {
-    UnknownComponents.first(stored, type).ifPresent(name -> {
-      throw new IllegalStateException(type.getRawClass().getSimpleName() + " does not have the component " + name);
-    });
-    return conversion.toJava(stored);
+  public Class<?> type() {
+    return type.getRawClass();
+  }
+
+  /** Throws as {@link #toValue}, and if the reader declines. */
+  public Object toJava(Value stored, SchemaReader reader) {
+    return conversion.toJava(reader.read(stored, JavaSchemas.of(type())));
   }
 }

@@ -1,6 +1,9 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Arrays;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The rules of object names, and how Java names become wire names. */
@@ -89,5 +92,11 @@ public final class Names {
       }
     }
     return out.toString();
+  }
+
+  /** The names of its {@link Formerly}, in snake case. */
+  static List<String> formerOf(AnnotatedElement marked) {
+    Formerly mark = marked.getAnnotation(Formerly.class);
+    return mark == null ? List.of() : Arrays.stream(mark.value()).map(Names::snakeCase).toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -46,6 +48,8 @@ public final class OperationModel {
   private final List<String> formerly;
   private final OperationModel former; // see FormerArguments; null for most
   private final Method method;
+  private final TypeBindings variables;
+  private final CallVersions versions;
   private final Parameters parameters;
   private final Conversion result;
   private final boolean answersWithData;
@@ -75,7 +79,10 @@ public final class OperationModel {
     shrinks = declared != null && declared.shrinks();
     isInternal = method.isAnnotationPresent(Internal.class);
     python = declared == null ? List.of() : List.of(declared.python());
-    formerly = declared == null ? List.of() : List.of(declared.formerly());
+    formerly = Stream.concat(Stream.ofNullable(declared).flatMap(its -> Arrays.stream(its.formerly())),
+        Names.formerOf(method).stream()).toList();
+    this.variables = variables;
+    versions = new CallVersions(this, isTried);
     try {
       parameters = new Parameters(typeName + "." + name,
           Arrays.stream(method.getParameters()).map(p -> new ParameterModel(p, arguments, variables)).toList());
@@ -115,6 +122,8 @@ public final class OperationModel {
     shrinks = false;
     python = List.of();
     formerly = List.of();
+    variables = null;
+    versions = null;
     former = null;
     method = null;
     parameters = new Parameters(typeName + "." + name, List.of());
@@ -192,9 +201,19 @@ public final class OperationModel {
     return python;
   }
 
-  /** See {@link Operation#formerly}. */
+  /** See {@link Operation#formerly} and {@link Formerly}. */
   List<String> formerly() {
     return formerly;
+  }
+
+  /** Null for an operation of an object that lives in another process. */
+  public CallVersions versions() {
+    return versions;
+  }
+
+  /** A type of the method's declaration, with what its variables stand for. */
+  JavaType resolve(Type type) {
+    return TypeFactory.defaultInstance().resolveMemberType(type, variables);
   }
 
   /** The parameters, in their order. */
@@ -281,7 +300,7 @@ public final class OperationModel {
 
   private Object convert(Value value) {
     try {
-      return result.toJava(value);
+      return result.toJava(versions == null ? value : versions.result(value, strictness));
     } catch (RuntimeException | StackOverflowError e) { // a user's constructor may refuse it too
       Optional<List<?>> some = method != null && value instanceof ListValue list
           ? UnfitRecords.convert(method, result, list) : Optional.empty();

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -39,6 +40,7 @@ public final class RecordShape implements Conversion {
   private final MethodHandle[] accessors;
   private final boolean[] absentIfEmpty;
   private final LazyHandle constructor;
+  private final Class<?> state; // null unless it has a record of that name, as a user's item of ChangesTo has
 
   /** The shape of a fact: what may be null in it is an {@code Optional}. */
   public RecordShape(Class<?> type) {
@@ -70,6 +72,11 @@ public final class RecordShape implements Conversion {
     conversions = new Conversion[components.length];
     accessors = new MethodHandle[components.length];
     absentIfEmpty = new boolean[components.length];
+    state = Arrays.stream(components).filter(each -> each.getName().equals("state"))
+        .map(each -> TypeFactory.defaultInstance().resolveMemberType(each.getGenericType(), record.getBindings()))
+        .map(each -> each.hasRawClass(Optional.class) ? each.containedTypeOrUnknown(0) : each)
+        .filter(each -> each.isRecordType() && !each.isTypeOrSubTypeOf(Value.class)).findAny()
+        .map(JavaType::getRawClass).orElse(null);
     Set<StringValue> taken = new HashSet<>();
     try {
       MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
@@ -123,7 +130,8 @@ public final class RecordShape implements Conversion {
   @Override
   public Object toJava(Value value) {
     Object[] arguments = new Object[names.length];
-    if (value instanceof DictValue dict) {
+    if (value instanceof DictValue given) {
+      DictValue dict = state == null ? given : TypedReads.inChange(given, state);
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
         arguments[i] = part(i, part == null ? Value.none() : part);

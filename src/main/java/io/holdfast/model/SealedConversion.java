@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * in snake case.
  */
 final class SealedConversion implements Conversion {
-  private static final StringValue TYPE = new StringValue("type");
+  static final StringValue TYPE = new StringValue("type");
 
   private final Map<StringValue, Conversion> byName = new LinkedHashMap<>();
   private final Map<Class<?>, StringValue> names = new LinkedHashMap<>();

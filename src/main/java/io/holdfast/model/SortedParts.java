@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import io.holdfast.journal.format.Entry;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
@@ -23,9 +24,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -82,7 +85,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
   }
 
   /** @param known as noted when this very value was written; empty if it comes from the journal */
-  Object toJava(Conversion conversion, Value state, Map<Value, Sorting> known, Strictness strictness) {
+  Object toJava(Function<Value, Object> conversion, Value state, Map<Value, Sorting> known, Strictness strictness) {
     if (!equals(NONE)) {
       List<Value> parts = new ArrayList<>();
       walk(state, 0, (part, place) -> parts.add(part));
@@ -92,12 +95,12 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
         compared.stream().map(parts::get).forEach(part -> marks.put(part,
             new Sorting(false, !known.isEmpty() && known.containsKey(part) ? known.get(part).comparator : null,
                 strictness)));
-        return with(marks, () -> conversion.toJava(state));
+        return with(marks, () -> conversion.apply(state));
       } catch (RuntimeException unsorted) { // a later class may have keys without an order, and the state must open
-        return conversion.toJava(state);
+        return conversion.apply(state);
       }
     }
-    return conversion.toJava(state);
+    return conversion.apply(state);
   }
 
   /** The same maps and sets in another state, which may have gained or lost others. */
@@ -112,6 +115,12 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     UnaryOperator<List<Integer>> move = own -> own.stream().map(from::get).map(places::get).filter(Objects::nonNull)
         .sorted().toList();
     return new SortedParts(move.apply(natural), move.apply(compared));
+  }
+
+  /** These and others, which come later in the same state. */
+  public SortedParts and(SortedParts later) {
+    return new SortedParts(Stream.concat(natural.stream(), later.natural.stream()).toList(),
+        Stream.concat(compared.stream(), later.compared.stream()).toList());
   }
 
   /** Adds the way to each place, in the order of {@link #walk}. */
@@ -167,6 +176,14 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
       }
     }
     return value;
+  }
+
+  /** Returns the copy, which is now sorted as the original is. */
+  static Value carry(Value original, Value copy) {
+    if (isMarked(original)) {
+      MARKS.get().put(copy, markOf(original));
+    }
+    return copy;
   }
 
   static boolean isMarked(Value value) {

@@ -10,9 +10,9 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.CopyCheck.Kind;
 import io.holdfast.model.CopyCheck.Loss;
+import io.holdfast.model.SchemaReader.ReadFor;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
@@ -38,7 +38,7 @@ public final class StateModel {
   private final Class<?> type;
   private final long version;
   private final Class<?> recordClass;
-  private final JavaType recordType;
+  private final Schema schema;
   private final Conversion shape;
   private final boolean showsChanges;
   private final boolean isImmutable;
@@ -57,8 +57,8 @@ public final class StateModel {
     this.strictness = strictness;
     recordClass = record;
     shape = shapeOf(record);
-    recordType = TypeFactory.defaultInstance().constructType(record);
-    showsChanges = RoundTrip.showsChanges(recordType);
+    schema = new JavaSchemas().stateOf(record);
+    showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
     isImmutable = ClassFields.isFlat(record)
         && Arrays.stream(record.getRecordComponents()).noneMatch(component -> component.getType().isArray());
     upgrades = Arrays.stream(type.getMethods())
@@ -170,6 +170,11 @@ public final class StateModel {
   /** The class that was read. */
   public Class<?> type() {
     return type;
+  }
+
+  /** The class of the state. */
+  public Class<?> record() {
+    return recordClass;
   }
 
   public Strictness strictness() {
@@ -304,7 +309,7 @@ public final class StateModel {
   }
 
   private Object copyOf(Written written) {
-    return written.sorted.toJava(shape, written.parts, written.sortings, strictness);
+    return written.sorted.toJava(shape::toJava, written.parts, written.sortings, strictness);
   }
 
   /**
@@ -435,13 +440,38 @@ public final class StateModel {
    * @throws Unavailable when this class cannot take the state. Another version of it can, so nothing is lost
    */
   public void read(long keptVersion, DictValue parts, Upgrade upgrade, Consumer<Object> taker) {
-    read(keptVersion, parts, SortedParts.NONE, upgrade, taker);
+    read(keptVersion, parts, SortedParts.NONE, new SchemaReader(ReadFor.STORAGE, strictness, List::of), upgrade, taker);
   }
 
-  /** The same, of an actor. */
-  public void read(long keptVersion, DictValue parts, SortedParts sorted, Upgrade upgrade, Consumer<Object> taker) {
+  /**
+   * The same, of an actor. Its {@link #unknownComponents} must be stored again with the next state.
+   *
+   * @param known the schemas that its type has had
+   */
+  public void read(long keptVersion, DictValue parts, SortedParts sorted, List<ClassSchema> known, Upgrade upgrade,
+      Consumer<Object> taker) {
+    read(keptVersion, parts, sorted, reader(ReadFor.STATE, known), upgrade, taker);
+  }
+
+  private SchemaReader reader(ReadFor purpose, List<ClassSchema> known) {
+    return new SchemaReader(purpose, strictness, SchemaReader.among(known, ClassSchema::state));
+  }
+
+  /** Returns the components at the top of a stored state of this version that the class has under no name. */
+  public Map<Value, Value> unknownComponents(DictValue parts, List<ClassSchema> known) {
+    if (!schema.isRecord() || schema.properties.keySet().containsAll(parts.entries().keySet())) {
+      return Map.of();
+    }
+    DictValue renamed = (DictValue) reader(ReadFor.COMPLETION, known).read(parts, schema);
+    Map<Value, Value> unknown = new LinkedHashMap<>(renamed.entries());
+    unknown.keySet().removeIf(name -> schema.part(name) != null);
+    return unknown;
+  }
+
+  private void read(long keptVersion, DictValue parts, SortedParts sorted, SchemaReader reader, Upgrade upgrade,
+      Consumer<Object> taker) {
     try {
-      taker.accept(record(keptVersion, parts, sorted, upgrade));
+      taker.accept(record(keptVersion, parts, sorted, reader, upgrade));
     } catch (RuntimeException | Error e) { // of the class, too
       throw new Unavailable(cannotTake(keptVersion, reason(e)));
     }
@@ -457,26 +487,17 @@ public final class StateModel {
         + ": " + why + ". The kept state is unchanged";
   }
 
-  private Object record(long keptVersion, DictValue parts, SortedParts sorted, Upgrade upgrade) {
+  @SuppressWarnings("unchecked") // the keys of a state are names
+  private Object record(long keptVersion, DictValue parts, SortedParts sorted, SchemaReader reader, Upgrade upgrade) {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
-      UnknownComponents.first(parts, recordType).ifPresent(name -> {
-        throw new IllegalStateException("its record does not have the component " + name + "; run the class that has "
-            + "it, or raise @StateVersion and implement upgrade()");
-      });
-      return sorted.toJava(shape, parts, Map.of(), strictness);
+      return sorted.toJava(value -> shape.toJava(reader.read(value, schema)), parts, Map.of(), strictness);
     }
-    Object state = upgrade.convert(keptVersion, plain(parts));
+    Object state = UpgradeParts.apply(parts, map -> upgrade.convert(keptVersion, (Map<String, Object>) map));
     if (state == null) {
       throw new IllegalStateException("upgrade() returned null; return the converted state");
     }
     return state;
-  }
-
-  private static Map<String, Object> plain(DictValue parts) {
-    Map<String, Object> plain = new LinkedHashMap<>();
-    parts.entries().forEach((name, part) -> plain.put(((StringValue) name).value(), JavaValues.toJava(part)));
-    return plain;
   }
 }

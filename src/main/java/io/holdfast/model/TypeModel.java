@@ -282,9 +282,15 @@ public final class TypeModel {
     if (found == null) {
       throw new NoSuchOperation(name + " has no operation '"
           + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…")
-          + "'; it has " + String.join(", ", operations.keySet()));
+          + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation));
     }
     return found;
+  }
+
+  private String ifIgnored(String operation) {
+    return declaration.isInterface() && !isBuiltIn(declaration) && Arrays.stream(declaration.getMethods())
+        .anyMatch(method -> method.isDefault() && Names.snakeCase(method.getName()).equals(operation))
+        ? ". Its default method of that name is no operation; mark that @Operation, or its successor @Formerly" : "";
   }
 
   /** The operation that a method of the declaration stands for; null if it is no operation. */

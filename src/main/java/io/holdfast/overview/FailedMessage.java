@@ -1,6 +1,7 @@
 package io.holdfast.overview;
 
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -19,6 +20,11 @@ import org.jetbrains.annotations.ApiStatus;
 public record FailedMessage(String actor, String id, boolean waits, Optional<String> reminder, ObjectCall call,
     long agoMs, long times, String error, String stack) {
   private static final int LONGEST_NUMBER = 19;
+
+  /** Shows the arguments as their sender gave them. */
+  public FailedMessage {
+    call = call == null ? null : ParameterNames.strip(call);
+  }
 
   /** Where it stands in a listing: by actor, then by number. */
   @ApiStatus.Internal

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.run.StateSearch;
+import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.AnyActor;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
-import io.holdfast.model.StateOutline;
+import io.holdfast.model.JavaSchemas;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.Warnings;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -20,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -89,10 +96,11 @@ class StateSearchTest {
     DictValue state = DictValue.of("total", "9.50", "placed", "2026-12-01T11:00:00+02:00", "lines", List.of(1.5, true));
     List<Value> where = List.of(Value.of("total<10"), Value.of("placed<2026-12-01T10:00Z"), Value.of("lines.0=1.5"),
         Value.of("lines.1=true"), Value.from(List.of("total", "=", 9.5)));
-    assertThat(StateCondition.of(where, null)).allMatch(condition -> condition.holdsFor(state));
-    assertThat(StateCondition.of(List.of(Value.of("placed<yesterday"), Value.of("total>9,40")), null))
+    assertThat(StateCondition.of(where, ClassView.NONE))
+        .allMatch(condition -> condition.holdsFor(new StateSet(1, state)));
+    assertThat(StateCondition.of(List.of(Value.of("placed<yesterday"), Value.of("total>9,40")), ClassView.NONE))
         .allSatisfy(slip -> {
-          slip.holdsFor(state);
+          slip.holdsFor(new StateSet(1, state));
           assertThatThrownBy(() -> slip.requireSensible(Set.of())).hasMessageContaining("cannot be compared");
         });
   }
@@ -103,7 +111,9 @@ class StateSearchTest {
   @Test
   void aFloatEqualsTheNumberThatWasWrittenForIt() {
     assertThat(StateCondition.of(List.of(Value.of("rate=0.1"), Value.of("rate<=0.1"), Value.of("rate>0.09")),
-        StateOutline.of(1, Rated.class))).allMatch(each -> each.holdsFor(DictValue.of("rate", (double) 0.1f)));
+        new ClassView("rated", new JavaSchemas().ofActor(TypeModel.of(AnyActor.class),
+            StateModel.ofActor(Rated.class, Rated.class), Map.of()), List.of(), new Warnings())))
+        .allMatch(each -> each.holdsFor(new StateSet(1, DictValue.of("rate", (double) 0.1f))));
   }
 
   @ParameterizedTest

@@ -1,6 +1,8 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.model.ClassRevision;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.Warnings;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorRules;
@@ -20,6 +22,14 @@ public interface ActorClass {
   ActorRules rules();
 
   Warnings warnings();
+
+  /** Empty for workers of version 0.3. */
+  Optional<ClassSchema> schema();
+
+  /** For the values that this JVM reads for it. Workers decide for themselves. */
+  default Strictness strictness() {
+    return Strictness.ALWAYS;
+  }
 
   /** Returns the code for one actor, which lasts while that is loaded. */
   ActorCode codeFor(ActorSite actor);

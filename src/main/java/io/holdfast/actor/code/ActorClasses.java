@@ -35,6 +35,7 @@ public final class ActorClasses implements Shareable {
   private List<TaskCode> offeredTasks = List.of(); // of those classes; guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
   private volatile Map<String, TaskCode> tasks = Map.of(); // by name
+  private final KnownSchemas schemas = new KnownSchemas();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public ActorClasses() {
@@ -97,6 +98,8 @@ public final class ActorClasses implements Shareable {
     Map<String, ActorClass> now = new HashMap<>();
     ofWorkers.values().forEach(one -> now.put(one.name(), one));
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
+    now.forEach((name, one) -> one.schema().filter(its -> its.toValue().get("operations") != null) // else an outline
+        .ifPresent(its -> schemas.note(name, its)));
     byType = now;
     Map<String, TaskCode> code = new HashMap<>();
     ofWorkers.values().forEach(type -> type.tasks().forEach(made -> {
@@ -106,6 +109,7 @@ public final class ActorClasses implements Shareable {
     List<TaskCode> before = offeredTasks;
     offeredTasks = List.copyOf(code.values());
     deployedTasks.values().forEach(all -> all.forEach(one -> code.put(one.name, one)));
+    code.forEach((name, one) -> one.schema().ifPresent(its -> schemas.note(name, its)));
     tasks = code;
     before.stream().filter(one -> code.get(one.name) != one).forEach(TaskCode::replaced);
     listeners.forEach(Runnable::run);
@@ -120,6 +124,10 @@ public final class ActorClasses implements Shareable {
     listeners.add(listener);
     listener.run();
     return () -> listeners.remove(listener);
+  }
+
+  public KnownSchemas schemas() {
+    return schemas;
   }
 
   /** Null if no class of the type is deployed. */

@@ -4,11 +4,13 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.CallData;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectEnvironment;
 import io.holdfast.object.OperationContext;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What the code of a loaded actor may use of its host. */
@@ -27,6 +29,11 @@ public interface ActorSite extends ObjectEnvironment {
   ActorClass actorClass();
 
   ActorClasses classes();
+
+  /** The schemas that its type has had, the earliest first. It must have a class. */
+  default List<ClassSchema> knownSchemas() {
+    return classes().schemas().of(actorClass().name());
+  }
 
   ActorHost host();
 

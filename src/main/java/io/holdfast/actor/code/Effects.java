@@ -18,8 +18,10 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,9 +110,14 @@ public final class Effects {
 
   private Outgoing add(ObjectCall call, boolean toActor) {
     Arguments.of(call.args());
-    Outgoing outgoing = new Outgoing(message(call, toActor, MOST_CALL_BYTES));
+    ObjectCall stored = new ObjectCall(call.object(), call.op(), argsOf(call));
+    Outgoing outgoing = new Outgoing(message(stored, toActor, MOST_CALL_BYTES), home.journal().protocol());
     messages.add(outgoing);
     return outgoing;
+  }
+
+  private Value argsOf(ObjectCall call) {
+    return ParameterNames.forProtocol(call.args(), home.journal().protocol());
   }
 
   /** @param call its object is the name of the task's code */
@@ -143,7 +150,7 @@ public final class Effects {
   public void reserveFor(ObjectCall change) {
     try {
       if (change != null) {
-        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES)));
+        messages.add(new Outgoing(message(change, false, MOST_CHANGE_BYTES), home.journal().protocol()));
       }
     } catch (TooLarge e) {
       throw new TooLarge("the changes of this operation do not fit into one item for '" + change.object() + "', so it "
@@ -165,7 +172,7 @@ public final class Effects {
     } else if (atMs > LATEST_MS) {
       throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
     }
-    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), call.args()), call,
+    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), argsOf(call)), call,
         MOST_CALL_BYTES));
   }
 
@@ -204,7 +211,7 @@ public final class Effects {
       throw new BadArguments("the arguments for " + call.object() + "." + call.op() + " cannot be kept: "
           + e.getMessage());
     }
-    if (bytes > mostBytes) {
+    if (bytes > mostBytes && bytes - ParameterNames.bytesIn(call.args()) > mostBytes) {
       throw new TooLarge("the call of " + call.object() + "." + call.op() + " has " + bytes + " bytes, and the limit "
           + "for a message or a reminder is " + MOST_CALL_BYTES + "; keep large data in a dict, and pass its key");
     }

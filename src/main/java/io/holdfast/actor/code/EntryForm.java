@@ -2,9 +2,15 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.SchemaReader;
+import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.model.Strictness;
+import io.holdfast.model.UpgradeParts;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -44,15 +50,21 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
     return JavaValues.toJava(EntryBytes.keyOf(key), keys);
   }
 
-  /** Throws what the user's class throws. @param version of the class */
-  Object read(byte[] stored, long version) {
-    long its = EntryBytes.versionOf(stored);
+  /**
+   * Reads a stored value. Throws if it does not fit, and what the user's class throws.
+   *
+   * @param its the version that has stored it
+   * @param version that of the class
+   * @param known the schemas that the type has had
+   */
+  public Object read(long its, Value stored, long version, Strictness strictness, List<ClassSchema> known) {
     if (its > version) {
       throw new IllegalStateException("it has version " + its + ", so this class is too old");
     } else if (its < version && upgrade != null) {
-      return Objects.requireNonNull(upgrade.apply(its, JavaValues.toJava(EntryBytes.valueOf(stored))),
+      return Objects.requireNonNull(UpgradeParts.apply(stored, value -> upgrade.apply(its, value)),
           "the function of upgradeWith() has returned null");
     }
-    return values.toJava(EntryBytes.valueOf(stored));
+    return values.toJava(stored,
+        new SchemaReader(ReadFor.STORAGE, strictness, SchemaReader.among(known, each -> each.entries().get(name))));
   }
 }

@@ -9,6 +9,7 @@ import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.List;
@@ -22,13 +23,15 @@ public final class Outgoing {
   private static final int MOST_BOUND_BYTES = 32 << 10;
 
   private final MessageSent message;
+  private final int protocol; // of the log
   private Continuation then; // this and the next two: null for none
   private Continuation orElse;
   private TaskTerms terms;
   private String name = "";
   private boolean isDropped;
 
-  Outgoing(MessageSent message) {
+  Outgoing(MessageSent message, int protocol) {
+    this.protocol = protocol;
     this.message = message;
   }
 
@@ -40,7 +43,8 @@ public final class Outgoing {
     orElse = checked("orElse", orElse, next);
   }
 
-  private Continuation checked(String kind, Continuation before, Continuation next) {
+  private Continuation checked(String kind, Continuation before, Continuation named) {
+    Continuation next = named.withoutNames();
     if (before != null) {
       throw new BadArguments("the call of " + message.call().object() + "." + message.call().op() + " has a '" + kind
           + "' already; give one, and go on from that operation");
@@ -52,7 +56,7 @@ public final class Outgoing {
       throw new TooLarge("the further arguments for " + next.op() + " have more than " + MOST_BOUND_BYTES + " bytes, "
           + "the limit; keep them in the state");
     }
-    return next;
+    return new Continuation(next.op(), ParameterNames.forProtocol(named.args(), protocol), next.slot());
   }
 
   private static int bytesOf(Continuation next) {

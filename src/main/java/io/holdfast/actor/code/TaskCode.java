@@ -1,7 +1,9 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.types.pool.ActorRules;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -121,5 +123,10 @@ public abstract class TaskCode {
   final synchronized String problem() {
     return !hasTooManyGivenUp() ? null : givenUp + " attempts of the tasks of " + name + " were interrupted and have "
         + "not returned, so no further attempt begins; give the calls in that code a timeout, and restart this host.";
+  }
+
+  /** Empty if the schema of a class of actors describes these tasks. */
+  public Optional<ClassSchema> schema() {
+    return Optional.empty();
   }
 }

@@ -8,19 +8,22 @@ import io.holdfast.actor.TimeLimit;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.ChangesTo;
 import io.holdfast.model.ClassRevision;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.Internal;
+import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.StateOutline;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Warnings;
@@ -32,9 +35,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A class of actors in this JVM: its operations, the form of its state, and how to make an instance. Thread-safe. */
@@ -57,6 +63,9 @@ public final class JavaActorClass implements ActorClass {
   private final ActorDeployment deployment;
   private final ActorRules rules;
   private final Warnings warnings = new Warnings();
+  private volatile ClassSchema schema;
+  private volatile boolean knowsEntries;
+  private volatile boolean hasNotedEntries;
 
   /** @throws IllegalArgumentException if the class breaks a rule; the message says what to change */
   public JavaActorClass(Class<?> implementation, Supplier<? extends Actor<?>> factory, ActorDeployment deployment) {
@@ -89,8 +98,39 @@ public final class JavaActorClass implements ActorClass {
         Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
         Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
             .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
-        Optional.of(StateOutline.of(state.version(), recordOf(implementation))),
-        Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty());
+    schema = describe(Map.of(), state.strictness().isStrict()); // warnings wait for the first instance
+  }
+
+  private ClassSchema describe(Map<String, EntryForm> entries, boolean reports) {
+    JavaSchemas schemas = new JavaSchemas();
+    ClassSchema described = schemas.ofActor(type.model(), state,
+        entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())));
+    if (reports) {
+      Stream.of(schemas.ignoredMarks(), VersionMarks.ofMethods(state.type(), type.model()),
+          VersionMarks.ofState(state, type.model().declaration(), entries.values()))
+          .forEach(findings -> VersionMarks.report(findings, state.strictness()));
+    }
+    return described;
+  }
+
+  /** It has the entries once an instance has declared them. */
+  @Override
+  public Optional<ClassSchema> schema() {
+    return Optional.of(schema);
+  }
+
+  /** Call this when an instance exists. */
+  void noteEntries(KnownSchemas known) {
+    if (!hasNotedEntries) {
+      known.note(name(), schema);
+      hasNotedEntries = true;
+    }
+  }
+
+  @Override
+  public Strictness strictness() {
+    return state.strictness();
   }
 
   /** Clients could call an operation that has the mark only in the class. */
@@ -177,6 +217,10 @@ public final class JavaActorClass implements ActorClass {
         () -> "the factory of " + this + " has returned null"), deployment.vertx());
     if (!madeHandler && OVERRIDES_REFUSED.get(made.getClass())) {
       madeHandler = true;
+    }
+    if (!knowsEntries) {
+      schema = describe(ActorAccess.entriesOf(made), true);
+      knowsEntries = true;
     }
     return made;
   }

@@ -9,6 +9,7 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.scope.ActorScope;
+import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.scope.OperationScope;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
@@ -19,13 +20,16 @@ import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.Strictness;
 import io.holdfast.object.CallbackOrder;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
@@ -52,7 +56,7 @@ final class JavaCode implements ActorCode, ActorScope {
   public CodeTurn prepare(Activation activation) {
     assert open == null : home.clock().defect("two operations of '" + home.name() + "' overlap");
     OperationModel operation = activation.operation();
-    Actor<?> actor = instances.next(type, this, operation == null ? Refusal.HANDLER : operation.name());
+    Actor<?> actor = instance(operation == null ? Refusal.HANDLER : operation.name());
     StateSet stored = home.data().state();
     Written last = loaded;
     loaded = null;
@@ -61,6 +65,12 @@ final class JavaCode implements ActorCode, ActorScope {
     instances.fields().remember(actor);
     open = scope;
     return new JavaTurn(actor, activation);
+  }
+
+  private Actor<?> instance(String operation) {
+    Actor<?> actor = instances.next(type, this, operation);
+    type.noteEntries(home.classes().schemas());
+    return actor;
   }
 
   private Written load(Actor<?> actor, StateSet stored) {
@@ -80,7 +90,8 @@ final class JavaCode implements ActorCode, ActorScope {
 
   private Written read(Actor<?> actor, StateSet stored, SortedParts sorted) {
     Object[] state = new Object[1];
-    form.read(stored.version(), stored.state(), sorted, ActorAccess.upgradeOf(actor), read -> state[0] = read);
+    form.read(stored.version(), stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor),
+        read -> state[0] = read);
     return form.write(() -> state[0]);
   }
 
@@ -96,11 +107,17 @@ final class JavaCode implements ActorCode, ActorScope {
 
   @Override
   public Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs) {
-    Actor<?> actor = instances.next(type, this, StateCalls.MEND);
+    Actor<?> actor = instance(StateCalls.MEND);
     try {
       Written written = form.requireStorable(read(actor, mended, sorted));
-      return Future.succeededFuture(new StateSet(form.version(), written.parts())
-          .with(written.sorted(), home.journal().protocol()));
+      KeptComponents whole = KeptComponents.addTo(written, form, mended, sorted, home);
+      whole.state().state().entries().forEach((name, part) -> {
+        if (part != Value.none() && !written.parts().entries().containsKey(name)
+            && !home.data().state().state().entries().containsKey(name)) {
+          throw new Unavailable("It does not have the component " + HoldfastException.shortened(name.toString()));
+        }
+      });
+      return Future.succeededFuture(whole.state().with(whole.sorted(), home.journal().protocol()));
     } catch (Unavailable | Failed unfit) {
       throw StateMending.unfit(home, unfit.getMessage().replace("the kept state", "a state"));
     }
@@ -167,7 +184,7 @@ final class JavaCode implements ActorCode, ActorScope {
       }
       Future<?> returned;
       try {
-        returned = (Future<?>) operation.run(actor, activation.call().arguments());
+        returned = (Future<?>) operation.run(actor, arguments());
       } catch (Throwable failure) {
         throw activation.waitsForCode() ? orUnreadable(failure, activation.call()) : failure;
       }
@@ -176,10 +193,15 @@ final class JavaCode implements ActorCode, ActorScope {
       return effects.entries() == null ? result : result.compose(effects::settle);
     }
 
+    private Arguments arguments() {
+      return operation.versions().arguments(activation.call().arguments(), activation.cause().isTriedAgain(),
+          form.strictness(), home.knownSchemas());
+    }
+
     /** Some version of the class has written these arguments, so the one that can read them may be deployed again. */
     private Throwable orUnreadable(Throwable failure, Call call) {
       try {
-        operation.check(call.arguments());
+        operation.check(arguments());
         return failure;
       } catch (RuntimeException unfit) {
         return new Unavailable(call + " waits for a class that can read its arguments (" + unfit.getMessage()
@@ -206,7 +228,7 @@ final class JavaCode implements ActorCode, ActorScope {
 
     @Override
     public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
-      ActorAccess.refused(actor, refusal.call(), error);
+      ActorAccess.refused(actor, ParameterNames.strip(refusal.call()), error);
       return close();
     }
 

@@ -4,6 +4,7 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.DoNotRetry;
 import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.TaskPolicy;
+import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
@@ -11,10 +12,15 @@ import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.CallSpan;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.Warnings;
 import io.holdfast.object.Failures;
 import io.holdfast.object.OperationContext;
 import io.vertx.core.AsyncResult;
@@ -47,6 +53,8 @@ public final class TaskClass extends TaskCode {
 
   private final TypeModel model;
   private final Object implementation;
+  private final ClassSchema schema;
+  private final Strictness strictness;
   private final ActorDeployment deployment;
   private final Map<Method, TaskTerms> policies = new HashMap<>();
 
@@ -56,6 +64,11 @@ public final class TaskClass extends TaskCode {
     model = Recorder.modelOfTasks(declaration);
     this.implementation = declaration.cast(implementation);
     this.deployment = deployment;
+    strictness = Strictness.of(implementation.getClass(), declaration, new Warnings());
+    JavaSchemas schemas = new JavaSchemas();
+    schema = schemas.ofTasks(model);
+    VersionMarks.report(schemas.ignoredMarks(), strictness);
+    VersionMarks.report(VersionMarks.ofMethods(implementation.getClass(), model), strictness);
     model.operations().forEach(operation -> readPolicy(operation.method()));
     for (Method own : implementation.getClass().getMethods()) {
       if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(TaskPolicy.class)) {
@@ -87,6 +100,11 @@ public final class TaskClass extends TaskCode {
   }
 
   @Override
+  public Optional<ClassSchema> schema() {
+    return Optional.of(schema);
+  }
+
+  @Override
   protected String timeoutOption() {
     return "@TaskPolicy(timeout = …) on its method";
   }
@@ -94,15 +112,19 @@ public final class TaskClass extends TaskCode {
   @Override
   protected void begin(TaskRun run) {
     OperationModel method;
+    Arguments arguments;
     try {
       method = model.operation(run.operation());
-      method.check(run.arguments());
+      ActorClass sender = run.classes().find(ActorNames.type(run.actor()));
+      arguments = method.versions().arguments(run.arguments(), true,
+          strictness.isStrict() || sender == null ? strictness : sender.strictness(), run.classes().schemas().of(name));
+      method.check(arguments);
     } catch (RuntimeException unfit) { // another version of the interface has made it
       run.cannotRun("the code at this host cannot run it (" + unfit.getMessage() + "); deploy code that can, or "
           + "discard it with 'holdfast failed'");
       return;
     }
-    new Execution(run, method).start();
+    new Execution(run, method, arguments).start();
   }
 
   @Override
@@ -114,15 +136,17 @@ public final class TaskClass extends TaskCode {
   private final class Execution {
     private final TaskRun run;
     private final OperationModel method;
+    private final Arguments arguments;
     private final boolean blocks;
     private final ActorDeployment.OnLoop where; // null in a test kit
     private Thread thread; // guarded by this; null unless it runs the method
     private boolean isGivenUp; // guarded by this
     private boolean isCounted; // among the attempts whose threads go on
 
-    Execution(TaskRun run, OperationModel method) {
+    Execution(TaskRun run, OperationModel method, Arguments arguments) {
       this.run = run;
       this.method = method;
+      this.arguments = arguments;
       where = deployment.on(run.loop());
       blocks = method.method().getReturnType() != Future.class && where != null;
     }
@@ -203,7 +227,7 @@ public final class TaskClass extends TaskCode {
       Runnable leave = around.enter();
       Runnable forget = ActorAccess.enter(run, where == null ? null : ContextInternal.current());
       try {
-        Object returned = method.run(implementation, run.arguments());
+        Object returned = method.run(implementation, arguments);
         result = method.method().getReturnType() != Future.class ? Future.succeededFuture(returned)
             : Objects.requireNonNull((Future<?>) returned, () -> run + " has returned null; return a Future");
       } catch (Throwable thrown) {

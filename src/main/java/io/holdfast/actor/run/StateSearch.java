@@ -1,19 +1,19 @@
 package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.ActorFile.Named;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.journal.Replica.Captured;
-import io.holdfast.model.StateOutline;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.system.OwnThreads;
-import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -83,8 +83,8 @@ public final class StateSearch {
     this.table = table;
     this.query = query;
     ActorClass code = table.classes.find(query.type);
-    StateOutline outline = code == null ? null : code.rules().state().orElse(null);
-    conditions = StateCondition.of(query.where, outline);
+    conditions = StateCondition.of(query.where, code == null ? ClassView.NONE : new ClassView(query.type,
+        code.schema().orElse(null), table.classes.schemas().of(query.type), code.warnings()));
     mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
     last = query.after;
     callsBefore = table.calls();
@@ -92,7 +92,7 @@ public final class StateSearch {
 
   /** @throws HoldfastException if a condition is malformed, or beyond a limit */
   public static void requireWellFormed(List<Value> where) {
-    StateCondition.of(where, null);
+    StateCondition.of(where, ClassView.NONE);
   }
 
   /** Completes on any thread. */
@@ -230,7 +230,7 @@ public final class StateSearch {
     NumberedState state = known != null ? known.result().get()
         : idle != null ? StateNumbers.read(idle) : StateReads.onDisk(table.file, name);
     readBytes += state.bytes();
-    if (state.state() != null && matches(state.state().state())) {
+    if (state.state() != null && matches(state.state())) {
       pageBytes += state.bytes() + AROUND_STATE_BYTES + 2L * name.length();
       if (pageBytes > MOST_PAGE_BYTES && !found.isEmpty()) {
         return false;
@@ -241,9 +241,9 @@ public final class StateSearch {
     return true;
   }
 
-  private boolean matches(DictValue state) {
+  private boolean matches(StateSet state) {
     if (query.checks && components.size() < MOST_COMPONENTS) {
-      components.addAll(state.entries().keySet());
+      components.addAll(state.state().entries().keySet());
     }
     boolean matches = true;
     for (int i = 0; i < conditions.size() && (matches || query.checks); i++) {

@@ -8,6 +8,7 @@ import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ListValue;
@@ -86,7 +87,7 @@ public final class Continuations {
       throw notPassed(type);
     }
     Continuation found = common(calls, standIns, type);
-    if (cache != null && found.args().equals(Value.list())) {
+    if (cache != null && ParameterNames.strip(found.args()).equals(Value.list())) {
       cache.set(new Known(own, outcome, found));
     }
     return found;
@@ -135,7 +136,7 @@ public final class Continuations {
         }
       }
     }
-    return new ListValue(values);
+    return ParameterNames.attach(new ListValue(values), call.operation().versions().names(Integer.MAX_VALUE));
   }
 
   /** Java may have widened a number on its way. */

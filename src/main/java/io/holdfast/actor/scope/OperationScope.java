@@ -4,7 +4,6 @@ import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
-import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
@@ -107,7 +106,9 @@ public final class OperationScope {
       after = before;
     }
     if (effects.needsStateForEntries() || !after.isSameAs(before) || isSet && effects.hasNoState()) {
-      effects.store(new StateSet(form.version(), form.requireStorable(after).parts()), after.sorted());
+      KeptComponents whole = KeptComponents.addTo(form.requireStorable(after), form,
+          effects.hasNoState() ? null : home.data().state(), home.data().sorted(), home);
+      effects.store(whole.state(), whole.sorted());
     }
     return after;
   }

@@ -1,8 +1,10 @@
 package io.holdfast.actor.scope;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.TypedProxies;
@@ -44,8 +46,9 @@ public final class Recorder {
   public record Recorded(TypeModel type, OperationModel operation, Object[] arguments, Object returned) {
     /** @throws BadArguments if an argument has no value */
     public ObjectCall to(String target, Strictness sender) {
+      Arguments values = TypedProxies.values(type, operation, arguments, sender);
       return new ObjectCall(target, operation.name(),
-          operation.inOneValue(TypedProxies.values(type, operation, arguments, sender)));
+          ParameterNames.attach(operation.inOneValue(values), operation.versions().names(values.size())));
     }
   }
 

@@ -1,10 +1,11 @@
 package io.holdfast.actor.state;
 
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.StateOutline;
+import io.holdfast.model.Schema;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
@@ -25,7 +26,6 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -51,8 +51,9 @@ public final class StateCondition {
   private final StatePath path;
   private final boolean mayBeUnknown;
   private final String operator;
-  private final StateOutline outline; // null without a class
-  private final Value ofPart; // its outline
+  private final ClassView view;
+  private final Schema ofPart;
+  private final boolean isAsStored; // it asks for what the class does not have, or says so
   private final Value value;
   private final boolean isWord; // it has no quotes, so it may also mean what it spells
   // What the value can be compared with; each may be null.
@@ -68,18 +69,20 @@ public final class StateCondition {
   private boolean wasEqual;
   private Value other; // could not be compared
 
-  private StateCondition(Value where, String operator, Value given, boolean isWritten, StateOutline outline) {
+  private StateCondition(Value where, String operator, Value given, boolean isWritten, ClassView view) {
     mayBeUnknown = where instanceof StringValue name && name.value().endsWith("?");
     path = StatePath.of(mayBeUnknown ? Value.of(((StringValue) where).value().replaceFirst("\\?$", "")) : where);
     this.operator = operator;
-    this.outline = outline;
+    this.view = view;
     String word = isWritten ? ((StringValue) given).value() : null;
     Value exact = !isWritten ? given : word.equals("null") ? Value.none() : StateWords.json(word);
-    ofPart = outline == null ? Value.none() : path.outlineIn(outline.components());
+    Schema declared = view.schema == null ? null : path.findIn(view.schema.state());
+    ofPart = declared == null ? Schema.ANY : declared;
+    isAsStored = mayBeUnknown || declared == null;
     Value constant = (exact == null ? given : exact) instanceof StringValue name
         ? StateWords.constant(name.value(), ofPart) : null;
     value = constant != null ? constant : exact != null ? exact : given;
-    if (Weight.of(value, LARGEST + 1) > LARGEST || !isFlat(value, StateOutline.DEEPEST)) {
+    if (Weight.of(value, LARGEST + 1) > LARGEST || !isFlat(value, StatePath.DEEPEST)) {
       throw tooLarge();
     }
     isWord = constant == null && exact == null;
@@ -87,8 +90,8 @@ public final class StateCondition {
     String spelled = plain instanceof String own ? own : "";
     OffsetDateTime spelledTime = StateWords.time(spelled);
     text = plain instanceof String ? Value.of(spelled) : null;
-    // Java stores the constants of enums in lower case, and without an outline nobody knows which texts are such.
-    lowerCase = isWord && ofPart == Value.none() && CONSTANT.matcher(spelled).matches()
+    // Java stores the constants of enums in lower case, and without a schema nobody knows which texts are such.
+    lowerCase = isWord && ofPart.type().isEmpty() && ofPart.constants().isEmpty() && CONSTANT.matcher(spelled).matches()
         ? Value.of(spelled.toLowerCase(Locale.ROOT)) : null;
     number = plain instanceof BigDecimal own ? own : StateWords.number(spelled);
     time = plain instanceof Instant own ? own : spelledTime == null ? null : spelledTime.toInstant();
@@ -97,24 +100,23 @@ public final class StateCondition {
 
   /**
    * @param where each as text, {@code total>=100}, or as a list of the path, the operator and the value
-   * @param outline null if the class is not known
    * @throws HoldfastException if one is malformed, or beyond a limit
    */
-  public static List<StateCondition> of(List<Value> where, StateOutline outline) {
+  public static List<StateCondition> of(List<Value> where, ClassView view) {
     if (where.size() > MOST) {
       throw new TooLarge("a search has at most " + MOST + " conditions, not " + where.size() + "; check the others "
           + "in your program");
     }
-    return where.stream().map(given -> of(given, outline)).toList();
+    return where.stream().map(given -> of(given, view)).toList();
   }
 
-  private static StateCondition of(Value given, StateOutline outline) {
+  private static StateCondition of(Value given, ClassView view) {
     List<Value> parts = StatePath.items(given);
     if (Weight.of(given, LARGEST + 1) > LARGEST) {
       throw tooLarge();
     } else if (parts != null && parts.size() == 3 && parts.get(1) instanceof StringValue operator
         && OPERATORS.contains(operator.value())) {
-      return new StateCondition(parts.get(0), operator.value(), parts.get(2), false, outline);
+      return new StateCondition(parts.get(0), operator.value(), parts.get(2), false, view);
     }
     Matcher written = WRITTEN.matcher(given instanceof StringValue text ? text.value() : "");
     if (!written.matches() || written.group(3).matches("(?s)[=<>].*")) {
@@ -122,11 +124,11 @@ public final class StateCondition {
           + "one of = != < <= > >=, and a value, as in total>=100");
     }
     return new StateCondition(Value.of(written.group(1).strip()), written.group(2), Value.of(written.group(3).strip()),
-        true, outline);
+        true, view);
   }
 
   private static TooLarge tooLarge() {
-    return new TooLarge("a condition has at most " + LARGEST + " bytes, and its value at most " + StateOutline.DEEPEST
+    return new TooLarge("a condition has at most " + LARGEST + " bytes, and its value at most " + StatePath.DEEPEST
         + " levels; compare a smaller part of the state");
   }
 
@@ -159,11 +161,11 @@ public final class StateCondition {
 
   // ---------------------------------------------------------------- states
 
-  /** A part that a state lacks is null. */
-  public boolean holdsFor(DictValue state) {
-    Value found = path.in(state);
+  /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#part}. */
+  public boolean holdsFor(StateSet state) {
+    Value found = isAsStored ? path.in(state.state()) : view.part(path, ofPart, state);
     wasFound |= found != null;
-    beginningWasFound = beginningWasFound || path.beginsIn(state);
+    beginningWasFound = beginningWasFound || found != null || path.beginsIn(state.state());
     Value part = found == null ? Value.none() : found;
     Integer order = order(part);
     wasCompared = wasCompared || order != null && !isTextByMistake(part) || order == null && isOfKindOf(part);
@@ -208,7 +210,7 @@ public final class StateCondition {
       return orderOfText(stored);
     } else if (part instanceof FloatValue real && Double.isInfinite(real.value()) && number != null) {
       return real.value() > 0 ? 1 : -1;
-    } else if (part instanceof FloatValue real && number != null && ofPart.equals(StateOutline.FLOAT)
+    } else if (part instanceof FloatValue real && number != null && ofPart.format().equals("float")
         && real.value() == number.floatValue()) { // 0.1f is stored as 0.10000000149011612
       return 0;
     }
@@ -248,16 +250,16 @@ public final class StateCondition {
    * @param components of those states; empty if there were none
    */
   public void requireSensible(Set<Value> components) {
-    if (!wasFound && !mayBeUnknown && outline != null) {
-      path.requireIn(outline.components(), ADVICE);
+    if (!wasFound && !mayBeUnknown && view.schema != null) {
+      path.requireIn(view.schema.state(), ADVICE);
     } else if (!beginningWasFound && !mayBeUnknown && !components.isEmpty()) {
       throw path.unknown(components, ADVICE);
     }
-    List<Value> constants = mayBeUnknown || !isWord || text == null ? null : StatePath.items(ofPart);
-    if (constants != null && !wasEqual) { // states of an earlier version may have others
+    Set<String> constants = mayBeUnknown || !isWord || text == null ? Set.of() : ofPart.constants().keySet();
+    if (!constants.isEmpty() && !wasEqual) { // states of an earlier version may have others
       throw new BadArguments("'" + path + "' is an enum that has no " + HoldfastException.shortened(value.toString())
-          + "; it has " + constants.stream().limit(MOST_NAMED).map(StatePath::items).filter(Objects::nonNull)
-              .flatMap(pair -> pair.stream().limit(1)).map(String::valueOf).collect(Collectors.joining(", ")) + ADVICE);
+          + "; it has " + constants.stream().limit(MOST_NAMED).map(name -> Value.of(name).toString())
+              .collect(Collectors.joining(", ")) + ADVICE);
     } else if (!wasCompared && other != null && (isByOrder() || !mayBeUnknown)) {
       throw new BadArguments("'" + path + "' has a value of the type " + other.typeName() + ", which cannot be "
           + "compared with " + HoldfastException.shortened(value.toString()) + "; write a number as 12.5, a time as "

@@ -13,10 +13,11 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.Schema;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.StateOutline;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
@@ -38,13 +39,13 @@ public final class StateMending {
   private final ActorSite home;
   private final Call call;
   private final ActorData data;
-  private final StateOutline outline; // null unless a class checks states
+  private final ClassSchema schema; // null unless a class checks states
 
   public StateMending(ActorSite home, Call call) {
     this.home = home;
     this.call = call;
     data = home.data();
-    outline = home.actorClass() == null ? null : home.actorClass().rules().state().orElse(null);
+    schema = home.actorClass() == null ? null : home.actorClass().schema().orElse(null);
   }
 
   /**
@@ -61,7 +62,7 @@ public final class StateMending {
       }
       StateSet mended = requireStorable(home, mended(asked));
       SortedParts sorted = data.sorted().movedTo(data.state().state(), mended.state());
-      return (outline == null ? Future.succeededFuture(mended.with(sorted, home.journal().protocol()))
+      return (schema == null ? Future.succeededFuture(mended.with(sorted, home.journal().protocol()))
           : code.convert(mended, sorted, call.deadlineMs())).map(this::unlessUnchanged);
     });
   }
@@ -87,12 +88,12 @@ public final class StateMending {
 
   private StateSet mended(StateMend asked) {
     long version = asked.version().orElse(data.state().version());
-    if (asked.state().isPresent() && asked.version().isEmpty() && outline != null && outline.version() != version) {
+    if (asked.state().isPresent() && asked.version().isEmpty() && schema != null && schema.version() != version) {
       throw new BadArguments(refused(home, "its state has version " + version + ", and its class version "
-          + outline.version() + "; say which version the new state has, or change single components"));
+          + schema.version() + "; say which version the new state has, or change single components"));
     }
-    boolean isOutlined = outline != null && outline.version() == version;
-    Value components = isOutlined ? outline.components() : Value.none();
+    boolean isDescribed = schema != null && schema.version() == version;
+    Schema components = isDescribed ? schema.state() : Schema.ANY;
     DictValue state = asked.state().orElse(data.state().state());
     for (Value change : asked.changes()) {
       String written = change instanceof StringValue text && text.value().contains("=") ? text.value() : null;
@@ -105,7 +106,7 @@ public final class StateMending {
       StatePath path = StatePath.of(parts.get(0));
       Value value = parts.size() == 2 ? parts.get(1) : written == null ? null
           : StateWords.value(written.substring(written.indexOf('=') + 1).strip(),
-              isOutlined ? path.outlineIn(components) : StateWords.outlineOf(path.in(state)));
+              isDescribed ? path.schemaIn(components) : StateWords.schemaOf(path.in(state)));
       if (value != null && path.in(state) == null) {
         path.requireIn(components, "");
       }

@@ -4,11 +4,10 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
-import io.holdfast.model.StateOutline;
+import io.holdfast.model.Schema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
@@ -18,10 +17,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. Immutable. */
 final class StatePath {
+  /** The most parts of a path. */
+  static final int DEEPEST = 8;
   private static final int LONGEST = 1_000;
   private static final int MOST_NAMED = 50;
 
@@ -31,8 +33,8 @@ final class StatePath {
 
   private StatePath(List<String> names) {
     text = String.join(".", names);
-    if (names.size() > StateOutline.DEEPEST || text.length() > LONGEST) {
-      throw new TooLarge("the path '" + this + "' is too long; a path has at most " + StateOutline.DEEPEST
+    if (names.size() > DEEPEST || text.length() > LONGEST) {
+      throw new TooLarge("the path '" + this + "' is too long; a path has at most " + DEEPEST
           + " parts and " + LONGEST + " characters");
     }
     steps = names.stream().map(name -> name.matches("-?\\d{1,18}")
@@ -95,14 +97,14 @@ final class StatePath {
    * A copy of the state with another value here.
    *
    * @param value null to remove it
-   * @param outline of the state; it says how a new component is spelled
+   * @param schema of the state; it says how a new component is spelled
    * @throws BadArguments if the state does not have what the path leads through, or what is to be removed
    */
-  DictValue with(DictValue state, Value value, Value outline) {
-    return (DictValue) with(state, 0, value, outline);
+  DictValue with(DictValue state, Value value, Schema schema) {
+    return (DictValue) with(state, 0, value, schema);
   }
 
-  private Value with(Value parent, int depth, Value value, Value outline) {
+  private Value with(Value parent, int depth, Value value, Schema schema) {
     List<Value> step = steps.get(depth);
     Value child = child(parent, step);
     boolean isLast = depth == steps.size() - 1;
@@ -110,10 +112,10 @@ final class StatePath {
       throw new BadArguments("the state has no '" + this + "'" + (parent instanceof DictValue dict
           ? "; there it has " + named(dict.entries().keySet()) : "; set the whole of what it is in"));
     }
-    Value next = isLast ? value : with(child, depth + 1, value, inner(outline, step));
+    Value next = isLast ? value : with(child, depth + 1, value, inner(schema, step));
     if (parent instanceof DictValue dict) {
       Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
-      Map<Value, Value> known = child == null && outline instanceof DictValue record ? record.entries() : entries;
+      Map<Value, ?> known = child == null && schema != null && schema.isRecord() ? schema.properties() : entries;
       boolean hasNumbers = step.get(1) instanceof IntValue && !entries.isEmpty()
           && entries.keySet().stream().allMatch(IntValue.class::isInstance);
       Value key = step.get(!known.containsKey(step.get(0)) && known.containsKey(step.get(1)) || hasNumbers ? 1 : 0);
@@ -129,31 +131,51 @@ final class StatePath {
     return parent instanceof TupleValue ? new TupleValue(items) : new ListValue(items);
   }
 
-  // ---------------------------------------------------------------- in a StateOutline
+  // ---------------------------------------------------------------- in a schema
 
-  /** What the outline says of this part; None for nothing. */
-  Value outlineIn(Value outline) {
-    Value part = outline;
+  /** What the schema of the state says about this part; null if it rules the path out. */
+  Schema findIn(Schema schema) {
+    Schema part = schema;
     for (List<Value> step : steps) {
       part = inner(part, step);
     }
-    return part == null ? Value.none() : part;
+    return part;
   }
 
-  /** Null if the outline rules the step out. */
-  private static Value inner(Value outline, List<Value> step) {
-    if (outline instanceof DictValue parts) {
-      return parts.entries().getOrDefault(StateOutline.EACH, child(parts, step));
+  /** The same, but never null. */
+  Schema schemaIn(Schema schema) {
+    return Objects.requireNonNullElse(findIn(schema), Schema.ANY);
+  }
+
+  /** Null if the schema is null, or rules the step out. */
+  private static Schema inner(Schema schema, List<Value> step) {
+    Schema found = schema == null ? null : schema.part(step.get(0));
+    return found != null || schema == null ? found : schema.part(step.get(1));
+  }
+
+  /** Returns the field on the path that its class always writes and that this state lacks, or null. */
+  Schema.Property missingIn(DictValue state, Schema schema) {
+    Value part = state;
+    Schema its = schema;
+    for (int i = 0; i < steps.size() && part != null && its != null; i++) {
+      its = its.memberFor(part);
+      Value next = child(part, steps.get(i));
+      if (next == null && part instanceof DictValue dict && !its.isInOtherForm(dict)) {
+        return steps.get(i).stream().map(its.properties()::get).filter(own -> own != null && !own.mayBeOmitted())
+            .findFirst().orElse(null);
+      }
+      part = next;
+      its = inner(its, steps.get(i));
     }
-    return outline == NoneValue.NONE ? outline : null;
+    return null;
   }
 
-  /** @throws BadArguments if the outline rules the path out; it says which components there are */
-  void requireIn(Value outline, String advice) {
-    Value part = outline;
+  /** Throws {@link BadArguments} if the schema rules the path out, and says which components there are. */
+  void requireIn(Schema schema, String advice) {
+    Schema part = schema;
     for (List<Value> step : steps) {
       if (inner(part, step) == null) {
-        throw unknown(part instanceof DictValue record ? record.entries().keySet() : List.of(), advice);
+        throw unknown(part.properties().keySet(), advice);
       }
       part = inner(part, step);
     }

@@ -2,8 +2,9 @@ package io.holdfast.actor.state;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.StateOutline;
+import io.holdfast.model.Schema;
 import io.holdfast.value.DateTimeValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.PythonLiteral;
@@ -18,7 +19,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -67,43 +68,36 @@ final class StateWords {
     }
   }
 
-  /** How the constant of this name is stored; null unless the outline is that of an enum that has it. */
-  static Value constant(String word, Value outline) {
-    List<Value> constants = StatePath.items(outline);
-    Value alike = null;
-    for (Value each : constants == null ? List.<Value>of() : constants) {
-      List<Value> pair = StatePath.items(each);
-      if (pair != null && pair.size() == 2 && pair.get(0) instanceof StringValue name) {
-        if (pair.get(1).equals(Value.of(word))) {
-          return pair.get(1);
-        } else if (name.value().equals(word) || alike == null && name.value().equalsIgnoreCase(word)) {
-          alike = pair.get(1);
-        }
-      }
+  /** How the constant of this name is stored; null unless the schema is that of an enum that has it. */
+  static Value constant(String word, Schema schema) {
+    Map<String, Value> constants = schema.constants();
+    if (constants.containsValue(Value.of(word))) {
+      return Value.of(word);
     }
-    return alike;
+    return constants.containsKey(word) ? constants.get(word)
+        : constants.keySet().stream().filter(word::equalsIgnoreCase).findFirst().map(constants::get).orElse(null);
   }
 
-  /** The outline of a part that no class describes: it stays what it is. @param stored null if there is none */
-  static Value outlineOf(Value stored) {
-    return stored instanceof StringValue ? StateOutline.TEXT
-        : stored instanceof DateTimeValue time && time.offset() != null ? StateOutline.TIME
-        : PythonLiteral.toJava(stored) instanceof BigDecimal ? StateOutline.DECIMAL : Value.none();
+  /** The schema of a part that no class describes: it stays what it is. Takes null if there is no such part. */
+  static Schema schemaOf(Value stored) {
+    return stored instanceof StringValue ? JavaSchemas.of(String.class)
+        : stored instanceof DateTimeValue time && time.offset() != null ? JavaSchemas.of(OffsetDateTime.class)
+        : PythonLiteral.toJava(stored) instanceof BigDecimal ? JavaSchemas.of(BigDecimal.class) : Schema.ANY;
   }
 
-  /** What the word means for a part with this outline. */
-  static Value value(String word, Value outline) {
+  /** What the word means for a part with this schema. */
+  static Value value(String word, Schema schema) {
     Value known = json(word);
-    known = known != null ? known : constant(word, outline);
+    known = known != null ? known : constant(word, schema);
     if (known != null) {
       return known;
     } else if (word.equals("null")) {
       return Value.none();
-    } else if (outline.equals(StateOutline.TEXT)) {
+    } else if (schema.type().equals("string") && !schema.isForeign()) {
       return Value.of(word);
-    } else if (outline.equals(StateOutline.TIME) && time(word) != null) {
+    } else if (schema.format().equals("date-time") && time(word) != null) {
       return JavaValues.toValue(time(word));
-    } else if (outline.equals(StateOutline.DECIMAL) && number(word) != null) {
+    } else if (schema.format().equals("decimal") && number(word) != null) {
       return PythonLiteral.of(number(word));
     }
     return word.equals("true") || word.equals("false")

@@ -3,6 +3,7 @@ package io.holdfast.actor.store;
 import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.SortedParts;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.value.DictValue;
@@ -71,7 +72,11 @@ public sealed interface ActorFact {
    * @param toActor whether it waits for a class that has its operation. Otherwise a missing one refuses it
    */
   @SinceProtocol(PROTOCOL)
-  record MessageSent(long number, ObjectCall call, boolean toActor) implements ActorFact {
+  record MessageSent(long number, ObjectCall call, boolean toActor) implements ActorFact, Bookkeeping {
+    @Override
+    public MessageSent forWatchers() {
+      return new MessageSent(number, ParameterNames.strip(call), toActor);
+    }
   }
 
   /** @param error why the target has refused it; empty if it has taken it */
@@ -84,7 +89,12 @@ public sealed interface ActorFact {
    * @param everyMs 0 if it comes once
    */
   @SinceProtocol(PROTOCOL)
-  record ReminderSet(String name, long atMs, long everyMs, String op, Value args) implements ActorFact {
+  record ReminderSet(String name, long atMs, long everyMs, String op, Value args) implements ActorFact, Bookkeeping {
+    @Override
+    public ReminderSet forWatchers() {
+      return new ReminderSet(name, atMs, everyMs, op, ParameterNames.strip(args));
+    }
+
     /** If the wall clock shows an earlier time, it was ahead when this was set: a whole period would be left out. */
     public long earliestMs() {
       return everyMs == 0 ? Long.MIN_VALUE : atMs - 2 * everyMs - WallClockWatch.SKEW_MS;
@@ -106,7 +116,13 @@ public sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL_OF_FAILURES)
   record MessageFailed(long number, String object, String op, Value args, boolean toActor, Optional<String> reminder,
-      long atMs, long times, String error, String stack) implements ActorFact {
+      long atMs, long times, String error, String stack) implements ActorFact, Bookkeeping {
+    @Override
+    public MessageFailed forWatchers() {
+      return new MessageFailed(number, object, op, ParameterNames.strip(args), toActor, reminder, atMs, times, error,
+          stack);
+    }
+
     public ObjectCall call() {
       return new ObjectCall(object, op, args);
     }
@@ -136,7 +152,13 @@ public sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
   record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
-      Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact {
+      Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact, Bookkeeping {
+    @Override
+    public OutcomeExpected forWatchers() {
+      return new OutcomeExpected(number, then.map(Continuation::withoutNames), orElse.map(Continuation::withoutNames),
+          task, name, dropped);
+    }
+
     public static OutcomeExpected ofOutcome(String name) {
       return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false);
     }

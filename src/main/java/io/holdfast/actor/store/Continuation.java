@@ -1,6 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -23,6 +24,11 @@ import org.jetbrains.annotations.ApiStatus;
 public record Continuation(String op, Value args, Value slot) {
   boolean takesOutcome() {
     return slot != NoneValue.NONE;
+  }
+
+  /** Without the {@link ParameterNames}. */
+  public Continuation withoutNames() {
+    return new Continuation(op, ParameterNames.strip(args), slot);
   }
 
   public boolean isWellFormed() {

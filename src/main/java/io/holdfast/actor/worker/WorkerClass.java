@@ -15,6 +15,7 @@ import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
@@ -34,6 +35,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -44,6 +46,7 @@ public final class WorkerClass implements ActorClass {
 
   private final ObjectType type;
   private final ActorRules rules;
+  private final Optional<ClassSchema> schema;
   private final Warnings warnings = new Warnings();
 
   /** Reads a {@link HostedClass} that workers offer, and throws if it breaks a rule. */
@@ -51,6 +54,7 @@ public final class WorkerClass implements ActorClass {
     String name = JavaValues.toJava(typeName, String.class);
     HostedClass described = JavaValues.toJava(offer, HostedClass.class);
     rules = ActorRules.in(offer).orElse(ActorRules.UNKNOWN);
+    schema = rules.parseSchema();
     described.requireFitForActors(name);
     List<String> internal = rules.internal().orElse(List.of());
     HostedClass.requireFitAsInternal(name, internal);
@@ -69,6 +73,11 @@ public final class WorkerClass implements ActorClass {
   @Override
   public ActorRules rules() {
     return rules;
+  }
+
+  @Override
+  public Optional<ClassSchema> schema() {
+    return schema;
   }
 
   @Override

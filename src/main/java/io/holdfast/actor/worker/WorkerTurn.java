@@ -36,6 +36,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.RequestResults;
 import io.holdfast.model.SortedParts;
@@ -186,7 +187,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private void send() {
     if (!result.future().isComplete()) {
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
-      attempt = act(turn(), call.arguments(), activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
+      Arguments given = activation.cause().isTriedAgain() ? ParameterNames.strip(call.arguments()) : call.arguments();
+      attempt = act(turn(), given, activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
           activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
       home.host().deliver(attempt, false);

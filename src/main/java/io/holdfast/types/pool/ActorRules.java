@@ -3,9 +3,9 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
-import io.holdfast.model.StateOutline;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -25,12 +25,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param changesTo the queue that gets each change of a state; empty for none
  * @param state empty unless its workers check mended states
  * @param taskTerms by function; workers before version 0.5 tell none
+ * @param schema the document of a {@link ClassSchema}; empty for workers of version 0.4, and if it is too large
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
     @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state,
-    @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms) {
+    @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms, @AbsentIfEmpty Optional<Value> schema) {
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
@@ -45,6 +46,8 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     if (state.isPresent() && Weight.of(state.get().components(), LARGEST_OUTLINE) >= LARGEST_OUTLINE) {
       state = Optional.of(new StateOutline(state.get().version(), Value.none()));
     }
+    schema = schema.filter(document -> !ClassSchema.isTooLarge(document));
+    schema.ifPresent(ClassSchema::parse);
     if (timeLimitMs.orElse(1L) < 1) {
       throw new BadArguments("a time limit is 1 ms or more, not " + timeLimitMs.get());
     }
@@ -59,7 +62,12 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   /** Without anything else. */
   public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
     this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
+  }
+
+  /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */
+  public Optional<ClassSchema> parseSchema() {
+    return schema.map(ClassSchema::parse).or(() -> state.map(StateOutline::toSchema));
   }
 
   /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */
@@ -73,8 +81,8 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
       return described instanceof DictValue offer && offer.get(KEY) instanceof DictValue rules
           ? Optional.of(JavaValues.toJava(rules, ActorRules.class)) : Optional.empty();
     } catch (IllegalArgumentException unfit) {
-      throw new BadArguments("'rules' has handles_refusals, time_limit_ms, internal, tasks, changes_to and state: "
-          + unfit.getMessage());
+      throw new BadArguments("'rules' has handles_refusals, time_limit_ms, internal, tasks, changes_to, state and "
+          + "schema: " + unfit.getMessage());
     }
   }
 }

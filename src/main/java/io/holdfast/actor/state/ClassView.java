@@ -1,0 +1,70 @@
+package io.holdfast.actor.state;
+
+import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.Schema;
+import io.holdfast.model.SchemaReader;
+import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.model.Strictness;
+import io.holdfast.model.Warnings;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Gives a search the parts of stored states as their class would see them. Serves one page, on one thread. */
+@ApiStatus.Internal
+public final class ClassView {
+  /** Without a class, all is compared as it is stored. */
+  public static final ClassView NONE = new ClassView("", null, List.of(), new Warnings());
+
+  final ClassSchema schema; // null without a class
+  private final String type;
+  private final Warnings warnings;
+  private final SchemaReader reader;
+  private StateSet last;
+  private DictValue lastRead;
+
+  /** Takes the schemas that the type has had, and the warnings of its class. */
+  public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
+    this.type = type;
+    this.schema = schema;
+    this.warnings = warnings;
+    reader = new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
+  }
+
+  /**
+   * Returns the part, or null if the state does not have it.
+   *
+   * @param declared what the class says about the part
+   * @throws BadArguments if only the class itself could tell
+   */
+  Value part(StatePath path, Schema declared, StateSet stored) {
+    Value found = path.in(stored.state());
+    if (stored.version() != schema.version()) {
+      String why = "some states have version " + stored.version() + ", and their class has version " + schema.version();
+      if (schema.isStrict() || path.missingIn(stored.state(), schema.state()) != null) {
+        throw needsMigration(path, why);
+      }
+      warnings.add("A search may have found the wrong actors, because " + why + ". Run 'holdfast migrate " + type
+          + "/'. A strict class refuses such a search.");
+      return found;
+    } else if (found != null && declared.isFinal(found)) {
+      return found;
+    } else if (stored != last) {
+      lastRead = (DictValue) reader.read(stored.state(), schema.state());
+      last = stored;
+    }
+    Schema.Property missing = path.missingIn(lastRead, schema.state());
+    if (missing != null && (schema.isStrict() || !missing.isRequired())) { // else the class reads null, too
+      throw needsMigration(path, "some states lack it, and no fixed default applies to them");
+    }
+    return path.in(lastRead);
+  }
+
+  private BadArguments needsMigration(StatePath path, String why) {
+    return new BadArguments("the search cannot tell what '" + path + "' is: " + why + ". Run 'holdfast migrate " + type
+        + "/', or write ? behind the name to compare what is stored");
+  }
+}

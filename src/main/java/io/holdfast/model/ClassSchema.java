@@ -1,0 +1,116 @@
+package io.holdfast.model;
+
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.holdfast.value.Weight;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What a class of actors, or an interface of tasks, says about all its values. It is data, so it is the same for every
+ * language. Two are equal if their documents have the same text, because the order of parameters counts. Immutable.
+ */
+@ApiStatus.Internal
+public final class ClassSchema {
+  /** The largest document that a host takes from a worker, or remembers. */
+  public static final int MOST_BYTES = 256 << 10;
+
+  /** An operation or a task. Its parameters are the properties of a record. */
+  public record CallSchema(Schema parameters, Schema result, List<String> formerly) {
+  }
+
+  private final DictValue document;
+  private final String text;
+  private final Schema state;
+  private final Map<String, Schema> entries;
+  private final Map<String, CallSchema> operations;
+  private final Map<String, CallSchema> tasks;
+
+  private ClassSchema(DictValue document) {
+    this.document = document;
+    text = ValueJson.toText(document);
+    SchemaParser parser = new SchemaParser(document);
+    Function<Value, CallSchema> call = described -> {
+      DictValue its = SchemaParser.dict(described);
+      return new CallSchema(parser.parse(its.get("parameters")), parser.parse(its.get("result")),
+          SchemaParser.list(its.get("x-formerly")).stream().map(SchemaParser::text).toList());
+    };
+    state = parser.parse(document.get("state"));
+    entries = section("entries", parser::parse);
+    operations = section("operations", call);
+    tasks = section("tasks", call);
+  }
+
+  private <T> Map<String, T> section(String name, Function<Value, T> reader) {
+    Map<String, T> all = new LinkedHashMap<>();
+    SchemaParser.dict(document.get(name)).entries()
+        .forEach((key, each) -> all.put(SchemaParser.text(key), reader.apply(each)));
+    return Collections.unmodifiableMap(all);
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the document is malformed, or too deep. */
+  public static ClassSchema parse(Value document) {
+    try {
+      return new ClassSchema(SchemaParser.dict(document));
+    } catch (RuntimeException malformed) {
+      throw new IllegalArgumentException("the schema of the class is malformed: " + malformed.getMessage(), malformed);
+    }
+  }
+
+  public static boolean isTooLarge(Value document) {
+    return Weight.of(document, MOST_BYTES + 1) > MOST_BYTES;
+  }
+
+  public DictValue toValue() {
+    return document;
+  }
+
+  /** The version of the state and the entries. */
+  public long version() {
+    return document.get("version") instanceof IntValue version ? version.value() : 1;
+  }
+
+  public boolean isStrict() {
+    return SchemaParser.isSet(document, "strict");
+  }
+
+  public Schema state() {
+    return state;
+  }
+
+  public Map<String, Schema> entries() {
+    return entries;
+  }
+
+  public Map<String, CallSchema> operations() {
+    return operations;
+  }
+
+  public Map<String, CallSchema> tasks() {
+    return tasks;
+  }
+
+  /** Returns the operation or task that has or had this name, or null. */
+  public CallSchema call(String name) {
+    CallSchema found = operations.getOrDefault(name, tasks.get(name));
+    return found != null ? found : Stream.concat(operations.values().stream(), tasks.values().stream())
+        .filter(each -> each.formerly.contains(name)).findFirst().orElse(null);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ClassSchema that && text.equals(that.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
+  }
+}

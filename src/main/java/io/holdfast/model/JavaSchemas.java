@@ -1,0 +1,331 @@
+package io.holdfast.model;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.buffer.Buffer;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Writes the JSON Schema of Java's types, as {@link Conversions} stores them. One instance makes one document. */
+@ApiStatus.Internal
+public final class JavaSchemas {
+  private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+  private static final DictValue ANY = DictValue.of();
+  private static final Map<Class<?>, DictValue> SCALARS = new HashMap<>();
+  private static final ClassValue<Schema> OF_CLASS = new ClassValue<>() {
+    @Override
+    protected Schema computeValue(Class<?> type) {
+      return new JavaSchemas().schemaOf(TYPES.constructType(type));
+    }
+  };
+
+  static {
+    DictValue whole = DictValue.of("type", "integer");
+    DictValue real = DictValue.of("type", "number");
+    scalar(DictValue.of("type", "boolean"), boolean.class, Boolean.class);
+    scalar(whole, long.class, Long.class, BigInteger.class);
+    scalar(with(whole, "format", "int32"), int.class, Integer.class, short.class, Short.class, byte.class, Byte.class);
+    scalar(nullable(whole), OptionalInt.class, OptionalLong.class);
+    scalar(real, double.class, Double.class);
+    scalar(with(real, "format", "float"), float.class, Float.class);
+    scalar(nullable(real), OptionalDouble.class);
+    scalar(DictValue.of("type", "string"), String.class, CharSequence.class, char.class, Character.class);
+    scalar(DictValue.of("type", "null"), void.class, Void.class);
+    scalar(foreign("decimal"), BigDecimal.class);
+    scalar(foreign("date-time"), Instant.class, OffsetDateTime.class, Date.class);
+    scalar(foreign("date-time-local"), LocalDateTime.class);
+    scalar(foreign("date"), LocalDate.class);
+    scalar(foreign("time"), LocalTime.class);
+    scalar(foreign("duration"), Duration.class);
+    scalar(foreign("uuid"), UUID.class);
+    scalar(foreign("bytes"), byte[].class, Buffer.class);
+  }
+
+  private final Map<List<Object>, String> names = new HashMap<>(); // by the type, and whether it has a tag
+  private final Map<Value, Value> definitions = new LinkedHashMap<>();
+  private final Set<String> ignoredMarks = new LinkedHashSet<>();
+  private boolean hasMarks;
+
+  private static void scalar(DictValue schema, Class<?>... types) {
+    Arrays.stream(types).forEach(type -> SCALARS.put(type, schema));
+  }
+
+  private static DictValue foreign(String format) {
+    return DictValue.of("type", "string", "format", format, "x-foreign", true);
+  }
+
+  private static DictValue nullable(DictValue schema) {
+    return DictValue.of("anyOf", Value.list(schema, DictValue.of("type", "null")));
+  }
+
+  /** Null and an empty list add nothing. */
+  private static DictValue with(DictValue schema, String keyword, Object value) {
+    if (value == null || List.of().equals(value)) {
+      return schema;
+    }
+    Map<Value, Value> all = new LinkedHashMap<>(schema.entries());
+    all.put(Value.of(keyword), JavaValues.toValue(value));
+    return new DictValue(all);
+  }
+
+  // ---------------------------------------------------------------- documents
+
+  public static Schema of(Class<?> type) {
+    return OF_CLASS.get(type);
+  }
+
+  Schema schemaOf(JavaType type) {
+    return Schema.parse(document(describe(type)));
+  }
+
+  Schema parametersOf(OperationModel operation) {
+    return Schema.parse(document(parameters(operation)));
+  }
+
+  /** Describes a class of actors, with the classes of the values of its entries. */
+  public ClassSchema ofActor(TypeModel type, StateModel state, Map<String, Class<?>> entries) {
+    Map<Value, Value> described = new LinkedHashMap<>();
+    DictValue head = DictValue.of("version", state.version(), "strict", state.strictness().isStrict(),
+        "state", describeState(state.record()), "operations", calls(type));
+    new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
+    return ClassSchema.parse(document(with(head, "entries", new DictValue(described))));
+  }
+
+  public ClassSchema ofTasks(TypeModel type) {
+    return ClassSchema.parse(document(DictValue.of("tasks", calls(type))));
+  }
+
+  Schema stateOf(Class<?> record) {
+    return Schema.parse(document(describeState(record)));
+  }
+
+  /** A state is stored by its components, even if it has a {@code @JsonValue}. */
+  private DictValue describeState(Class<?> record) {
+    JavaType type = TYPES.constructType(record);
+    return JacksonMarks.isOneValue(record) ? object(StoredFields.plain(type), null, record.getName()) : describe(type);
+  }
+
+  private DictValue document(DictValue root) {
+    return with(root, "$defs", new DictValue(definitions));
+  }
+
+  /** A sentence for each {@link Default} and {@link Formerly} so far that has no effect. */
+  public Set<String> ignoredMarks() {
+    return ignoredMarks;
+  }
+
+  /** Whether any type so far has one of those marks. */
+  boolean hasMarks() {
+    return hasMarks;
+  }
+
+  private DictValue calls(TypeModel type) {
+    Map<Value, Value> all = new LinkedHashMap<>();
+    for (OperationModel each : Stream.concat(type.operations().stream(), type.internal().stream()).toList()) {
+      all.put(Value.of(each.name()), with(DictValue.of("parameters", parameters(each),
+          "result", describe(each.resolve(OperationModel.resultType(each.method())))), "x-formerly", each.formerly()));
+      if (each.method().isAnnotationPresent(Formerly.class)) {
+        each.formerly().stream().filter(name -> type.find(name) != each)
+            .forEach(name -> taken(type.declaration().getName(), Value.of(name)));
+      }
+    }
+    return new DictValue(all);
+  }
+
+  private DictValue parameters(OperationModel operation) {
+    return object(StoredFields.of(operation), null,
+        operation.method().getDeclaringClass().getName() + "." + operation.method().getName());
+  }
+
+  // ---------------------------------------------------------------- types
+
+  private DictValue describe(JavaType type) {
+    Class<?> raw = type.getRawClass();
+    if (ScalarConversions.of(raw) != null || Value.class.isAssignableFrom(raw) || raw == HoldfastException.class) {
+      return SCALARS.getOrDefault(raw, ANY);
+    } else if (raw == Optional.class) {
+      return nullable(describe(type.containedTypeOrUnknown(0)));
+    } else if (raw.getClassLoader() != null && !raw.isArray() || raw.isEnum()) {
+      return reference(type, false); // also a user's own collection, which may contain itself
+    }
+    return container(type);
+  }
+
+  private DictValue container(JavaType type) {
+    if (type.isMapLikeType()) {
+      return DictValue.of("type", "object", "propertyNames", describe(type.getKeyType()),
+          "additionalProperties", describe(type.getContentType()));
+    }
+    return !type.isContainerType() ? ANY : with(DictValue.of("type", "array", "items", describe(type.getContentType())),
+        "uniqueItems", type.isTypeOrSubTypeOf(Set.class) ? true : null);
+  }
+
+  private DictValue reference(JavaType type, boolean hasTag) {
+    List<Object> key = List.of(type, hasTag);
+    String name = names.get(key);
+    if (name == null) {
+      String simple = type.getRawClass().getSimpleName();
+      name = definitions.containsKey(Value.of(simple)) ? simple + "-" + names.size() : simple;
+      names.put(key, name);
+      definitions.put(Value.of(name), ANY);
+      definitions.put(Value.of(name), define(type, hasTag));
+    }
+    return DictValue.of("$ref", SchemaParser.DEFINITIONS + name);
+  }
+
+  private DictValue define(JavaType type, boolean hasTag) {
+    Class<?> raw = type.getRawClass();
+    Formerly renamed = raw.getAnnotation(Formerly.class);
+    if (renamed != null && !(raw.isRecord() && Stream.of(raw.getInterfaces()).anyMatch(SealedConversion::isOne))) {
+      ignoredMarks.add("@Formerly has no effect on " + raw.getName() + ", because it is no record of a sealed "
+          + "interface; remove the mark");
+    }
+    if (raw.isEnum()) {
+      return constants(raw);
+    } else if (type.isContainerType()) {
+      return container(type);
+    } else if (SealedConversion.isOne(raw)) {
+      Set<Value> tags = recordsOf(raw).map(JavaSchemas::tagOf).collect(Collectors.toSet());
+      recordsOf(raw).forEach(each -> formerNames(each.getAnnotation(Formerly.class), Names::snakeCase, tags,
+          raw.getName()));
+      return DictValue.of("anyOf", Value.list(recordsOf(raw)
+          .map(each -> reference(TYPES.constructSpecializedType(type, each), true)).toList()));
+    }
+    StoredFields fields = StoredFields.of(type);
+    if (fields == null) {
+      if (StoredFields.hasMarks(raw)) {
+        ignoredMarks.add("@Formerly and @Default have no effect in " + raw.getName() + ", because Jackson's "
+            + "annotations decide its whole form; use @JsonAlias and its constructor");
+      }
+      return ANY;
+    }
+    return object(fields, !hasTag ? null : with(DictValue.of("const", tagOf(raw)), "x-formerly",
+        formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName())), raw.getName());
+  }
+
+  private static Value tagOf(Class<?> record) {
+    return Value.of(Names.snakeCase(record.getSimpleName()));
+  }
+
+  private static Stream<Class<?>> recordsOf(Class<?> sealed) {
+    return sealed.isRecord() ? Stream.of(sealed)
+        : Arrays.stream(sealed.getPermittedSubclasses()).flatMap(JavaSchemas::recordsOf);
+  }
+
+  private DictValue constants(Class<?> type) {
+    Map<String, Value> stored = new LinkedHashMap<>();
+    Arrays.stream(type.getEnumConstants()).forEach(one -> stored.put(((Enum<?>) one).name(), JavaValues.toValue(one)));
+    Set<Value> used = new HashSet<>(stored.values());
+    List<Value> former = new ArrayList<>();
+    for (Field field : type.getFields()) {
+      if (field.isEnumConstant()) {
+        formerNames(field.getAnnotation(Formerly.class), name -> name.toLowerCase(Locale.ROOT), used, type.getName())
+            .forEach(name -> former.add(Value.list(name, stored.get(field.getName()))));
+      }
+    }
+    return with(with(with(DictValue.of("type", "string"), "enum", List.copyOf(stored.values())),
+        "x-names", List.copyOf(stored.keySet())), "x-former-values", former);
+  }
+
+  private DictValue object(StoredFields fields, DictValue tag, String owner) {
+    Map<Value, Value> properties = new LinkedHashMap<>(tag == null ? Map.of() : Map.of(SealedConversion.TYPE, tag));
+    List<Value> required = new ArrayList<>(properties.keySet());
+    Set<Value> used = fields.all().stream().map(StoredFields.StoredField::name).collect(Collectors.toSet());
+    for (StoredFields.StoredField field : fields.all()) {
+      Value absent = fields.isBean() ? null : defaultOf(field, owner);
+      List<Value> former = formerNames(field.formerly(), Names::snakeCase, used, owner);
+      if (field.formerly() != null && fields.isOfJackson()) {
+        Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);
+      }
+      properties.put(field.name(), with(with(with(describe(field.type()), "default", absent), "x-formerly", former),
+          "x-omitted", field.mayBeOmitted() ? true : null));
+      if (absent == null && !field.mayBeOmitted() && !fields.isBean()) {
+        required.add(field.name());
+      }
+    }
+    DictValue schema = DictValue.of("type", "object", "properties", new DictValue(properties));
+    return with(with(with(schema, "required", required), "x-other-names", fields.otherNames()),
+        "x-bean", fields.isBean() ? true : null);
+  }
+
+  // ---------------------------------------------------------------- marks
+
+  private List<Value> formerNames(Formerly mark, UnaryOperator<String> asStored, Set<Value> used, String owner) {
+    List<Value> former = new ArrayList<>();
+    for (String each : mark == null ? new String[0] : mark.value()) {
+      hasMarks = true;
+      Value name = Value.of(asStored.apply(each));
+      if (used.add(name)) {
+        former.add(name);
+      } else {
+        taken(owner, name);
+      }
+    }
+    return former;
+  }
+
+  private void taken(String owner, Value name) {
+    ignoredMarks.add("@Formerly has no effect for " + name + " in " + owner + ", because that name is still in use "
+        + "there; remove the mark, or the other use");
+  }
+
+  /** Returns it in the form in which it would be stored, or null if the field has none. */
+  private Value defaultOf(StoredFields.StoredField field, String owner) {
+    JavaType type = field.type();
+    if (field.absent() != null && field.mayBeOmitted()) {
+      ignoredMarks.add("@Default has no effect on " + field.name() + " of " + owner + ", because Jackson's "
+          + "annotations leave that out of some values; remove one of the marks");
+    } else if (field.absent() != null) {
+      hasMarks = true;
+      try {
+        Conversion conversion = new Conversions(Conversions.TypeUse.ANY).of(type);
+        Value given = ValueJson.fromText(field.absent().value());
+        Object read = conversion.toJava(given);
+        return field.isParameter() && !RoundTrip.alwaysArrives(type) ? given : conversion.toValue(read);
+      } catch (RuntimeException unfit) {
+        ignoredMarks.add("@Default has no effect on " + field.name() + " of " + owner + " (" + unfit.getMessage()
+            + "); write a value of its type as JSON, with text and constants in double quotes");
+      }
+    }
+    if (field.mayBeOmitted() || ScalarConversions.of(type.getRawClass()) != null && type.isContainerType()) {
+      return null;
+    } else if (type.isContainerType()) {
+      return type.isMapLikeType() ? DictValue.of()
+          : type.isTypeOrSubTypeOf(Set.class) ? new SetValue(Set.of(), false) : Value.list();
+    }
+    return Conversions.TAKE_NONE.contains(type.getRawClass()) ? Value.none() : null;
+  }
+}

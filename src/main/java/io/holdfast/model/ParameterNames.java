@@ -1,0 +1,103 @@
+package io.holdfast.model;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The names of the parameters of a call that waits, by which another version of the class matches its arguments. They
+ * are stored as one more item of the list of arguments, so they stay with it through failures and retries. Users' code
+ * and operators get the list without that item.
+ */
+@ApiStatus.Internal
+public final class ParameterNames {
+  /** The first protocol of the log whose hosts know the item. */
+  private static final int PROTOCOL = 5;
+  private static final Value KEY = Value.of("$parameters");
+
+  private ParameterNames() {
+  }
+
+  /**
+   * Returns the arguments as they are stored. All that come from users' code must pass here, or data could pose as
+   * names.
+   *
+   * @param names one for each position, also for that of an outcome; empty if they are not known
+   * @throws BadArguments if the last argument could be mistaken for names
+   */
+  public static Value attach(Value args, List<String> names) {
+    List<Value> items = itemsOf(args);
+    if (items != null && !names.isEmpty()) {
+      List<Value> all = new ArrayList<>(items);
+      all.add(new DictValue(Map.of(KEY, new ListValue(names.stream().map(Value::of).toList()))));
+      return new ListValue(all);
+    } else if (strip(args) != args) {
+      throw new BadArguments("the last argument is a dict whose only key is " + KEY + ", which Holdfast reserves; "
+          + "use another key, or give the argument by name");
+    }
+    return args;
+  }
+
+  /** The same for a call. */
+  public static ObjectCall attach(ObjectCall call, List<String> names) {
+    return new ObjectCall(call.object(), call.op(), attach(call.args(), names));
+  }
+
+  /** Returns the stored arguments as a log of this protocol can have them. */
+  public static Value forProtocol(Value args, int protocol) {
+    return protocol < PROTOCOL ? strip(args) : args;
+  }
+
+  /** Returns one name for each of the other arguments, or null. */
+  public static List<Value> of(Arguments stored) {
+    List<Value> names = last(stored);
+    return names != null && names.size() == stored.size() - 1 ? names : null;
+  }
+
+  public static Arguments strip(Arguments stored) {
+    if (last(stored) == null) {
+      return stored;
+    }
+    Value[] values = new Value[stored.size() - 1];
+    Arrays.setAll(values, stored::value);
+    return Arguments.positional(values);
+  }
+
+  /** Returns the same object if it has no names. */
+  public static Value strip(Value args) {
+    List<Value> items = itemsOf(args);
+    return items == null || items.isEmpty() || namesIn(items.get(items.size() - 1)) == null ? args
+        : Value.list(items.subList(0, items.size() - 1));
+  }
+
+  public static ObjectCall strip(ObjectCall call) {
+    return new ObjectCall(call.object(), call.op(), strip(call.args()));
+  }
+
+  /** What the names add to the arguments as JSON. That does not count for the limit of a call. */
+  public static int bytesIn(Value args) {
+    return strip(args) == args ? 0 : 1 + ValueJson.toBytes(itemsOf(args).get(itemsOf(args).size() - 1)).length;
+  }
+
+  private static List<Value> itemsOf(Value args) {
+    return args instanceof ListValue list ? list.items() : args instanceof TupleValue tuple ? tuple.items() : null;
+  }
+
+  private static List<Value> last(Arguments stored) {
+    int count = stored.size();
+    return count == 0 || stored.positionalCount() < count ? null : namesIn(stored.value(count - 1));
+  }
+
+  private static List<Value> namesIn(Value item) {
+    return item instanceof DictValue dict && dict.entries().size() == 1
+        && dict.entries().get(KEY) instanceof ListValue names ? names.items() : null;
+  }
+}

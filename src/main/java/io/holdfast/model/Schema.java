@@ -1,0 +1,142 @@
+package io.holdfast.model;
+
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What Holdfast reads of one JSON Schema, which describes a value as it is stored. {@code docs/bridge-protocol.md} has
+ * the keywords. Schemas of recursive types form cycles. Immutable once {@link SchemaParser} has returned it.
+ */
+@ApiStatus.Internal
+public final class Schema {
+  /** Says nothing about the value. */
+  public static final Schema ANY = new Schema();
+
+  /**
+   * A component of a record, or a parameter.
+   *
+   * @param absent its default; null if it has none, or one that varies
+   * @param mayBeOmitted whether its own class leaves it out of some values
+   */
+  public record Property(Value name, Schema schema, Value absent, boolean isRequired, boolean mayBeOmitted,
+      List<Value> formerly) {
+  }
+
+  String type = "";
+  String format = "";
+  boolean isForeign;
+  boolean isBean;
+  Map<Value, Property> properties; // null unless it is a record
+  List<Property> positional = List.of(); // the properties without the tag
+  Property tag; // null unless it is a record with a constant property
+  List<Value> otherNames = List.of(); // which the class reads itself, in place of its properties
+  Schema keys; // this and the next three are null if the schema does not have them
+  Schema values;
+  Schema items;
+  Value constant;
+  List<Schema> prefixItems = List.of();
+  List<Schema> members = List.of();
+  Map<String, Value> constants = Map.of();
+  Set<Value> storedConstants = Set.of();
+  Map<Value, Value> formerConstants = Map.of();
+
+  Schema() {
+  }
+
+  /** Returns the schema of a document that has its own {@code $defs}. */
+  public static Schema parse(DictValue document) {
+    return new SchemaParser(document).parse(document);
+  }
+
+  /** The JSON type, such as {@code string}; empty if any goes. */
+  public String type() {
+    return type;
+  }
+
+  /** Such as {@code decimal}; empty for none. */
+  public String format() {
+    return format;
+  }
+
+  /** Whether a value of its format is stored as a tagged value, and not as text. */
+  public boolean isForeign() {
+    return isForeign;
+  }
+
+  public boolean isRecord() {
+    return properties != null;
+  }
+
+  /** In their order, by their names. */
+  public Map<Value, Property> properties() {
+    return properties == null ? Map.of() : Collections.unmodifiableMap(properties);
+  }
+
+  /** The stored values of an enum, by their names in the code. */
+  public Map<String, Value> constants() {
+    return constants;
+  }
+
+  /** Of a union. Null is never among them, and a nullable type is no union. */
+  public List<Schema> members() {
+    return members;
+  }
+
+  /** Returns the schema of the part with this name, key or index, or null if no value has such a part. */
+  public Schema part(Value key) {
+    if (properties != null) {
+      Property known = properties.get(key);
+      return known != null ? known.schema : otherNames.contains(key) ? ANY : values;
+    } else if (key instanceof IntValue index && index.value() >= 0 && index.value() < prefixItems.size()) {
+      return prefixItems.get((int) index.value());
+    } else if (values != null || items != null) {
+      return values != null ? values : items;
+    }
+    return constants.isEmpty() && (type.isEmpty() || type.equals("object") || type.equals("array")) ? ANY : null;
+  }
+
+  /** Whether the record has a name that its class reads itself. Then no property can be said to be missing. */
+  public boolean isInOtherForm(DictValue record) {
+    return !Collections.disjoint(record.entries().keySet(), otherNames);
+  }
+
+  /** Whether no {@link SchemaReader} would change this value. */
+  public boolean isFinal(Value value) {
+    return isLeaf() && this != ANY || storedConstants.contains(value);
+  }
+
+  /** Whether no value of it has names that could change. */
+  boolean isLeaf() {
+    return properties == null && values == null && items == null && prefixItems.isEmpty() && members.isEmpty()
+        && constants.isEmpty();
+  }
+
+  /** Returns the member of this union that the value is of, or {@link #ANY}. Any other schema returns itself. */
+  public Schema memberFor(Value value) {
+    Schema untagged = null;
+    for (Schema member : members) {
+      Value its = member.tagOf(value);
+      if (its != null && (its.equals(member.tag.schema.constant) || member.tag.formerly.contains(its))
+          || value instanceof StringValue && member.formerConstants.containsKey(value)) {
+        return member;
+      } else if (member.tag == null && member.type.equals(value instanceof DictValue ? "object" : "array")) {
+        untagged = untagged == null ? member : ANY;
+      }
+    }
+    return members.isEmpty() ? this : untagged == null ? ANY : untagged;
+  }
+
+  /** As a key, a record of a sealed interface is a pair of its tag and its components. Null if there is no tag. */
+  Value tagOf(Value value) {
+    return tag == null ? null : value instanceof DictValue dict ? dict.entries().get(tag.name)
+        : value instanceof TupleValue pair && pair.items().size() == 2 ? pair.items().get(0) : null;
+  }
+}

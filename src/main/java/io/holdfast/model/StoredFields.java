@@ -1,0 +1,107 @@
+package io.holdfast.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.value.Ordering;
+import io.holdfast.value.Value;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The fields of a Java type as they are stored, or the parameters of a method, with their marks for versions.
+ *
+ * @param otherNames the further names that the class reads: aliases, and those of the plain {@link RecordForm}
+ * @param isBean whether it is no record. Then its constructor has the defaults
+ */
+record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJackson, boolean isBean) {
+  private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+
+  /** Either mark may be null. The type is {@code Object} if annotations give the field a form of its own. */
+  record StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
+      boolean isParameter) {
+  }
+
+  static StoredFields of(OperationModel operation) {
+    return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
+        Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
+        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true)).toList(),
+        List.of(), false, false);
+  }
+
+  static StoredFields plain(JavaType record) {
+    return new StoredFields(Arrays.stream(record.getRawClass().getRecordComponents()).map(each -> new StoredField(
+        Value.of(Names.snakeCase(each.getName())), TYPES.resolveMemberType(each.getGenericType(), record.getBindings()),
+        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class),
+        each.isAnnotationPresent(AbsentIfEmpty.class), false)).toList(), List.of(), false, false);
+  }
+
+  /** Returns null if annotations may write any fields. */
+  static StoredFields of(JavaType type) {
+    if (type.isRecordType() && !JacksonMarks.areOn(type.getRawClass())) {
+      return plain(type);
+    }
+    try {
+      if (!type.isRecordType()) {
+        return type.isAbstract() ? null : byJackson(type, BeanConversion.MAPPER, Map.of());
+      }
+      StoredFields plain = plain(type);
+      if (((AnnotatedRecord) new Conversions(Conversions.TypeUse.ANY).record(type)).refusal() != null) {
+        return plain;
+      }
+      Map<Value, StoredField> components = new LinkedHashMap<>();
+      plain.all.forEach(each -> components.put(each.name, each));
+      return byJackson(type, RecordMapper.of(type), components);
+    } catch (IllegalArgumentException | IllegalStateException noValue) { // an annotation around it may still store it
+      return null;
+    }
+  }
+
+  static boolean hasMarks(Class<?> type) {
+    return Stream.<AnnotatedElement>of(type.isRecord() ? type.getRecordComponents() : type.getDeclaredFields())
+        .anyMatch(each -> each.isAnnotationPresent(Formerly.class) || each.isAnnotationPresent(Default.class));
+  }
+
+  /** The components come first and in their order, because that is also the order in a key. */
+  private static StoredFields byJackson(JavaType type, ObjectMapper mapper, Map<Value, StoredField> components) {
+    BeanDescription written = mapper.getSerializationConfig().introspect(type);
+    if (AnnotatedRecord.isFreeForm(written)) {
+      return null;
+    }
+    Map<Value, StoredField> fields = new LinkedHashMap<>();
+    components.forEach((name, each) ->
+        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true, false)));
+    Set<String> stored = ClassFields.writtenBy(mapper, type);
+    for (BeanPropertyDefinition property : written.findProperties().stream().filter(each -> each.getAccessor() != null)
+        .sorted(Comparator.comparing(BeanPropertyDefinition::getName)).toList()) {
+      AnnotatedMember member = property.getAccessor();
+      Value own = Value.of(Names.snakeCase(property.getInternalName()));
+      StoredField component = components.get(own);
+      boolean mayBeOmitted = type.isRecordType() && component == null || !stored.contains(property.getInternalName())
+          || member.hasAnnotation(JsonInclude.class) || written.getClassInfo().hasAnnotation(JsonInclude.class);
+      fields.put(own, new StoredField(Value.of(property.getName()),
+          BeanProperties.isOurs(member) && !RecordMapper.isLeftToJackson(member) ? member.getType()
+              : TypeFactory.unknownType(), component == null ? null : component.absent,
+          component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false));
+    }
+    Set<Value> others = new TreeSet<>(Ordering.NATURAL);
+    others.addAll(components.keySet());
+    for (BeanPropertyDefinition property : mapper.getDeserializationConfig().introspect(type).findProperties()) {
+      others.add(Value.of(property.getName()));
+      property.findAliases().forEach(alias -> others.add(Value.of(alias.getSimpleName())));
+    }
+    fields.values().forEach(each -> others.remove(each.name));
+    return new StoredFields(List.copyOf(fields.values()), List.copyOf(others), true, !type.isRecordType());
+  }
+}

@@ -1,0 +1,83 @@
+package io.holdfast.model;
+
+import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Reads stored states and entries for a client, so that it sees what their class would see. Each method throws an
+ * {@link IllegalArgumentException} if that cannot be known, or does not fit.
+ *
+ * @param running the schema of the class at the host; null if it is not known
+ * @param known the schemas that the type has had
+ */
+@ApiStatus.Internal
+public record TypedReads(ClassSchema running, List<ClassSchema> known) {
+  public static final TypedReads WITHOUT_CLASS = new TypedReads(null, List.of());
+  private static final Value STATE = Value.of("state");
+  private static final List<Value> OF_CHANGE = Stream.of("actor", "key", "number", "version").map(Value::of).toList();
+
+  /** False for a {@code Map}, a {@code Value} and the like, which take what is stored. */
+  public static boolean hasFields(Class<?> type) {
+    Schema schema = JavaSchemas.of(type);
+    return schema.isRecord() || !schema.members().isEmpty() || !schema.constants().isEmpty();
+  }
+
+  public <S> S state(long version, Value stored, Class<S> type) {
+    return StateModel.toJava(read(version, stored, type, ClassSchema::state), type);
+  }
+
+  public <V> V entry(String name, long version, Value stored, Class<V> type) {
+    Value read = read(version, stored, type, each -> each.entries().get(name));
+    return EntryModel.FORM.apply(() -> JavaValues.toJava(read, type));
+  }
+
+  /** A consumer may take an item of {@link ChangesTo} as any record with a {@code state}. Other values stay. */
+  static DictValue inChange(DictValue item, Class<?> state) {
+    Value stored = item.entries().get(STATE);
+    if (stored == null || !item.entries().keySet().containsAll(OF_CHANGE)) {
+      return item;
+    }
+    Map<Value, Value> all = new LinkedHashMap<>(item.entries());
+    try {
+      all.put(STATE, WITHOUT_CLASS.read(0, stored, state, ClassSchema::state));
+    } catch (IllegalArgumentException unfit) {
+      throw new IllegalArgumentException(unfit.getMessage() + ". 'holdfast migrate' sends the states again, in the "
+          + "form of their class", unfit);
+    }
+    return new DictValue(all);
+  }
+
+  private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Schema> place) {
+    if (!hasFields(type)) {
+      return stored;
+    }
+    Supplier<List<Schema>> versions = SchemaReader.among(known, place);
+    Schema own = JavaSchemas.of(type);
+    Schema ofClass = running == null ? null : place.apply(running);
+    Strictness strictness = running != null && running.isStrict() ? Strictness.ALWAYS
+        : Strictness.of(Objects.requireNonNullElse(type.getDeclaringClass(), type));
+    Value seen = stored;
+    if (ofClass != null && version == running.version()) {
+      seen = new SchemaReader(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
+    } else if (ofClass != null && version < running.version()
+        && ofClass.properties().keySet().containsAll(own.properties().keySet())) { // else it asks for the old form
+      String why = "its class has version " + running.version() + ", and has not upgraded it yet";
+      if (stored instanceof DictValue dict && !own.isInOtherForm(dict) && own.positional.stream()
+          .anyMatch(each -> !each.mayBeOmitted() && !dict.entries().containsKey(each.name()))) {
+        throw new IllegalArgumentException(why);
+      }
+      strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why
+          + ". Run 'holdfast migrate'", () -> new IllegalArgumentException(why));
+    }
+    return new SchemaReader(ReadFor.TYPED_READ, strictness, versions).read(seen, own);
+  }
+}
