@@ -25,7 +25,7 @@ CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
     "Actors": [holdfast.Actor, holdfast.Entries, holdfast.Message, holdfast.ActorState, holdfast.TaskAttempt,
-               holdfast.TaskContext, holdfast.ActorKit],
+               holdfast.TaskContext, holdfast.Formerly, holdfast.ActorKit],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job],
@@ -34,7 +34,7 @@ DOCUMENTED = [each for classes in CHAPTERS.values() for each in classes]
 FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool: aio_pool.Pool,
                proxies.Inner: aio_proxies.Inner, **{each: getattr(aio_proxies, each.__name__) for each in PROXIES}}
 FOR_ASYNCIO[_operations.NamespaceOperations] = FOR_ASYNCIO.pop(proxies.Namespace)  # it has methods, not attributes
-CONSTRUCTED = (manager.Manager, holdfast.ActorKit)
+CONSTRUCTED = (manager.Manager, holdfast.Formerly, holdfast.ActorKit)
 INTERNAL = {"Pipeline.call", "Pipeline.release", "Together.add", "Together.result"}  # only proxies call them
 INTRODUCTION = """\
 # Python reference

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from .actors import Actor as Actor, Message as Message, log_filter as log_filter, reads as reads
     from .actors import DoNotRetry as DoNotRetry, TaskAttempt as TaskAttempt, internal as internal, task as task
     from .actors.tasks import RetryAfter as RetryAfter, TaskContext as TaskContext
-    from .actors import register_conversion as register_conversion
+    from .actors import Formerly as Formerly, register_conversion as register_conversion
     from .actors.entries import Entries as Entries
     from .actors.kit import ActorKit as ActorKit
 
@@ -45,8 +45,8 @@ def __getattr__(name: str) -> Any:
     if name in ("RetryAfter", "TaskContext"):  # likewise
         import importlib
         return getattr(importlib.import_module("holdfast.actors.tasks"), name)
-    if name in ("Actor", "ActorKit", "DoNotRetry", "Entries", "Message", "TaskAttempt", "internal", "log_filter",
-                "reads", "register_conversion", "task"):  # likewise
+    if name in ("Actor", "ActorKit", "DoNotRetry", "Entries", "Formerly", "Message", "TaskAttempt", "internal",
+                "log_filter", "reads", "register_conversion", "task"):  # likewise
         import importlib
         return getattr(importlib.import_module("holdfast.actors" + (".kit" if name == "ActorKit" else "")), name)
     raise AttributeError("module 'holdfast' has no attribute '%s'" % name)

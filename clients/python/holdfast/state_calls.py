@@ -97,13 +97,14 @@ def entry_reader(kind: Any, name: str) -> Callable[[Data], Tuple[Any, Any]]:
     if isinstance(kind, str):
         return lambda stored: (stored["key"], stored["value"])
     from .actors.entries import declared
-    forms = declared(kind)
+    from .actors.reading import Reader
+    forms, reader = declared(kind), Reader(kind, only_looks=True)
     if name not in forms:
         raise TypeError("%s declares no entries '%s'; it has %s" % (kind.__name__, name, ", ".join(forms) or "none"))
 
     def read(stored: Data) -> Tuple[Any, Any]:
         try:
-            return stored["key"], forms[name].value(stored)[0]
+            return stored["key"], forms[name].value(stored, reader)[0]
         except Unavailable as unfit:  # one such entry must not end the loop
             return stored["key"], _Unfit("%s; pass \"%s\" in place of the class to get it as it is stored"
                                          % (unfit, kind._type))
@@ -136,9 +137,10 @@ def mending(kind: Any, stored: Data, change: Change[Any]) -> Optional[Data]:
     if isinstance(change, Mapping):
         changes = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
         if not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
-            from .actors import turns
+            from .actors.reading import Reader
+            from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
-                asked.update(state=turns.state_of(typed(kind, stored)), version=kind._version)
+                asked.update(state=loaded(Reader(kind), stored)[1], version=kind._version)
         return dict(asked, changes=changes) if changes else None
     from .actors import states
     mended = states.changed(None if isinstance(kind, str) else kind, stored, change)

@@ -91,7 +91,7 @@ class Everywhere:
                 ledger.keep(*wanted)
                 kept = wanted
             except TypeError as refusal:
-                self.assertIn("cannot be stored", str(refusal))
+                self.assertRegex(str(refusal), "cannot be stored|would lose the attribute 'note'")
                 refused += 1
             self.restart()
             self.assertEqual(exactly(kept), exactly((ledger.kept(), ledger.others())))
@@ -101,6 +101,9 @@ class Everywhere:
         draw = Draw(SEED)
         for _ in range(self.rounds):
             line, anything = draw.line(), draw.anything()
+            if "note" in vars(line):  # it is no field, so it looks like one of another version
+                self.assertRaisesRegex(TypeError, "would lose the attribute 'note'", self.actor("echo").echo, line)
+                del line.note
             self.assertEqual(exactly((line, (Colour.GREY,))), exactly(self.actor("echo").echo(line, Colour.GREY)))
             self.assertEqual(exactly(anything), exactly(self.actor("echo").untyped(anything)))
 

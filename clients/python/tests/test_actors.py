@@ -154,12 +154,13 @@ class KitTest(unittest.TestCase):
         self.assertRaises(holdfast.BadArguments, self.kit.actor.question, "other", "note")
         self.assertRaises(holdfast.Denied, self.kit.actor.question, "a/b%", "question", "other", "note")
 
-    def test_a_class_that_would_lose_an_attribute_does_not_run(self) -> None:
+    def test_a_class_keeps_an_attribute_that_it_does_not_know(self) -> None:
         class Larger(Box, type="box"):
             more: int = 0
         self.kit.actor.note()
         self.kit.restart(Larger).actor.set("more", 1)
-        self.assertRaisesRegex(holdfast.Unavailable, "lose the attribute 'more'", self.kit.restart(Box).actor.note)
+        self.kit.restart(Box).actor.note()
+        self.assertEqual(1, self.kit.restart(Larger).state.more)
 
     def test_a_wrong_class_is_refused(self) -> None:
         for says, members, options in (("lower-case", {}, {"type": "A"}), ("from 1", {}, {"version": 0}),

@@ -17,6 +17,8 @@ from .programs import LATEST_S
 TABLE = pathlib.Path(PACKAGES).parents[1] / "src/test/released/odd/python"
 KEY = "the-key-of-the-odd-actors"
 OF_0_3, OF_0_4 = (json.loads((TABLE / name).read_text()) for name in ("2fe021ff.json", "49d6d624.json"))
+# Their plain data contradicts their annotations. A strict class is refused that, because it looks like a changed type.
+MISTYPED = "list_under_dict", "unfit_plain_data"
 
 
 def failures(played: dict[str, Any]) -> list[bool]:
@@ -60,6 +62,9 @@ class OnReleasedData(unittest.TestCase):
         self.assertEqual(self.recorded.keys(), played.keys(), "record the table again")
         for name, now in played.items():
             with self.subTest(name):
+                if "ODD_STRICT" in environment and name in MISTYPED:
+                    self.assertEqual({True}, set(failures(now)))
+                    continue
                 wanted = (OF_0_3 if now["verdict"] in as_in_0_3 else OF_0_4)[name]
                 self.assertEqual((wanted["answers"], wanted["state"]), (now["answers"], now["state"]))
                 if failures(wanted) == failures(self.recorded[name]):  # then both have stored the same changes
@@ -79,7 +84,8 @@ class OnDataOf03Test(OnReleasedData):
         self.assertTrue(any(shown.values()))
         for name, now in played.items():
             with self.subTest(name):
-                self.assertEqual(int(now["verdict"] == "warns"), len(now["warnings"]), now["warnings"])
+                self.assertEqual(int(now["verdict"] == "warns" or name == "list_under_dict"), len(now["warnings"]),
+                                 now["warnings"])
                 for warning in now["warnings"]:
                     self.assertIn("strict=True", warning)
                     self.assertEqual(1, log.count(warning))
@@ -93,7 +99,8 @@ class OnDataOf04Test(OnReleasedData):
 
     def test_what_ran_in_0_4_runs_as_it_did(self) -> None:
         played, _ = self.play({"warns", "repaired"})
-        self.assertEqual([], [name for name, now in played.items() if now["warnings"] and now["verdict"] != "warns"])
+        self.assertEqual(["list_under_dict"],
+                         [name for name, now in played.items() if now["warnings"] and now["verdict"] != "warns"])
 
     def test_a_strict_class_is_refused_what_0_4_refused_whatever_the_setting_says(self) -> None:
         played, _ = self.play({"repaired"}, ODD_STRICT="1", HOLDFAST_VALUE_FORMS="0.3")

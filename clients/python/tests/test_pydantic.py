@@ -76,8 +76,10 @@ class PydanticTest(HolderCase):
     def test_a_model_may_gain_fields_but_loses_none(self) -> None:
         more = create_model("Line", __base__=Line, count=(int, 1))
         self.assertEqual(1, self.after_change(Line, LINE, more).count)
-        self.assertEqual({"items": [{"SKU": "tea", "price": "1", "count": 1}]},
+        self.assertEqual(LinePage(items=[Line(SKU="tea")]),
                          self.after_change(Page[more], Page[more](items=[more(SKU="tea")]), LinePage))
+        with self.assertRaisesRegex(holdfast.Unavailable, "Line would lose the attribute 'count'"):
+            self.after_change(Page[more], Page[more](items=[more(SKU="tea", count=2)]), LinePage)
 
     def test_a_waiting_message_fits_the_next_version(self) -> None:
         data = pickle.dumps(LinePage(items=[LINE]))

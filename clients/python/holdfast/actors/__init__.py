@@ -17,6 +17,7 @@ from .calls import ERROR, RESULT, Method, ProxyMethod, method_of, packed, throug
 from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
 from .entries import Entries as Entries
+from .formerly import Formerly as Formerly
 from .names import Yielding, keywords_of
 from .sends import by_signature, call_of
 from .state_forms import restore, state_of
@@ -58,6 +59,8 @@ class Effects:
         self.deleted = self.has_ended = False
         self.blank: Dict[str, Any] = {}  # the state that delete() has left
         self.messages: List[Tuple[Message, bool]] = []  # and whether the target is an actor
+        self.names: List[List[str]] = []  # of the parameters, for each message
+        self.tasks: List[Task[Any, Any]] = []  # that it has made
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
         self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
         self.plans: List[Dict[str, Any]] = []  # its requests and tasks
@@ -89,6 +92,7 @@ class Effects:
     def send(self, to_actor: bool, call: Message, method: Optional[Method]) -> None:
         with self:
             self.messages.append((self.sent(call, method), to_actor))
+            self.names.append(_names(call, method if to_actor else None))
 
     def plan(self, actor: "Actor", result: Any, then: Then[Any], or_else: Then[Any]) -> Dict[str, Any]:
         """The continuations of a request or a task. @param result: its annotation"""
@@ -111,6 +115,10 @@ class Effects:
         with self:
             wait = self.wait
         return wait(get)
+
+
+def _names(call: Message, method: Optional[Method]) -> List[str]:
+    return [] if method is None or isinstance(call.args, dict) else method.names_of(len(call.args))
 
 
 def reads(method: F) -> F:
@@ -254,7 +262,7 @@ class Actor:
         arrives once, when this method is durable. Nobody gets its result. With the class of its proxy, the call is
         checked as that checks it: `self.send(holdfast.proxies.Queue, "jobs").put(1)`."""
         to_actor = key is not None and not _is_proxy_class(target)
-        return Recorder(target, key, lambda call, method: self._running().send(to_actor, call, method))
+        return Recorder(target, key, lambda call, method: self._running().send(to_actor, call, method), waits=True)
 
     @overload
     def ask(self, target: Type[A], key: Key) -> A: ...
@@ -290,7 +298,7 @@ class Actor:
                 effects.send(key is not None and not _is_proxy_class(target), call, method)
                 if plan["then"] or plan["or_else"]:
                     effects.plans.append(dict(plan, message=len(effects.messages) - 1))
-        recorder = Recorder(target, key, note)
+        recorder = Recorder(target, key, note, waits=True)
         self._running().unmade[note] = "self.request(…).method(…)"
         return recorder
 
@@ -319,11 +327,13 @@ class Actor:
                 effects.unmade.pop(note, None)
                 method.require_fit(args, named)
                 plan = effects.plan(self, method.result, then, or_else)
-                sent = copy.deepcopy(packed(*method.as_data(args, named)))
+                data = copy.deepcopy(method.as_data(args, named))
+                method.require_readable(*data, self.__class__)
+                effects.tasks.append(function)
                 if name is not None:
                     effects.cancel_task(name)
-                effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=sent,
-                                                          name=name)))
+                effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=packed(*data),
+                                                          name=name, names=method.names_of(len(args)))))
         self._running().unmade[note] = "self.task(%s, …)(…)" % function.name
         return note
 
@@ -363,9 +373,10 @@ class Actor:
                 args = effects.sent(call, method).args
                 effects.unset.discard(name)
                 effects.due[name] = at_ms
-                effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=args)
+                effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=args,
+                                               names=_names(call, method))
         self._running().unset.add(name)
-        return Recorder(type(self), self.key, note)  # type: ignore[return-value]
+        return Recorder(type(self), self.key, note, waits=True)  # type: ignore[return-value]
 
     @classmethod
     def _holdfast_method(cls, name: str, line: Any, call: Callable[..., Any]) -> Callable[..., Any]:
@@ -395,14 +406,15 @@ def _is_proxy_class(target: Any) -> bool:
 class Recorder:
     """Makes a Message of each call of a method. If it knows the class of the target, it checks the call."""
 
-    def __init__(self, target: Union[str, Type[Any]], key: Any, take: Take) -> None:
+    def __init__(self, target: Union[str, Type[Any]], key: Any, take: Take, waits: bool = False) -> None:
+        """@param waits: whether the calls are stored, and run later"""
         self._proxy = target if _is_proxy_class(target) else None
         self._kind: Any = None if isinstance(target, str) or self._proxy else target
         self._is_by_name = key is None and isinstance(target, str)
         if self._proxy and not isinstance(key, str):
             raise TypeError("the name of an object is text, not %r; pass it after the class of its proxy" % (key,))
         self._name: str = key if self._proxy else str(target) if self._is_by_name else actor_at(target, key).name
-        self._take = take
+        self._take, self._waits = take, waits
 
     def __getattr__(self, op: str) -> Callable[..., Any]:
         if op.startswith("_"):
@@ -416,7 +428,10 @@ class Recorder:
         of_proxy = (call_of(self._proxy, op, args, named) if self._proxy
                     else by_signature(self._name, op, args, named) if self._is_by_name and method is None else None)
         op, given = of_proxy or (op, self._in_one_way(op, method if self._kind else None, args, named))
-        return self._take(Message(self._name, op, copy.deepcopy(given)), method)
+        given = copy.deepcopy(given)
+        if self._waits and self._kind and method is not None:
+            method.require_readable(*split(given), self._kind)
+        return self._take(Message(self._name, op, given), method)
 
     def _in_one_way(self, op: str, method: Optional[Method], args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         """A message has its arguments either by position or by name."""

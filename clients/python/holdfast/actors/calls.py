@@ -3,18 +3,23 @@ import functools
 import inspect
 import pickle
 from types import CoroutineType
-from typing import Any, Callable, Dict, List, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
 from ..errors import Failed, error_of
 from ..values import encoded
+from .formerly import former_names, marks_in, successors
 from .pickles import StandIn, hints_of, opened, own_error
+from .places import FIELD, ITEM, VALUE, section
+from .reading import Misfit, Reader, names_by_position
 from .rules import rules_of
-from .values import PLAIN, Convert, converts, from_call, to_call
+from .shapes import MISSING, Field, Record, field_of
+from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
 # A call has its arguments either by position or by name. Under these names, one by name has those by position, and
 # then the outcome of a request or a task.
 ARGS, RESULT, ERROR = "*args", "*result", "*error"
+UNKNOWN: Any = object()  # stands for an outcome that has not come yet, and fits any parameter
 
 
 class Mismatch(Exception):
@@ -24,18 +29,24 @@ class Mismatch(Exception):
 class Method:
     """Converts by the annotations of one method, or of the function of a task."""
 
-    def __init__(self, function: Callable[..., Any], name: str, has_self: bool = True,
-                 has_forms_of_0_3: bool = False) -> None:
-        """@param has_forms_of_0_3: then values pass as they are, except those of a continuation, which 0.3 lacked"""
-        self.has_forms_of_0_3 = has_forms_of_0_3
-        self.name, self._self = name, (None,) * has_self
+    def __init__(self, function: Callable[..., Any], name: str, kind: Any = None, formerly: Sequence[str] = ()) -> None:
+        """@param kind: the class of the method; None for a task"""
+        has_self = kind is not None
+        # Then values pass as they are, except those of a continuation, which 0.3 lacked.
+        self.has_forms_of_0_3 = has_self and rules_of(kind).has_forms_of_0_3
+        self.op, self.formerly, self._kind = name, formerly, kind
+        self.name, self._self = "%s.%s" % (kind.__name__, name) if has_self else name, (None,) * has_self
+        self._place, self._result_place = (section("operations" if has_self else "tasks", (name, *formerly), part)
+                                           for part in ("parameters", "result"))
         self.signature = inspect.signature(function)
         self._outermost = inspect.signature(function, follow_wrapped=False)  # a decorator may add arguments
+        self._is_wrapped = self._outermost.parameters.keys() != self.signature.parameters.keys()
         self._counts: Set[int] = set()  # of arguments by position that are known to fit
         hints = hints_of(function)
         self.result = hints.pop("return", Any)
         self._converts = any(map(converts, hints.values()))
         self._by_position: List[Any] = []
+        self.positional: List[str] = []  # the names of those parameters
         self._by_name: Dict[str, Any] = {}
         self._more = self._more_named = Any
         for each in list(self.signature.parameters.values())[has_self:]:
@@ -46,17 +57,43 @@ class Method:
                 self._more_named = hint
             if each.kind in (each.POSITIONAL_ONLY, each.POSITIONAL_OR_KEYWORD):
                 self._by_position.append(hint)
+                self.positional.append(each.name)
             if each.kind in (each.POSITIONAL_OR_KEYWORD, each.KEYWORD_ONLY):
                 self._by_name[each.name] = hint
+        kinds = {each.kind for each in self.signature.parameters.values()}
+        self._takes_more = inspect.Parameter.VAR_POSITIONAL in kinds
+        self.parameters = Record(function, False, lambda: self._fields(hints, hints_of(function, with_marks=True)),
+                                 inspect.Parameter.VAR_KEYWORD in kinds, self._is_wrapped)
+
+    def _fields(self, hints: Dict[str, Any], annotated: Dict[str, Any]) -> Iterator[Field]:
+        for name, each in self.signature.parameters.items():
+            if name in self.positional or name in self._by_name:
+                yield field_of(self.name, name, hints.get(name, Any), annotated.pop(name, None),
+                               MISSING if each.default is each.empty else each.default)
+        for name, hint in annotated.items():
+            if any(marks_in(hint)):
+                raise TypeError("Formerly would be ignored on '%s' of %s, which is not stored under a name; remove "
+                                "the mark" % (name, self.name))
+
+    def names_of(self, count: int) -> List[str]:
+        """What a waiting call keeps beside so many arguments by position. Empty if some of them have no name."""
+        return self.positional[:count] if count <= len(self.positional) else []
 
     def require_fit(self, args: Sequence[Any], named: Dict[str, Any]) -> None:
         """@raises TypeError: as a call with these arguments would"""
         self._outermost.bind(*self._self, *args, **named)
 
+    def require_readable(self, args: Sequence[Any], named: Dict[str, Any], kind: Any) -> None:
+        """A strict class would decline such a waiting call for ever, so the call that makes it fails instead."""
+        if rules_of(kind).is_strict:
+            try:
+                self._read(args, named, Reader(kind))
+            except Misfit as misfit:
+                raise TypeError("%s cannot take these arguments: %s" % (self.name, misfit)) from None
+
     def hint_at(self, position: int) -> Any:
         """Any if a decorator may pass other arguments than it gets."""
-        is_known = self._outermost.parameters.keys() == self.signature.parameters.keys()
-        return (self._by_position[position:] or [self._more])[0] if is_known else Any
+        return Any if self._is_wrapped else (self._by_position[position:] or [self._more])[0]
 
     def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
@@ -64,32 +101,82 @@ class Method:
         if not self._converts or self.has_forms_of_0_3:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
-        return self._each(args, named, functools.partial(to_call, can_be_pickled=can_be_pickled))
+        return self._each(args, named, functools.partial(to_call, can_be_pickled=can_be_pickled,
+                                                         needs_names=rules_of(self._kind).is_strict))
 
     def as_data(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments of a task or a continuation, as they are stored."""
         return self._each(args, named, to_call) if self._converts else (args, named)
 
-    def received(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
-        """The arguments as the method takes them. @raises Mismatch: only here"""
-        is_converted = self._converts and (ARGS in named or not self.has_forms_of_0_3)
+    def received(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
+                 names: Optional[Sequence[str]] = None) -> Arguments:
+        """The arguments as the method takes them.
+
+        @param names: of the arguments by position, in the version that has made the call
+        @raises Mismatch: only here"""
+        is_converted = ARGS in named or not self.has_forms_of_0_3
         try:
             if ARGS in named:
                 args, named = _unpacked(dict(named))
+            if names and names != self.positional[:len(args)] or len(args) > len(self.positional) or (
+                    named and not named.keys() <= self._by_name.keys()):
+                args, named = self._matched(args, named, reader, names)
             if named or len(args) not in self._counts:
                 self.require_fit(args, named)
                 if not named and len(args) <= len(self._by_position):
                     self._counts.add(len(args))
             if is_converted:
-                args, named = self._each(args, named, from_call)
+                args, named = self._read(args, named, reader)
         except Exception as error:
+            why = error if type(error) in (TypeError, ValueError, Misfit) else repr(error)
             raise Mismatch("%s cannot take these arguments: %s. It did not run; pass what its signature says"
-                           % (self.name, error if type(error) in (TypeError, ValueError) else repr(error))) from error
+                           % (self.name, why)) from error
         unknown = (named or not PLAIN.issuperset(map(type, args))) and StandIn.within((args, named))
         if unknown:
             raise Mismatch("%s cannot take an instance of %s, because the worker cannot unpickle that class. It did "
                            "not run; name the class in the annotation, or pass plain data" % (self.name, unknown))
         return args, named
+
+    def _matched(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
+                 names: Optional[Sequence[str]]) -> Arguments:
+        """Arranges the arguments of another version for this signature."""
+        if self._takes_more and len(args) > len(self.positional) and not (names and names[-1] in self._by_name):
+            return args, reader.renamed(named, self.parameters, self._place)
+        if not names or len(names) != len(args):
+            names = names_by_position(len(args), self.positional, reader, self._place)
+        if names is None or named.keys() & names:
+            return args, named  # the signature decides
+        given = reader.renamed({**dict(zip(names, args)), **named}, self.parameters, self._place)
+        for name, own in zip(list(given)[:len(args)], () if reader.rules.is_strict else self.positional):
+            if name not in self.parameters.fields and own not in given and not any(
+                    {name, own} <= node.get("properties", {}).keys() for node in reader.others_at(self._place)):
+                reader.rules.warn("%s takes the argument '%s' of a waiting call as '%s', by its position. If it was "
+                                  "renamed, mark it with holdfast.Formerly" % (self.name, name, own))
+                given[own] = given.pop(name)
+        given, leading = dict(reader.arguments(given, self.parameters, self._place)), []
+        for at, name in enumerate(self.positional):
+            default = self.parameters.fields[name].default
+            if name in self._by_name and (name not in given or at >= len(args)) or name in named or (
+                    name not in given and default is MISSING):
+                break
+            leading.append(given.pop(name, default))
+        return leading, given
+
+    def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader) -> Arguments:
+        def read(data: Any, name: Optional[str], step: str, hint: Any) -> Any:
+            field = self.parameters.fields[name] if name else None
+            place = (self._place, FIELD, field) if field else (self._place, step, 0)
+            return data if data is UNKNOWN else reader.read(data, field.hint if field else hint, place, from_call)
+
+        if self._is_wrapped:
+            try:
+                self.signature.bind(*self._self, *args, **named)
+            except TypeError:  # the decorator adds arguments, so the annotations may be those of other positions
+                return reader.rules.apply(self._each, args, named, from_call)
+        names = [*self.positional, *[None] * len(args)]
+        return ([read(each, name, ITEM, self._more) for each, name in zip(args, names)],
+                {name: read(each, name if name in self._by_name else None, VALUE, self._more_named)
+                 for name, each in named.items()})
 
     def result_sent(self, result: Any, data_only: bool) -> Any:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
@@ -97,11 +184,18 @@ class Method:
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result))
 
-    def result_of(self, data: Any) -> Any:
-        """The call has taken effect. So a result that does not fit this version of the class stays data."""
+    def result_of(self, data: Any, reader: Optional[Reader] = None) -> Any:
+        """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""
+        if self.has_forms_of_0_3 or self.result is Any or self.result in (type(data), type(None)) and (
+                self.result in PLAIN):
+            return data
+        reader = reader or Reader(self._kind, only_looks=True)
         try:
-            return data if self.has_forms_of_0_3 else from_call(data, self.result)
-        except Exception:
+            return reader.read(data, self.result, self._result_place, from_call)
+        except Misfit as misfit:
+            if reader.rules.is_strict and not self._is_wrapped:
+                raise TypeError("%s has taken effect, but this version of the class cannot read its result: %s"
+                                % (self.name, misfit)) from None
             return data
 
     def _each(self, args: Sequence[Any], named: Dict[str, Any], convert: Convert) -> Arguments:
@@ -110,15 +204,25 @@ class Method:
                 {name: convert(each, self._by_name.get(name, self._more_named)) for name, each in named.items()})
 
 
-@functools.lru_cache(maxsize=None)
-def _method(kind: Any, name: str) -> Method:
-    return Method(kind._methods[name], "%s.%s" % (kind.__name__, name),
-                  has_forms_of_0_3=rules_of(kind).has_forms_of_0_3)
+def new_method(kind: Any, name: str) -> Method:
+    return Method(kind._methods[name], name, kind, [old for old, new in renamed_methods(kind).items() if new == name])
+
+
+_method = functools.lru_cache(maxsize=None)(new_method)
+dependent_caches.append(_method)
+
+
+@cached
+def renamed_methods(kind: Any) -> Dict[str, str]:
+    """Maps former names to present ones. A method has the marks of those that it overrides, too."""
+    return successors({name: tuple(old for base in kind.__mro__ for old in former_names(vars(base).get(name)))
+                       for name in kind._methods}, kind.__name__)
 
 
 def method_of(kind: Any, name: str) -> Optional[Method]:
-    """None if there is no class, or it has no such method."""
-    return _method(kind, name) if kind is not None and name in kind._methods else None
+    """By its present or a former name. None if there is no class, or it has no such method."""
+    own = None if kind is None else name if name in kind._methods else renamed_methods(kind).get(name)
+    return None if own is None else _method(kind, own)
 
 
 def packed(args: Sequence[Any], named: Dict[str, Any]) -> Any:
@@ -131,7 +235,8 @@ def _unpacked(named: Dict[str, Any]) -> Arguments:
     if RESULT in named:
         args.append(named.pop(RESULT))
     elif ERROR in named:
-        args.append(error_in(named.pop(ERROR)))
+        error = named.pop(ERROR)
+        args.append(error if error is UNKNOWN else error_in(error))
     return args, named
 
 

@@ -46,9 +46,11 @@ def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, out
         raise TypeError("%s would get plain data in place of %s; annotate its parameter for the outcome"
                         % (method.name, _shown(outcome)))
     sent, sent_named = copy.deepcopy(method.as_data(args, named))
+    method.require_readable(sent, sent_named, actor.__class__)
+    call = {"op": op, "names": method.names_of(len(args) + takes_outcome)}
     if takes_outcome and (named or slot == ERROR) or method.has_forms_of_0_3:  # which converts only a call with ARGS
-        return {"op": op, "args": {**sent_named, ARGS: list(sent)}, "slot": slot if takes_outcome else None}
-    return {"op": op, "args": packed(sent, sent_named), "slot": len(args) if takes_outcome else None}
+        return {**call, "args": {**sent_named, ARGS: list(sent)}, "slot": slot if takes_outcome else None}
+    return {**call, "args": packed(sent, sent_named), "slot": len(args) if takes_outcome else None}
 
 
 def _takes_outcome(method: Method, args: Tuple[Any, ...], named: Dict[str, Any]) -> bool:

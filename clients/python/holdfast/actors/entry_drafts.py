@@ -8,6 +8,7 @@ from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 from ..errors import TooLarge, Unavailable
 from .entry_forms import EntryForm, is_immutable
 from .entry_pages import Fetch, Pages, Range, Stored
+from .reading import Reader
 
 MOST_CHANGES, MOST_BYTES = 100_000, 8 << 20  # of one call
 MOST_WATCHED_BYTES = 16 << 20  # of the values that it has read, and could change in place
@@ -44,12 +45,15 @@ class Draft:
 
     def _require_keys(self) -> None:
         if self._has_other_keys:
-            raise Unavailable("the stored keys of the entries %s are not of the type %s; declare them as they are, or "
-                              "clear them first" % (self.form, self.form.keys.__name__))
+            self._call.unfit = Unavailable("the stored keys of the entries %s are not of the type %s; declare them as "
+                                           "they are, or clear them first" % (self.form, self.form.keys.__name__))
+            raise self._call.unfit
 
     def write(self, key: Any, value: Any, data: Any) -> None:
         """@param data: of the value; None to remove the entry"""
         weight = self.form.weigh(key, data)
+        if data is not None and self._call.reader.rules.is_strict:
+            self.form.require_readable(key, data, self._call.reader.kind)
         with self._call:
             before = self.changes.get(key)
             more_bytes = weight - (before.weight if before else 0)
@@ -76,7 +80,11 @@ class Draft:
         if key in self._held:
             return self._held[key][0]
         stored = stored or self.pages.get(key)
-        value, data = self.form.value(stored) if stored else (None, None)
+        try:
+            value, data = self.form.value(stored, self._call.reader) if stored else (None, None)
+        except Unavailable as unfit:
+            self._call.unfit = unfit
+            raise
         if data is None:
             return value
         was = _exact(data)
@@ -140,10 +148,11 @@ def _exact(data: Any) -> bytes:
 class EntryEffects:
     """The drafts of one call. Change them inside `with`, because the method may have threads."""
 
-    def __init__(self, forms: Dict[str, EntryForm], stored: Dict[str, Dict[str, Any]], fetch: Fetch,
+    def __init__(self, forms: Dict[str, EntryForm], stored: Dict[str, Dict[str, Any]], fetch: Fetch, reader: Reader,
                  refusal: Optional[str] = None) -> None:
         """@param stored: as a turn has them; @param refusal: why nothing may be changed"""
-        self.fetch, self.refusal = fetch, refusal
+        self.fetch, self.reader, self.refusal = fetch, reader, refusal
+        self.unfit: Optional[Unavailable] = None  # why this version of the class could not read an entry
         self.loop_thread: Optional[int] = None  # that runs the method, if it is async
         self.drafts = {name: Draft(self, form, stored.get(name, {})) for name, form in forms.items()}
         self._lock = threading.RLock()

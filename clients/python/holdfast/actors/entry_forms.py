@@ -13,7 +13,9 @@ from typing import Any, Callable, NamedTuple, Optional, Tuple
 from ..errors import BadArguments, TooLarge, Unavailable
 from .entry_pages import Stored
 from .forms import PLAIN, plain_number
-from .values import Writer, from_state
+from .places import section
+from .reading import Misfit, Reader, reason
+from .values import Writer
 
 LONGEST_KEY, LARGEST_VALUE, DEEPEST_JSON = 1_024, 1 << 20, 64
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
@@ -79,7 +81,14 @@ class EntryForm(NamedTuple):
                            % (self.entry(key), DEEPEST_JSON))
         return of_key + size
 
-    def value(self, stored: Stored) -> Tuple[Any, Any]:
+    def require_readable(self, key: Any, data: Any, kind: Any) -> None:
+        """A strict class must not store what it would decline in its next call."""
+        try:
+            Reader(kind).read(data, self.values, section("entries", self.name))
+        except Misfit as misfit:
+            raise TypeError("%s cannot be stored: %s" % (self.entry(key), misfit)) from None
+
+    def value(self, stored: Stored, reader: Reader) -> Tuple[Any, Any]:
         """With its data as this class would store it; None for that if the value cannot change.
 
         @raises Unavailable: as for a state, because another version of the class may take it"""
@@ -89,14 +98,14 @@ class EntryForm(NamedTuple):
                 raise TypeError("this class has version %d" % self.version)
             if stored["version"] < self.version and self.upgrade is not None:
                 data = self.upgrade(stored["version"], copy.deepcopy(data))
-            value = from_state(data, self.values)
+            value = reader.read(data, self.values, section("entries", self.name))
             if value is None:
                 raise TypeError("it has become None")
             return value, None if is_immutable(value) else Writer().write(value, self.values)
         except Exception as error:  # whatever the class does
-            raise Unavailable("%s has version %d, and cannot be read (%s: %s); run the class that has stored it, or "
+            raise Unavailable("%s has version %d, and cannot be read (%s); run the class that has stored it, or "
                               "raise the version and convert it with Entries.upgrade_with(). It is unchanged"
-                              % (self.entry(stored["key"]), stored["version"], type(error).__name__, error)) from error
+                              % (self.entry(stored["key"]), stored["version"], reason(error))) from error
 
 
 def is_immutable(value: Any) -> bool:

@@ -43,7 +43,7 @@ def library_form(kind: Any, inner: Tuple[Any, ...], are_shared: Callable[[], boo
             return write(value, convert)
         return Form(kind, exactly, read, is_shared, True)
 
-    if kind in _PATHS or "%s.%s" % (kind.__module__, kind.__name__) in _AS_TEXT:
+    if is_text(kind):
         return form(lambda value, _: str(value), lambda data, _: kind(data))
     if kind is bytearray:
         return form(lambda value, _: bytes(value), lambda data, _: bytearray(memoryview(data)))
@@ -69,6 +69,10 @@ def library_form(kind: Any, inner: Tuple[Any, ...], are_shared: Callable[[], boo
         return Form(None, lambda value, write: _by_name(kind, value, write),
                     lambda data, read: _by_name(kind, data, read))
     return None
+
+
+def is_text(kind: Any) -> bool:
+    return kind in _PATHS or "%s.%s" % (kind.__module__, kind.__name__) in _AS_TEXT
 
 
 def mismatch(value: Any, kind: Any) -> TypeError:

@@ -23,10 +23,14 @@ from . import turns as actor_turns
 from .calls import Method, Mismatch
 from .entries import declared
 from .entry_drafts import EntryEffects
+from .formerly import former_names
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
 from .kit_loads import Load, weight
+from .kit_schemas import KitSchemas
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
+from .places import OtherSchemas
+from .reading import Reader
 from .rules import rules_of
 from .states import changed
 from .tasks import Task
@@ -76,7 +80,8 @@ class ActorKit(Generic[A]):
         self._failed: Dict[str, List[Letter]] = {}
         self._kept: Dict[str, Load] = defaultdict(Load)  # of those
         self._running: List[str] = []
-        self._tasks = KitTasks(self._deliver, self._run)
+        self._tasks = KitTasks(self._deliver, self._run, self._reader)
+        self._schemas = KitSchemas()
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
         self._delivers = False
@@ -96,10 +101,11 @@ class ActorKit(Generic[A]):
     def state(self) -> A:
         """A copy of the actor under test, to look at its attributes and its entries."""
         made = object.__new__(self._classes[self._type])
-        actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))))
+        reader = self._reader(self._name, only_looks=True)
+        actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))), reader)
         stored = self._entries[self._name].snapshot()
         known = {name: each for name, each in stored.described().items() if name in declared(type(made))}
-        actor_turns.give_entries(made, known, stored.page, "kit.state is a copy; use kit.mend()")
+        actor_turns.give_entries(made, known, stored.page, reader, "kit.state is a copy; use kit.mend()")
         return cast(A, made)
 
     def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":
@@ -109,7 +115,7 @@ class ActorKit(Generic[A]):
             raise NoSuchObject("'%s' has no state, and mending makes none; call a method first" % self._name)
         kind, (version, state) = self._classes[self._type], self._states[self._name]
         stored, before = self._entries[self._name], {"actor": self._name, "version": version, "state": state}
-        entries, changes = EntryEffects(declared(kind), stored.described(), stored.page), []
+        entries, changes = EntryEffects(declared(kind), stored.described(), stored.page, self._reader(self._name)), []
 
         def with_entries(actor: A) -> object:
             vars(actor)["_holdfast_entries"] = entries
@@ -117,9 +123,9 @@ class ActorKit(Generic[A]):
             changes.extend(entries.end(True))
             return None if changes else returned
 
-        if (mended := changed(kind, before, with_entries)) or changes:
+        if (mended := changed(kind, before, with_entries, self._other_schemas(kind))) or changes:
             try:
-                outcome = actor_turns.mended(kind, mended or copy.deepcopy(before))
+                outcome = actor_turns.mended(kind, mended or copy.deepcopy(before), self._other_schemas(kind))
             except TypeError as unfit:
                 raise BadArguments("'%s' was not changed: the mended state does not fit its class. %s"
                                    % (self._name, unfit)) from None
@@ -152,8 +158,9 @@ class ActorKit(Generic[A]):
         plays a task, which waits until it has a stub: then it gets the arguments. If it returns a
         `concurrent.futures.Future`, the attempt runs until the test completes that, or its time is over."""
         if isinstance(name, Task):
-            self._tasks.stubs[name.name] = name, answer
-            self._tasks.terms[name.name] = name.terms
+            for each in name.name, *former_names(name):
+                self._tasks.stubs[each], self._tasks.terms[each] = (name, answer), name.terms
+            self._schemas.note(name)
             self._deliver()
         elif isinstance(name, str):
             self._stubs[name] = answer
@@ -172,7 +179,7 @@ class ActorKit(Generic[A]):
         """Sends one of `failed` again, or tries it now if it waits."""
         if not failed.waits:
             self.discard(failed)
-            self._post(Letter(failed.actor, failed.message, failed.to_actor, plan=failed.plan))
+            self._post(Letter(failed.actor, failed.message, failed.to_actor, plan=failed.plan, names=failed.names))
         elif failed in self._tasks.open:
             self._tasks.open[failed] = self._now_ms
         elif failed.reminder is not None:
@@ -200,6 +207,7 @@ class ActorKit(Generic[A]):
         for kind in classes:
             actor_turns.described(kind)
             self._classes[kind._type] = kind
+            self._schemas.note(kind)
         self._tasks.restart()
         self._deliver()
         return self
@@ -233,7 +241,8 @@ class ActorKit(Generic[A]):
         due = own.pop(name)
         if every_ms := due["every_ms"]:
             at_ms = due["at_ms"] + ((self._now_ms - due["at_ms"]) // every_ms + 1) * every_ms
-            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args", "bytes")}, at_ms=at_ms)
+            own[name] = dict({part: due[part] for part in ("name", "every_ms", "op", "args", "names", "bytes")},
+                             at_ms=at_ms)
         return due
 
     def _remind(self, actor: str, name: str) -> bool:
@@ -241,7 +250,8 @@ class ActorKit(Generic[A]):
         own = self._reminders[actor]
         due = self._end_turn(actor, name)
         failures, every_ms = due.get("failures", 0), due["every_ms"]
-        letter = Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms))
+        letter = Letter(actor, Message(actor, due["op"], due["args"]), reminder=name, repeats=bool(every_ms),
+                        names=due["names"])
         if self._try(letter):
             return True
         if isinstance(letter.error, Unavailable):
@@ -257,7 +267,15 @@ class ActorKit(Generic[A]):
     def _call(self, kind: Type[Actor], call: Message, method: Optional[Method]) -> Any:
         result = self._run(_checked(kind, call, method))
         self._deliver()
-        return result if method is None else method.result_of(result)
+        return result if method is None else method.result_of(
+            result, Reader(kind, self._other_schemas(kind), only_looks=True))
+
+    def _other_schemas(self, kind: Type[Actor]) -> OtherSchemas:
+        return functools.partial(self._schemas.of, kind)
+
+    def _reader(self, actor: str, only_looks: bool = False) -> Reader:
+        kind = self._classes[actor.partition("/")[0]]
+        return Reader(kind, self._other_schemas(kind), only_looks)
 
     def _post(self, letter: Letter) -> None:
         letter.since_ms = self._now_ms
@@ -350,7 +368,8 @@ class ActorKit(Generic[A]):
         self._planned.get(letter.actor, {}).pop(letter, None)
         if letter.planned(which) and not letter.planned("dropped"):
             self._post(Letter(letter.actor, letter.continued(letter.planned(which), copy.deepcopy(outcome)),
-                              plan={"is_outcome": True, "name": letter.planned("name")}))
+                              plan={"is_outcome": True, "name": letter.planned("name")},
+                              names=letter.planned(which)["names"]))
 
     def _is_handled(self, letter: Letter) -> bool:
         """Whether its actor hears of its error."""
@@ -383,9 +402,15 @@ class ActorKit(Generic[A]):
     def _class_of(self, name: str) -> Optional[Type[Actor]]:
         return self._classes.get(name.partition("/")[0]) if "/" in name and name not in self._stubs else None
 
+    def _function(self, call: Message) -> Any:
+        """The method that the call of an actor means, by any of its names; None if there is none."""
+        reader = self._reader(call.object)
+        method = actor_turns.method_for(call.op, reader)
+        return method and reader.kind._methods[method.op]
+
     def _ask(self, question: Message) -> Any:
         kind = self._class_of(question.object)
-        if kind is not None and not actor_turns.only_reads(kind._methods.get(question.op)):
+        if kind is not None and not actor_turns.only_reads(self._function(question)):
             raise BadArguments("ask is for operations that only read; mark %s.%s @holdfast.reads, or use send"
                                % (kind.__name__, question.op))
         if question.object in self._running:
@@ -403,18 +428,21 @@ class ActorKit(Generic[A]):
             return self._stubs[name](call)
         if kind is None:
             raise NoSuchObject("the kit has no '%s'; give it the class, or use stub()" % name)
-        if letter is None and actor_turns.is_internal(kind, call.op):
+        if letter is None and (method := actor_turns.method_for(call.op, self._reader(name))) and (
+                actor_turns.is_internal(kind, method.op)):
             raise Denied("%s.%s is internal: only the messages, requests and reminders of actors can call it; call "
                          "another operation" % call[:2])
         version, state = copy.deepcopy(self._states.get(name, (0, {})))
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
-                "now_ms": self._now_ms, "data_only": True, "entries": self._entries[name].described()}
+                "now_ms": self._now_ms, "data_only": True, "entries": self._entries[name].described(),
+                "names": letter and letter.names}
         self._running.append(name)
         began = monotonic()
         try:
             outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask,
-                                      functools.partial(_checked, kind), _finish, True, self._entries[name].page)
+                                      functools.partial(_checked, kind), _finish, True, self._entries[name].page,
+                                      self._other_schemas(kind))
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None
@@ -430,17 +458,18 @@ class ActorKit(Generic[A]):
         if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
             raise refusal
         if outcome.effects is not None and self._has_effect(name, outcome.effects):
-            if actor_turns.only_reads(kind._methods.get(call.op)) and not (letter and letter.reminder):
+            if actor_turns.only_reads(self._function(call)) and not (letter and letter.reminder):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])
             self._check(name, outcome.effects, outcome.messages)
             self._add_change(name, outcome.effects, outcome.messages)
             self._require_room(name, outcome, letter)
             for message in outcome.messages if call.op != actor_turns.REFUSED else ():
                 target = self._class_of(message.object)
-                if target and message.op not in target._methods and not hasattr(ObjectOperations, message.op):
+                if target and self._function(message) is None and not hasattr(ObjectOperations, message.op):
                     raise (Unavailable if letter else NoSuchOperation)(
                         "%s.%s had no effect: it sends '%s' to %s, whose class has no such method; check the name"
                         % (name, call.op, message.op, message.object))
+            self._schemas.note(*outcome.tasks)
             self._commit(name, outcome.effects, outcome.messages)
         return result
 
@@ -543,8 +572,9 @@ class ActorKit(Generic[A]):
         if effects["deleted"] or effects.get("cancelled_tasks"):
             self._drop(name, effects["deleted"], set(effects.get("cancelled_tasks", ())))
         requests = {each.get("message"): each for each in effects.get("plans", ())}
+        names = dict(enumerate(effects.get("names", ())))
         for at, (message, to_actor) in enumerate(zip(messages, effects["to_actors"])):
-            self._post(Letter(name, message, to_actor, plan=requests.get(at)))
+            self._post(Letter(name, message, to_actor, plan=requests.get(at), names=names.get(at)))
         for plan in effects.get("plans", ()):
             if task := plan.get("task"):
                 self._tasks_made += 1
@@ -552,7 +582,7 @@ class ActorKit(Generic[A]):
                 plan = dict(plan, id=str(uuid3(NAMESPACE_OID, "%s#%d" % (name, self._tasks_made))),
                             name=None if plan["dropped"] else task["name"])
                 self._post(Letter(name, Message("%s.%s" % (name.partition("/")[0], task["function"]), "run",
-                                                task["args"]), False, plan=plan))
+                                                task["args"]), False, plan=plan, names=task["names"]))
 
     def _drop(self, actor: str, is_deleted: bool, names: Set[str]) -> None:
         """No continuation of these runs. A task ends if it is cancelled by its name."""

@@ -15,12 +15,15 @@ from ..errors import Unavailable, Unknown
 from . import Message, split
 from .calls import Mismatch
 from .letters import Letter
+from .reading import Reader
 from .tasks import Channel, Task, attempting, is_final, named_pause_ms, result_sent
+from .turns import task_for
 
 End = Tuple[Letter, Any]  # a task, and its result unless it has an error
 
 
 class _Running(NamedTuple):
+    task: Task[Any, Any]
     outcome: "Future[Any]"
     channel: Channel
     timeout_ms: int
@@ -30,10 +33,12 @@ class _Running(NamedTuple):
 class KitTasks:
     """The tasks that have not ended. `Letter.times` counts their failed attempts."""
 
-    def __init__(self, wake: Callable[[], None], deliver: Callable[[Message, Letter], Any]) -> None:
+    def __init__(self, wake: Callable[[], None], deliver: Callable[[Message, Letter], Any],
+                 reader: Callable[[str], Reader]) -> None:
         """
         @param wake: hears that the test has completed a Future of a stub, or has made a report
         @param deliver: runs a report
+        @param reader: makes one for the name of an actor
         """
         self.stubs: Dict[str, Tuple[Task[Any, Any], Callable[..., Any]]] = {}
         self.terms: Dict[str, Dict[str, int]] = {}  # by function: those of the latest version that the kit has seen
@@ -42,7 +47,7 @@ class KitTasks:
         self._running: Dict[Letter, _Running] = {}
         self._begun = 0
         self._turns: Dict[str, int] = {}  # by actor: that count at its latest attempt
-        self._wake, self._deliver = wake, deliver
+        self._wake, self._deliver, self._reader = wake, deliver, reader
 
     def remove(self, letter: Letter) -> None:
         del self.open[letter]
@@ -69,10 +74,11 @@ class KitTasks:
         for letter in self._in_turns(now_ms):
             channel = Channel(self._wake)
             if (begun := self._begin(letter, places[letter.message.object], channel)) is not None:
+                task, outcome = begun
                 self._turns[letter.actor] = self._begun = self._begun + 1
                 timeout_ms = self.terms[letter.planned("task")["function"]]["timeout_ms"]
-                self._running[letter] = _Running(begun, channel, timeout_ms, now_ms + timeout_ms)
-                begun.add_done_callback(functools.partial(self._completed, channel))
+                self._running[letter] = _Running(task, outcome, channel, timeout_ms, now_ms + timeout_ms)
+                outcome.add_done_callback(functools.partial(self._completed, channel))
                 ended += self._look(letter, now_ms)
                 places[letter.message.object] += letter in self._running
         return ended
@@ -113,18 +119,19 @@ class KitTasks:
             return []
         return self._settle(letter, attempt, now_ms)
 
-    def _begin(self, letter: Letter, running: int, channel: Channel) -> "Optional[Future[Any]]":
+    def _begin(self, letter: Letter, running: int, channel: Channel) -> "Optional[Tuple[Task[Any, Any], Future[Any]]]":
         """None if it has to wait."""
         name = letter.planned("task")["function"]
-        if name not in self.stubs:
+        reader = self._reader(letter.actor)
+        if (found := task_for(name, self.stubs, reader)) is None:
             letter.error = Unavailable("the kit has no code for the task '%s'; give it some, with kit.stub(%s, "
                                        "function)" % (name, name))
             return None
-        task, stub = self.stubs[name]
+        task, stub = found
         if running >= task.at_once:
             return None
         try:
-            args, named = task.method.received(*split(copy.deepcopy(letter.message.args)))
+            args, named = task.method.received(*split(copy.deepcopy(letter.message.args)), reader, letter.names)
         except Mismatch as unfit:
             letter.error = Unavailable(str(unfit))
             return None
@@ -137,11 +144,11 @@ class KitTasks:
                 result = stub(*args, **named)
                 result = awaited(result) if inspect.iscoroutine(result) else result
             if isinstance(result, Future):
-                return result
+                return task, result
             done.set_result(result)
         except Exception as error:
             done.set_exception(error)
-        return done
+        return task, done
 
     def _settle(self, letter: Letter, attempt: _Running, now_ms: int) -> List[End]:
         try:
@@ -149,8 +156,7 @@ class KitTasks:
                 raise Unknown("%s.%s has not ended within %d ms, its time limit, and may still take effect; check "
                               "what it calls, or raise the limit" % (*letter.message[:2], attempt.timeout_ms))
             result = attempt.outcome.result()
-            task = self.stubs[letter.planned("task")["function"]][0]
-            result = result_sent(task, result) if letter.wants_result() else None
+            result = result_sent(attempt.task, result) if letter.wants_result() else None
         except Exception as error:
             return self._failed(letter, error, now_ms, not is_final(error), named_pause_ms(error))
         letter.error = None

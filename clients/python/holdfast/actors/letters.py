@@ -1,7 +1,7 @@
 """What the test kit keeps of a message, a request, a task or a reminder."""
 import traceback
 from dataclasses import dataclass
-from typing import Any, Dict, Optional
+from typing import Any, Dict, List, Optional
 
 from . import Message
 from .kit_loads import Load
@@ -24,6 +24,7 @@ class Letter:
     about: Optional["Letter"] = None  # the one that has failed, if this calls refused()
     plan: Optional[Dict[str, Any]] = None  # of a request, a task, or the outcome of one. Its retry has the same
     load: Load = Load()  # what it counts for in the outbox, or among the failed messages
+    names: Optional[List[str]] = None  # of its arguments by position
 
     @property
     def stack(self) -> str:

@@ -106,14 +106,15 @@ def _without_constructor(kind: Any) -> Any:
     return type("Maker", (), {"__new__": lambda _, *args: kind.__new__(kind, *args)})
 
 
-def hints_of(method: Any) -> Dict[str, Any]:
+def hints_of(method: Any, with_marks: bool = False) -> Dict[str, Any]:
     """Its annotations, without those that only a type checker can resolve."""
     function, hints = inspect.unwrap(method), {}
     for name, hint in getattr(function, "__annotations__", {}).items():
         try:
             one = type("One", (), {"__annotations__": {name: hint}})
-            resolved = typing.get_type_hints(one, getattr(function, "__globals__", {}))[name]
-            hash(resolved)
+            resolved = typing.get_type_hints(one, getattr(function, "__globals__", {}), None, with_marks)[name]
+            if not with_marks:
+                hash(resolved)
             hints[name] = resolved
         except Exception:  # an annotation may be any expression
             pass

@@ -6,23 +6,32 @@ import decimal
 import enum
 import inspect
 import uuid
-from typing import Any, Callable, Dict, Mapping, Optional
+from typing import Any, Callable, Dict, Mapping, Optional, Tuple
 
 from . import turns
+from .places import OtherSchemas
+from .reading import Reader
 from .values import Writer, attributes
 
 _COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
 
 
-def instance(kind: Any, stored: Mapping[str, Any]) -> Any:
+def instance(kind: Any, stored: Mapping[str, Any], other_schemas: OtherSchemas = tuple) -> Any:
     """A copy of the actor, of which no method runs. @raises TypeError: if the class cannot take the state"""
+    return loaded(Reader(kind, other_schemas, only_looks=True), stored)[0]
+
+
+def loaded(reader: Reader, stored: Mapping[str, Any]) -> Tuple[Any, Dict[str, Any]]:
+    """A copy of the actor, and its state as the class would store it."""
+    kind = reader.kind
     made = object.__new__(kind)
     try:
-        turns.load(made, stored["version"], copy.deepcopy(stored["state"]))  # upgrade() may change it
+        state = turns.load(made, stored["version"], copy.deepcopy(stored["state"]), reader)  # upgrade() may change it
     except turns.Unfit as unfit:
-        raise TypeError("'%s' needs %s; pass \"%s\" in place of the class to get its state as it is stored"
-                        % (stored["actor"], unfit, kind._type)) from unfit
-    return made
+        raise TypeError("'%s' needs %s; pass \"%s\" in place of the class to get its state as it is stored, or "
+                        "convert the states with 'holdfast migrate %s/'"
+                        % (stored["actor"], unfit, kind._type, kind._type)) from unfit
+    return made, state
 
 
 def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
@@ -35,10 +44,12 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
     return Writer().write(value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
 
 
-def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object]) -> Optional[Dict[str, Any]]:
+def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object],
+            other_schemas: OtherSchemas = tuple) -> Optional[Dict[str, Any]]:
     """The state and its version after the function has changed it in place; None if it is the same."""
-    state = stored["state"] if kind is None else instance(kind, stored)
-    data: Callable[[Any], Any] = (lambda same: same) if kind is None else turns.state_of
+    state, whole = (stored["state"], {}) if kind is None else loaded(Reader(kind, other_schemas), stored)
+    data: Callable[[Any], Any] = (lambda same: same) if kind is None else (
+        lambda actor: {**whole, **turns.state_of(actor)})
     before = repr(data(state))  # in which 1, 1.0 and True differ
     returned = change(state)
     if inspect.iscoroutine(returned):

@@ -10,7 +10,9 @@ from ..outages import tell
 from .calls import Mismatch
 from .failure_log import FailureLog
 from .links import REFUSALS, Link, described_error, worker
+from .reading import Reader
 from .tasks import MOST_AT_ONCE, Channel, Task, attempting, is_final, named_pause_ms, result_sent
+from .turns import by_any_name
 
 THREAD = "tasks"  # the pool hands out attempts only under this name
 FINAL = "final:"  # before the type of an error after which the host does not try again
@@ -33,8 +35,9 @@ class TaskRunner:
     """One connection takes all attempts, and one hands in reports and answers. A plain function gets a thread."""
 
     def __init__(self, name: str, tasks: Dict[str, Task[Any, Any]],
-                 connect: Callable[[], ContextManager[Link]]) -> None:
-        self.tasks = tasks
+                 connect: Callable[[], ContextManager[Link]], reader: Callable[[str], Reader]) -> None:
+        """@param reader: makes one for a type of actors"""
+        self.tasks, self._reader = by_any_name(tasks.values()), reader
         self._name, self._connect = name, connect
         self._lock = threading.Lock()
         self._open: Dict[int, _Attempt] = {}  # the host waits for their answers
@@ -79,7 +82,8 @@ class TaskRunner:
             return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
                                                 "calls a timeout, and restart %s)" % (late, self._name)})
         try:
-            args, named = task.method.received(*link.arguments(given))
+            args, named = task.method.received(*link.arguments(given), self._reader(attempt.turn["type"]),
+                                               attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
             why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)
             return self._end(attempt, {"lacks": "code that can read these arguments (%s)" % why})

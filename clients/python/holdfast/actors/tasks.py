@@ -16,6 +16,7 @@ from ..times import Span, in_ms, interval_ms
 from ..values import encoded
 from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
+from .formerly import former_names
 
 if sys.version_info >= (3, 10):
     from typing import ParamSpec
@@ -181,7 +182,7 @@ class Task(Generic[W, R]):
     @functools.cached_property
     def method(self) -> Method:
         """Not before its first use, because annotations may name classes that are defined later."""
-        return Method(self.function, self.name, has_self=False)
+        return Method(self.function, self.name, formerly=former_names(self))
 
 
 @overload

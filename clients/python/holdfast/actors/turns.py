@@ -1,24 +1,29 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
 import inspect
 import threading
-from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type
+from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type, TypeVar
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
 from . import Actor, Effects, Message, Take, is_marked_internal, split
-from .calls import Method, Mismatch, error_in as error_in, method_of
+from .calls import Method, Mismatch, error_in as error_in, method_of, renamed_methods
 from .context import entered
 from .entries import declared
 from .entry_drafts import EntryEffects
 from .entry_pages import Fetch
+from .formerly import former_names, successors
 from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
 from .late import Remains
-from .outlines import outline, require_fit
+from .places import OtherSchemas, section
+from .reading import Reader, reason
 from .rules import rules_of
-from .state_forms import exact, restore, state_of as state_of, written
+from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
+from .state_forms import exact, require_readable, restore, state_of as state_of, written
 from .tasks import Task
-from .values import cached
+from .values import attributes, cached
+from .version_marks import check_marks
 
+T = TypeVar("T")
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
 MEND = "$mend"  # the one by which it has a mended state checked
 # No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
@@ -35,21 +40,58 @@ class Outcome(NamedTuple):
     result: Any
     effects: Optional[Dict[str, Any]]
     messages: List[Message]
+    tasks: Sequence[Task[Any, Any]] = ()  # the functions of its plans
 
 
 def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[str, Any]:
     """The class as a host takes it. @raises TypeError: if it has no type, or its defaults cannot be stored"""
     actor_at(kind, "")
     declared(kind)
-    _initial(kind)
-    methods = {name: {"doc": _summary(method), "reads": only_reads(method)} for name, method in kind._methods.items()
+    check_marks(kind)
+    require_readable(kind, _initial(kind), {})
+    tasks = list(tasks)
+    schema = schema_of(kind, tasks)
+    if not (is_sent := is_within_limits(schema)):
+        rules_of(kind).warn("its schema has more than %d bytes or %d levels, so hosts and other versions do not learn "
+                            "its defaults and former names. Use smaller defaults" % (MOST_BYTES, DEEPEST),
+                            if_strict="the same applies")
+    renamed = renamed_methods(kind)
+    operations = {**kind._methods, **{old: kind._methods[name] for old, name in renamed.items()}}
+    methods = {name: {"doc": "The former name of %s." % renamed[name] if name in renamed else _summary(method),
+                      "reads": only_reads(method)} for name, method in operations.items()
                if not is_internal(kind, name)}
     return {"doc": _summary(kind), "methods": methods,
             "rules": {"handles_refusals": handles_refusals(kind), "time_limit_ms": kind._holdfast_limit_ms,
-                      "internal": [name for name in kind._methods if name not in methods],
-                      "tasks": {each.name: each.at_once for each in tasks},
+                      "internal": [name for name in operations if name not in methods],
+                      "tasks": {name: each.at_once for name, each in by_any_name(tasks).items()},
                       "changes_to": kind._holdfast_changes_to,
-                      "state": {"version": kind._version, "components": outline(kind)}}}
+                      "state": {"version": kind._version, "components": outline_of(schema)},
+                      **({"schema": schema} if is_sent else {})}}
+
+
+def by_any_name(tasks: Iterable[Task[Any, Any]]) -> Dict[str, Task[Any, Any]]:
+    """The tasks by their present and their former names."""
+    own = {each.name: each for each in tasks}
+    renamed = successors({name: former_names(each) for name, each in own.items()}, "the tasks")
+    return {**own, **{old: own[name] for old, name in renamed.items()}}
+
+
+def task_for(name: str, tasks: Dict[str, T], reader: Reader) -> Optional[T]:
+    """As method_for. @param tasks: by any of their names"""
+    if name in tasks:
+        return tasks[name]
+    return next((tasks[old] for other in reader.others_at(section("tasks", name))
+                 for old in other.get("x-formerly", ()) if old in tasks), None)
+
+
+def method_for(name: str, reader: Reader) -> Optional[Method]:
+    """The method that a call means, also if only a later version has this name and marks it as renamed."""
+    method = method_of(reader.kind, name)
+    for other in reader.others_at(section("operations", name)) if method is None and name != REFUSED else ():
+        for old in other.get("x-formerly", ()):
+            if other.get("x-internal") or not is_internal(reader.kind, old):  # else a client could reach it
+                method = method or method_of(reader.kind, old)
+    return method
 
 
 def handles_refusals(kind: Type[Actor]) -> bool:
@@ -61,6 +103,7 @@ def only_reads(method: Any) -> bool:
 
 
 def is_internal(kind: Type[Actor], name: str) -> bool:
+    name = renamed_methods(kind).get(name, name)
     return name in kind._methods and is_marked_internal(kind, name)
 
 
@@ -74,14 +117,17 @@ def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> M
 
 def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dict[str, Any],
         ask: Callable[[Message], Any], sent: Take, finish: Callable[[Coroutine[Any, Any, Any], Effects], Any],
-        is_test: bool = False, fetch: Optional[Fetch] = None) -> Outcome:
-    """Raises Unfit or Mismatch before the method begins, or what that raises.
+        is_test: bool = False, fetch: Optional[Fetch] = None, other_schemas: OtherSchemas = tuple) -> Outcome:
+    """Raises Unfit or Mismatch if this version of the class declines the call, or else what the method raises.
 
     @param finish: runs an async method to its end
-    @param fetch: reads the entries that the turn names"""
+    @param fetch: reads the entries that the turn names
+    @param other_schemas: see Reader"""
     if turn["method"] == MEND:
-        return mended(kind, turn)
-    name, method = turn["method"], method_of(kind, turn["method"])
+        return mended(kind, turn, other_schemas)
+    reader = Reader(kind, other_schemas)
+    method = method_for(turn["method"], reader)
+    name = turn["method"] if method is None else method.op
     if name == REFUSED:
         name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
     elif method is None:
@@ -91,12 +137,13 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         raise TypeError("the factory of %s must return a new instance of that class each time" % kind.__name__)
     effects = actor._effects = Effects(turn, ask, sent)
     given = None if turn["version"] else members_of(actor)
-    before = load(actor, turn["version"], turn["state"])
+    before = load(actor, turn["version"], turn["state"], reader)
+    unknown = unknown_in(kind, before)
     stored = turn.get("entries") or {}
-    entries = give_entries(actor, stored, fetch, "%s() is marked reads; remove the mark" % name
+    entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
                            if only_reads(kind._methods.get(name)) else None)
     if method is not None:
-        args, named = rules_of(kind).apply(method.received, args, named)
+        args, named = method.received(args, named, reader, turn.get("names"))
     shared = watch_of(kind)
     is_thorough = shared.is_thorough(name) or is_test
     own = InstanceWatch(actor, is_thorough)
@@ -110,7 +157,14 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
             if inspect.iscoroutine(result):
                 result = finish(result if entries is None else _on_loop(result, entries), effects)
         effects.end()
+        if entries is not None and entries.unfit is not None:
+            reader.rules.doubt(entries.unfit, "%s() has caught the error of an entry that it cannot read, so no other "
+                               "version of the class gets the call. Let that error pass" % name)
         changes = [] if entries is None else entries.end(True)
+    except Exception:
+        if entries is not None and entries.unfit is not None:
+            raise Unfit("code that can read its entries (%s)" % entries.unfit) from entries.unfit
+        raise
     finally:
         effects.end()
         if entries is not None:
@@ -136,7 +190,11 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         before = {}  # the call has seen such a default, so the next one must get the same
     after = written(kind, remains.values)
     remains.follow(after)
+    if unknown and not effects.deleted:
+        after = {**after, **unknown}
     state = _changed(kind, after, effects.blank if effects.deleted else before)
+    if state is not None:
+        require_readable(kind, state, before)
     if changes and state is None and (effects.deleted or turn["version"] != kind._version):
         state = after  # which says for the entries, too, which class is too old
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
@@ -148,11 +206,12 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     of_entries = {"entries": changes} if changes or stored else {}
     return Outcome(result, {"deleted": effects.deleted, "version": kind._version, "state": state,
                             "reminders": list(effects.reminders.values()), "cancelled": cancelled,
+                            **({"names": effects.names} if any(effects.names) else {}),
                             "to_actors": [to_actor for _, to_actor in effects.messages], **planned, **of_entries},
-                   [message for message, _ in effects.messages])
+                   [message for message, _ in effects.messages], effects.tasks)
 
 
-def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any,
+def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any, reader: Reader,
                  refusal: Optional[str]) -> Optional[EntryEffects]:
     """None if its class declares none. @raises Unfit: if it lacks some, which under a new name would seem to be gone"""
     forms = declared(type(actor))
@@ -162,7 +221,7 @@ def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any,
                         "version" % (actor._type, name, each["size"]))
     if not forms:
         return None
-    entries = vars(actor)["_holdfast_entries"] = EntryEffects(forms, stored, fetch, refusal)
+    entries = vars(actor)["_holdfast_entries"] = EntryEffects(forms, stored, fetch, reader, refusal)
     return entries
 
 
@@ -171,39 +230,46 @@ async def _on_loop(method: Coroutine[Any, Any, Any], entries: EntryEffects) -> A
     return await method
 
 
-def mended(kind: Type[Actor], turn: Dict[str, Any]) -> Outcome:
+def mended(kind: Type[Actor], turn: Dict[str, Any], other_schemas: OtherSchemas = tuple) -> Outcome:
     """The state as the class stores it. @raises TypeError: if it does not fit"""
     actor = object.__new__(kind)
     try:
-        state = load(actor, turn["version"], turn["state"])
+        state = load(actor, turn["version"], turn["state"], Reader(kind, other_schemas, is_edit=True))
     except Unfit as unfit:
         raise TypeError(str(unfit.__cause__)) from None
-    require_fit(actor)
     return Outcome(None, {"deleted": False, "version": kind._version, "state": state, "reminders": [], "cancelled": [],
                           "to_actors": []}, [])
 
 
 def _as_written(message: Message) -> Message:
     """With the arguments that the sender has given, if its target's class can still take them."""
-    method = method_of(class_at(message.object), message.op)
+    kind = class_at(message.object)
+    method = method_of(kind, message.op)
     try:
-        args, named = split(message.args) if method is None else method.received(*split(message.args))
+        args, named = split(message.args) if method is None else method.received(*split(message.args), Reader(kind))
     except Mismatch:
         return message
     return message._replace(args=named or list(args))
 
 
-def load(actor: Actor, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
-    """Gives the actor a stored state. @return the same in the form of its own version"""
+def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Reader] = None) -> Dict[str, Any]:
+    """Gives the actor a stored state. @return the same in the form of its own version, with its unknown components"""
     declared(type(actor))
     try:
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)
-        restore(actor, actor.upgrade(version, state) if 0 < version < actor._version else state)
-        return state_of(actor)
+        is_old = 0 < version < actor._version
+        unknown = restore(actor, actor.upgrade(version, state) if is_old else state, reader, is_old)
+        return {**state_of(actor), **unknown}
     except Exception as error:  # whatever upgrade() does
-        raise Unfit("a class of %s that can take its state of version %d (%s: %s)"
-                    % (actor._type, version, type(error).__name__, error)) from error
+        raise Unfit("a class of %s that can take its state of version %d (%s)"
+                    % (actor._type, version, reason(error))) from error
+
+
+def unknown_in(kind: Type[Actor], state: Dict[str, Any]) -> Dict[str, Any]:
+    """The components of a loaded state that only another version knows."""
+    known = attributes(kind)
+    return {name: each for name, each in state.items() if name not in known}
 
 
 def _initial(kind: Type[Actor]) -> Dict[str, Any]:

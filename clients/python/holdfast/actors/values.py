@@ -1,7 +1,9 @@
 """Converts between the values of a program and plain data, which every client can read and which names no code.
 
-Annotations say what the data becomes again. States, arguments and results all go through `_form_of`."""
+Annotations say what the data becomes again. States, arguments and results all go through `_form_of`. Data that
+another version may have written goes through `reading` first."""
 import collections.abc
+import contextvars
 import copy
 import dataclasses
 import datetime
@@ -15,6 +17,7 @@ import uuid
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVar
 
 from ..outages import tell
+from .formerly import QUALIFIERS
 from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, lost, mismatch, plain_number
 from .forms import registered, registered_form
 from .models import model_form
@@ -24,14 +27,15 @@ from .rules import doubt
 T = TypeVar("T")
 DEEPEST = 30
 COLLECTIONS = (list, tuple, set, frozenset)
-_UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
+UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
 _MICROSECOND = datetime.timedelta(microseconds=1)
-_QUALIFIERS = ("Final", "Required", "NotRequired", "ReadOnly")
 _SETS: Dict[Any, Any] = {set: set, frozenset: frozenset, collections.abc.Set: set, collections.abc.MutableSet: set}
 _DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
 _SCALARS = (decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, datetime.time, datetime.timedelta)
 _warned: Set[Any] = set()  # annotations
 TAG = "__type__"  # says which member of a union a value is
+must_fit = contextvars.ContextVar("holdfast must fit", default=False)  # then no data stays plain in place of a class
+dependent_caches: List[Any] = []  # of other modules, which register_conversion outdates
 
 
 def cached(function: Callable[[Any], T]) -> Callable[[Any], T]:
@@ -47,7 +51,7 @@ def register_conversion(kind: Type[T], to_data: Callable[[T], Any], from_data: C
         raise TypeError("register_conversion takes a class that is not plain data, and two functions; not %r"
                         % ((kind, to_data, from_data),))
     registered[kind] = registered_form(kind, to_data, from_data)
-    for each in _meaning, converts, _ignored:
+    for each in _meaning, converts, _ignored, _plain_attributes, *dependent_caches:
         each.cache_clear()  # type: ignore[union-attr]
 
 
@@ -57,7 +61,7 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
         return registered[hint]
     if type(hint).__name__ == "TypeAliasType":  # which may contain itself, so it is resolved only for a value
         def hand_on(value: Any, convert: Convert) -> Any:
-            return convert(value, _aliased(hint))
+            return convert(value, aliased(hint))
         return Form(None, hand_on, hand_on, load=hand_on)
     if hint is decimal.Decimal or hint is uuid.UUID:
         return Form(hint, lambda value, _: str(value), lambda data, _: hint(str(data)), True)
@@ -67,7 +71,7 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
     if hint is datetime.timedelta:
         return Form(hint, lambda span, _: span // _MICROSECOND, lambda count, _: count * _MICROSECOND, True)
     if isinstance(hint, enum.EnumMeta):
-        return Form(hint, value_of, lambda data, _: _member(hint, data))
+        return Form(hint, value_of, lambda data, _: member_of(hint, data))
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
         return Form(hint, fields_of, lambda data, read: fill(object.__new__(hint), data, read))
     if not isinstance(hint, type):
@@ -75,7 +79,7 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
     return model_form(hint) or library_form(hint, inner, lambda: all(map(is_shared, inner)))
 
 
-def _aliased(alias: Any) -> Any:
+def aliased(alias: Any) -> Any:
     try:
         return alias.__value__
     except NameError:  # only a type checker knows it
@@ -89,14 +93,19 @@ def is_shared(hint: Any) -> bool:
     return not converts(hint) or (all(map(is_shared, inner)) if form is None else form.is_shared)
 
 
+def substituted(arguments: Dict[Any, Any], hint: Any) -> Any:
+    """An annotation in a generic class, with the arguments in place of its variables."""
+    if not arguments:
+        return hint
+    variables = typing.get_origin(hint) and getattr(hint, "__parameters__", ())
+    return hint[tuple(arguments.get(each, each) for each in variables)] if variables else arguments.get(hint, hint)
+
+
 def _bound(form: Form, arguments: Dict[Any, Any]) -> Form:
     """For a generic class, whose annotations have variables."""
-    def filled(hint: Any) -> Any:
-        variables = typing.get_origin(hint) and getattr(hint, "__parameters__", ())
-        return hint[tuple(arguments.get(each, each) for each in variables)] if variables else arguments.get(hint, hint)
-
     def bound(step: Any) -> Any:
-        return step and (lambda value, convert: step(value, lambda part, hint: convert(part, filled(hint))))
+        return step and (lambda value, convert: step(
+            value, lambda part, hint: convert(part, substituted(arguments, hint))))
     return form._replace(write=bound(form.write), read=bound(form.read), load=bound(form.load))
 
 
@@ -107,11 +116,11 @@ def _meaning(hint: Any) -> Tuple[Optional[Form], Any, Tuple[Any, ...]]:
     outer = typing.get_origin(hint) or hint
     if hasattr(outer, "__supertype__"):  # a NewType
         return _meaning(outer.__supertype__)
-    if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in _QUALIFIERS):
+    if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in QUALIFIERS):
         return _meaning(inner[0])
     if outer is typing.Literal and len(set(map(type, inner))) == 1 and isinstance(inner[0], enum.Enum):
         return _meaning(type(inner[0]))
-    if outer in _UNIONS:
+    if outer in UNIONS:
         others = [each for each in inner if each is not type(None)]
         if len(others) == 1 or not any(map(converts, others)):
             return _meaning(others[0] if len(others) == 1 else Any)
@@ -137,7 +146,7 @@ def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
 
     @return the annotations that its items had then; None if the data must fit"""
     inner, origin = tuple(each for each in typing.get_args(hint) if each is not Ellipsis), typing.get_origin(hint)
-    if origin in _UNIONS:
+    if origin in UNIONS:
         others = [each for each in inner if each is not type(None)]
         if len(others) == 1:
             return _ignored(others[0])
@@ -167,6 +176,12 @@ def attributes(kind: Any) -> Dict[str, Any]:
             if not name.startswith("_") and (typing.get_origin(hint) or hint) is not typing.ClassVar}
 
 
+@cached
+def _plain_attributes(kind: Any) -> Set[str]:
+    """Those under which a plain value needs no conversion. Most are, so skipping them makes loading much faster."""
+    return {name for name, hint in attributes(kind).items() if _meaning(hint)[1] in PLAIN}
+
+
 def is_entries(hint: Any) -> bool:
     outer = typing.get_origin(hint) or hint
     return isinstance(outer, type) and "_holdfast_is_entries" in vars(outer)
@@ -175,9 +190,9 @@ def is_entries(hint: Any) -> bool:
 class Writer:
     """Makes data of the parts of one state, or of one value in a call."""
 
-    def __init__(self, is_call: bool = False) -> None:
-        self._is_call, self._depth = is_call, 0
-        self.has_registered = False  # whether it has written an instance of such a class
+    def __init__(self, is_call: bool = False, needs_names: bool = False) -> None:
+        self._is_call, self._needs_names, self._depth = is_call, needs_names, 0
+        self.needs_data = False  # whether it has written an instance that must not travel as a pickle
 
     def write(self, value: Any, hint: Any) -> Any:
         """@raises TypeError: if the data would not become the same value again"""
@@ -185,7 +200,7 @@ class Writer:
             return self._written(value, hint)
         except TypeError as error:
             inner = _ignored(hint)
-            if inner is None or not _is_data(value):
+            if inner is None or not is_data(value):
                 raise
             try:
                 return self._plain(value, None, inner)
@@ -206,11 +221,12 @@ class Writer:
         try:
             if form is None:
                 return self._plain(value, outer, inner)
-            if form.kind in registered and _is_data(value):
+            if form.kind in registered and is_data(value):
                 return _readable(self._plain(value, outer, inner), hint, outer)
             if not (isinstance(value, form.kind) if form.is_lenient else value.__class__ == form.kind):
                 raise mismatch(value, form.kind)
-            self.has_registered = self.has_registered or form.kind in registered
+            self.needs_data = self.needs_data or form.kind in registered or self._needs_names and (
+                isinstance(value, tuple) or not hasattr(value, "__dict__"))
             data = form.write(value, self.write)
         finally:
             self._depth -= 1
@@ -219,7 +235,7 @@ class Writer:
         return data
 
     def _plain(self, value: Any, outer: Any, inner: Tuple[Any, ...]) -> Any:
-        if not _is_data(value := plain_number(value)):
+        if not is_data(value := plain_number(value)):
             raise TypeError("it has a %s; use plain data, or name the class in the annotation. For a class that is no "
                             "dataclass, enum or model, see holdfast.register_conversion" % type(value).__name__)
         data = value if type(value) in PLAIN else _each(value, inner, self.write)
@@ -229,7 +245,7 @@ class Writer:
         return data
 
 
-def _is_data(value: Any) -> bool:
+def is_data(value: Any) -> bool:
     """Whatever its items are."""
     return type(value) in PLAIN or type(value) is dict or type(value) in COLLECTIONS
 
@@ -248,7 +264,7 @@ def _without_numpy(value: Any, depth: int = 0) -> Any:
     """Other languages cannot read its numbers."""
     if depth > DEEPEST:
         raise TypeError("it contains itself, or is nested more than %d deep" % DEEPEST)
-    if type(value) in PLAIN or not _is_data(value):
+    if type(value) in PLAIN or not is_data(value):
         return plain_number(value)
     return _each(value, (Any,), lambda item, _: _without_numpy(item, depth + 1))
 
@@ -258,7 +274,7 @@ class _Union:
     its class, because two may have the same fields."""
 
     def __init__(self, members: List[Any]) -> None:
-        self._members = [(getattr(_meaning(each)[1], "__name__", ""), each) for each in members]
+        self._members = [(tag_of(each), each) for each in members]
         self._names = " | ".join(name for name, _ in self._members)
 
     def write(self, value: Any, write: Convert) -> Any:
@@ -291,10 +307,10 @@ class _Union:
 
     def read(self, data: Any, read: Convert, is_stored: bool = False) -> Any:
         """Other languages may leave out the name, and so has a state from before its annotation became a union."""
-        as_member: Convert = functools.partial(_loaded, is_exact=not _is_tagged(data)) if is_stored else _received
-        if _is_tagged(data):
+        as_member: Convert = functools.partial(_loaded, is_exact=not is_tagged(data)) if is_stored else _received
+        if is_tagged(data):
             return as_member(data["value"], self._named(data[TAG]))
-        if not _is_data(data) and not isinstance(data, StandIn):
+        if not is_data(data) and not isinstance(data, StandIn):
             return read(data, next((each for _, each in self._members if _meaning(each)[1] is type(data)), Any))
         if any(not converts(each) and _is_of(data, each) for _, each in self._members):
             return read(data, Any)
@@ -303,13 +319,17 @@ class _Union:
             return read(data, Any)
         if len(fits) == 1:
             return fits.popitem()[1]
-        if not fits and (is_stored or type(data) is not dict):
+        if not fits and (is_stored or type(data) is not dict) and not must_fit.get():
             return read(data, Any)
         raise TypeError('the %s fits %s of %s; write it as {"%s": NAME, "value": …}'
                         % (type(data).__name__, "several" if fits else "none", self._names, TAG))
 
 
-def _is_tagged(data: Any) -> bool:
+def tag_of(member: Any) -> str:
+    return getattr(_meaning(member)[1], "__name__", "")
+
+
+def is_tagged(data: Any) -> bool:
     return type(data) is dict and data.keys() == {TAG, "value"}
 
 
@@ -350,7 +370,7 @@ def from_state(data: Any, hint: Any, is_exact: bool = False) -> Any:
     try:
         return _loaded(data, hint, is_exact or inner is not None)
     except Exception as error:  # whatever the class does
-        if inner is None or not _is_data(data):
+        if inner is None or not is_data(data) or must_fit.get():
             raise
         try:
             plain = data if type(data) in PLAIN else _each(data, inner, from_state)
@@ -362,13 +382,13 @@ def from_state(data: Any, hint: Any, is_exact: bool = False) -> Any:
 
 def _loaded(data: Any, hint: Any, is_exact: bool) -> Any:
     form, outer, inner = _meaning(hint)
-    if data is None or form is None and (type(data) in PLAIN or not _is_data(data)):
+    if data is None or form is None and (type(data) in PLAIN or not is_data(data)):
         return data
     # 0.3 converted the items of the standard library's collections, too
     read = _exactly if is_exact and getattr(outer, "__module__", "") != "collections" else from_state
     if form is None:
         return _items(data, outer, inner, read)
-    if not _is_data(data) and form.kind is not None and isinstance(data, form.kind):  # upgrade() may make it
+    if not is_data(data) and form.kind is not None and isinstance(data, form.kind):  # upgrade() may make it
         return copy.deepcopy(data)
     if is_exact and form.kind and not form.load and form.kind not in registered and not issubclass(form.kind, dict):
         if lost(data, form.write(form.read(data, _unconverted), _unconverted)):  # its parts are checked by `read`
@@ -384,18 +404,19 @@ def _unconverted(data: Any, _: Any) -> Any:
     return data
 
 
-def to_call(value: Any, hint: Any, can_be_pickled: bool = False) -> Any:
+def to_call(value: Any, hint: Any, can_be_pickled: bool = False, needs_names: bool = False) -> Any:
     """The data of an argument or result. What would not come back the same stays an instance, and is pickled.
 
-    @param can_be_pickled: then it stays, unless a class in it is registered, whose pickle the other side may refuse"""
-    if can_be_pickled and not registered:
+    @param can_be_pickled: then it stays, unless a class in it is registered, whose pickle the other side may refuse
+    @param needs_names: then it also becomes data if its pickle would have fields only by position"""
+    if can_be_pickled and not registered and not needs_names:
         return value
-    writer = Writer(is_call=True)
+    writer = Writer(True, needs_names)
     try:
         data = writer.write(value, hint)
     except (TypeError, NameError, AttributeError):
         return value
-    return value if can_be_pickled and not writer.has_registered else data
+    return value if can_be_pickled and not writer.needs_data else data
 
 
 def from_call(data: Any, hint: Any) -> Any:
@@ -403,7 +424,7 @@ def from_call(data: Any, hint: Any) -> Any:
     try:
         return _received(data, hint)
     except Exception as error:  # whatever the class does
-        if _ignored(hint) is None or StandIn.within(data):
+        if _ignored(hint) is None or must_fit.get() or StandIn.within(data):
             raise
         _warn_of_plain(hint, error)
         return data
@@ -417,7 +438,7 @@ def _received(data: Any, hint: Any) -> Any:
         return form.read(data, from_call)
     if form is not None and isinstance(data, StandIn):
         data = data.as_data(form.kind)
-    if not _is_data(data):
+    if not is_data(data):
         return _completed(data) if form is not None and dataclasses.is_dataclass(data) else data
     if form is not None:
         return form.read(data, from_call)
@@ -435,12 +456,17 @@ def fill(target: Any, data: Dict[str, Any], read: Convert) -> Any:
     for name in data:
         if name not in hints:
             raise TypeError("%s would lose the attribute '%s'" % (kind.__name__, name))
+    plain = _plain_attributes(kind)
     for name, hint in hints.items():
-        object.__setattr__(target, name, read(data[name], hint) if name in data else _default(kind, name))
+        if name not in data:
+            value = default_of(kind, name)
+        elif type(value := data[name]) not in PLAIN or name not in plain:
+            value = read(value, hint)
+        object.__setattr__(target, name, value)
     return target
 
 
-def _default(kind: Any, name: str) -> Any:
+def default_of(kind: Any, name: str) -> Any:
     default: Any = getattr(kind, "__dataclass_fields__", {}).get(name) or getattr(kind, name, dataclasses.MISSING)
     if isinstance(default, dataclasses.Field):
         if default.default_factory is not dataclasses.MISSING:
@@ -474,7 +500,7 @@ def _completed(made: Any) -> Any:
                   "If the field was renamed, its value is lost. Declare all attributes as fields"
                   % (kind.__name__, name))
         if kind.__dataclass_fields__[name].init:
-            own[name] = _default(kind, name)
+            own[name] = default_of(kind, name)
     try:
         hints = attributes(kind)
     except NameError:  # only a type checker knows an annotation
@@ -514,7 +540,7 @@ def value_of(member: enum.Enum, _: Convert) -> Any:
     return Writer().write(member.value, Any)
 
 
-def _member(kind: Any, data: Any) -> Any:
+def member_of(kind: Any, data: Any) -> Any:
     """By its value. Java sends the name in lower case, and JSON has a list for a tuple."""
     try:
         values = [each.value for each in kind] if type(data) is list else []
@@ -533,10 +559,10 @@ def _each(value: Any, inner: Tuple[Any, ...], convert: Convert) -> Any:
     else:
         last = len(inner) - 1 if type(value) is tuple else 0
         items = [convert(item, inner[min(at, last)]) for at, item in enumerate(value)]
-    return _collected(type(value), items)
+    return collected(type(value), items)
 
 
-def _collected(kind: Any, items: List[Any]) -> Any:
+def collected(kind: Any, items: List[Any]) -> Any:
     try:
         return kind(items)
     except TypeError:
@@ -546,11 +572,11 @@ def _collected(kind: Any, items: List[Any]) -> Any:
 def _items(data: Any, outer: Any, inner: Tuple[Any, ...], read: Convert) -> Any:
     """Reads a collection, also one that has become a list."""
     if type(data) is list and (outer in _SETS or outer in _DICTS) and converts(inner[0]) and (
-            type(_collected(set, data)) is list):
+            type(collected(set, data)) is list):
         if outer in _SETS:
             items = _each(data, inner, read)
-            collected = _collected(_SETS[outer], items)
-            return collected if len(collected) == len(items) or read is from_call else items  # 0.3 stored any list
+            members = collected(_SETS[outer], items)
+            return members if len(members) == len(items) or read is from_call else items  # 0.3 stored any list
         if read is from_call or all(type(each) in (list, tuple) and len(each) == 2 for each in data):
             return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
     return _each(data, inner, read)

@@ -23,6 +23,7 @@ from . import turns as actor_turns
 from .calls import Mismatch
 from .failure_log import FailureLog
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
+from .reading import Reader
 from .rules import rules_of
 from .sends import by_type
 from .task_runner import TaskRunner
@@ -62,10 +63,10 @@ class ActorWorker:
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
         self.tasks = dict(defined_tasks)
-        self._runner = TaskRunner(name, self.tasks, self._link)
+        self._runner = TaskRunner(name, self.tasks, self._link, lambda type: Reader(self._classes[type]))
         self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
         for offer in self._offers.values() if self.tasks else ():
-            offer["rules"]["task_terms"] = {each.name: each.terms for each in self.tasks.values()}
+            offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
         self._failures = FailureLog()

@@ -1,0 +1,477 @@
+"""The one rule for reading a value that another version of a class may have written.
+
+`Reader.read` first fits the data to the annotation: it renames what was renamed, and drops what can be dropped without
+a loss. Then `values` converts the result. Any other difference is a Misfit.
+
+Version 0.4 let much data pass that does not fit. So a class that is not strict declines only what 0.4 declined, and
+what the schema of another version shows to be that version's data. It warns of the rest."""
+import collections
+import copy
+import enum
+from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
+
+from . import forms_0_3
+from .formerly import former_names
+from .forms import PLAIN, plain_number
+from .instances import class_name, comparable, is_set_later, parts_of, update
+from .pickles import StandIn
+from .places import FIELD, ITEM, KEY, MEMBER, STATE, VALUE, OtherSchemas, Place, Schema
+from .places import nodes_at, path_of, properties_named, tags_of
+from .rules import rules_of
+from .shapes import ANYTHING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
+from .shapes import is_model, is_named_tuple, is_typed_dict, shape_of, state_shape
+from .values import COLLECTIONS, TAG, Convert, collected, from_call, from_state, is_data, is_tagged, member_of, must_fit
+
+Evidence = Callable[[Schema], bool]  # whether a version with this node in its schema writes such data
+_JSON_TYPES = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string", dict: "object",
+               **dict.fromkeys(COLLECTIONS, "array")}
+_IF_RENAMED = "If it was renamed, mark the new name with holdfast.Formerly"
+
+
+class Misfit(TypeError):
+    """This version of the class cannot take a value. The text names the part and the cure."""
+
+
+def reason(error: Exception) -> str:
+    """Why a value could not be read. An upgrade may have raised any error."""
+    return "%s: %s" % ("TypeError" if isinstance(error, Misfit) else type(error).__name__, error)
+
+
+class Reader:
+    """Reads the values of one call, or of one search, for a class of actors."""
+
+    def __init__(self, kind: Any, other_schemas: OtherSchemas = tuple, only_looks: bool = False,
+                 is_edit: bool = False) -> None:
+        """@param other_schemas: gives those of the type's versions, oldest first, and is called only if a value differs
+        @param only_looks: whether the values are never stored again, so that unknown fields can be ignored
+        @param is_edit: whether a person has typed the values, so that their types are checked in any class"""
+        self.kind, self.rules, self.only_looks, self.is_edit = kind, rules_of(kind), only_looks, is_edit
+        self._other_schemas = other_schemas
+        self._documents: Optional[Sequence[Schema]] = None
+
+    def others_at(self, place: Optional[Place]) -> List[Schema]:
+        """What the other schemas allow at this place. For None, it returns the whole documents."""
+        if self._documents is None:
+            self._documents = self._other_schemas()
+        return [node for document in self._documents for node in nodes_at(place, document)]
+
+    def read(self, data: Any, hint: Any, place: Place, convert: Convert = from_state) -> Any:
+        """@param convert: from_state for stored data, and from_call for an argument or a result
+        @raises Misfit: if this version of the class has to decline the value"""
+        shape = place[2].shape if place[1] == FIELD else shape_of(hint)
+        if type(data) is hint and hint in PLAIN:
+            return data
+        fitting = _Fitting(self, convert is from_call, self.rules.is_strict)
+        try:
+            is_unchecked = convert is forms_0_3.read and not self.is_edit
+            value = fitting.value(data, ANYTHING if is_unchecked else shape, hint, place, convert)
+        except Misfit:
+            if self.rules.is_strict or fitting.is_of_other_version:
+                raise
+            # No program can rely on what 0.4 refused. The whole rule may accept it, or else names the part.
+            fitting = _Fitting(self, convert is from_call, True)
+            value = fitting.value(data, shape, hint, place, convert)
+        if fitting.risk and not self.only_looks:
+            self.rules.warn("a value does not fit its annotation: " + fitting.risk)
+        return value
+
+    def state(self, state: Dict[str, Any], is_upgraded: bool = False) -> Tuple[Dict[str, Any], Dict[str, Any]]:
+        """The values of the attributes that the state has, and the unknown components that must be stored again."""
+        shape, convert = state_shape(self.kind), forms_0_3.read if self.rules.has_forms_of_0_3 else from_state
+        fields = shape.fields
+        if not state.keys() <= fields.keys():
+            state = _Fitting(self, False, True).components(state, shape, is_upgraded)
+        return ({name: self.read(state[name], field.hint, (STATE, FIELD, field), convert)
+                 for name, field in fields.items() if name in state},
+                {name: each for name, each in state.items() if name not in fields})
+
+    def renamed(self, data: Dict[Any, Any], shape: Record, place: Place) -> Dict[Any, Any]:
+        """A copy in the same order, with this version's names for the fields that either version marks as renamed."""
+        absent, result = {each.name for each in _absent(data, shape)}, {}
+        for name, part in data.items():
+            if absent and name not in shape.spellings:
+                names = [shape.former[name]] if name in shape.former else [
+                    shape.former.get(old, old) for each in properties_named(name, self.others_at(place))
+                    for old in each.get("x-formerly", ())]
+                name = next((each for each in names if each in absent), name)
+                absent.discard(name)
+            result[name] = part
+        return result
+
+    def arguments(self, named: Dict[str, Any], shape: Record, place: Place) -> Dict[str, Any]:
+        """Matches the names of arguments to parameters, as those of fields are matched. It converts nothing."""
+        return _Fitting(self, True, True).names(named, shape, place)
+
+
+def _absent(data: Dict[Any, Any], shape: Record) -> List[Field]:
+    present = {shape.spellings[name].name for name in data if name in shape.spellings}
+    return [field for name, field in shape.fields.items() if name not in present]
+
+
+def _describes(node: Schema, record: Dict[Any, Any]) -> bool:
+    return "properties" in node and set(node.get("required", ())) <= record.keys() <= node["properties"].keys()
+
+
+def _holds_default(value: Any, properties: List[Schema]) -> bool:
+    """@param properties: the field in each schema that has it"""
+    own = comparable(value)
+    if not properties:
+        return own in (None, [], {})
+    return all("default" in each and comparable(each["default"]) == own for each in properties)
+
+
+class _Fitting:
+    """Fits one value to its shape. Data that already fits is returned as the same object, and no data is changed."""
+
+    def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
+        self._reader, self._is_call, self._checks_names = reader, is_call, checks_names
+        self._checks_types = reader.rules.is_strict or reader.is_edit
+        self.risk: Optional[str] = None  # the first misfit that has passed
+        self.is_of_other_version = False  # then nothing may stay plain data
+        self._left_to_models = 0  # counts the misfits that a model has to validate
+        self._instances: Dict[int, Any] = {}  # that have been visited: a pickle may have cycles
+        self._failed: Dict[Tuple[int, Shape], Any] = {}  # keeps nested unions from taking exponential time
+
+    def value(self, data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
+        try:
+            data = self.fit(data, shape, place)
+        except RecursionError:
+            self._doubt(self._checks_types, shape, place, "is nested too deeply to be checked; flatten it")
+        return self._converted(data, hint, place, convert)
+
+    def _converted(self, data: Any, hint: Any, place: Place, convert: Convert) -> Any:
+        token = must_fit.set(self._checks_types or self.is_of_other_version)
+        try:
+            return self._reader.rules.apply(convert, data, hint)
+        except Exception as error:  # whatever a class does
+            why = error if type(error) in (TypeError, ValueError) else repr(error)
+            raise Misfit(self._text(place, "does not fit its annotation: %s" % why)) from error
+        finally:
+            must_fit.reset(token)
+
+    def fit(self, data: Any, shape: Shape, place: Place) -> Any:
+        return data if type(data) in shape.accepts or shape is ANYTHING else _FIT[type(shape)](self, data, shape, place)
+
+    # ------------------------------------------------------------ what does not fit
+
+    def _text(self, place: Place, problem: str) -> str:
+        path = path_of(place, self._reader.is_edit)
+        return "%s %s" % ("'%s'" % path if path else "the value", problem)
+
+    def _doubt(self, is_checked: bool, shape: Shape, place: Place, problem: str,
+               evidence: Optional[Evidence] = None) -> None:
+        """Declines, or lets the data pass. A model may coerce it, so inside a model that has the last word."""
+        if not is_checked and evidence is not None and any(map(evidence, self._reader.others_at(place))):
+            is_checked = self.is_of_other_version = True
+        if shape.in_model:
+            self._left_to_models += is_checked
+        elif is_checked:
+            raise Misfit(self._text(place, problem))
+        elif self.risk is None:
+            self.risk = self._text(place, problem)
+
+    def _wrong_type(self, data: Any, shape: Shape, place: Place) -> Any:
+        if not is_data(data) and shape_of(type(data)) is ANYTHING:
+            return data  # such as a proxy or a mock, which may act as anything
+        problem = "must be of the type %s, not %s; convert it, or change the annotation" % (
+            shape.name, class_name(data))
+        if self._checks_types and is_model(shape.kind) and not isinstance(data, (dict, list, str)) and not (
+                isinstance(shape, Record) and shape.rewrites_input and data is not None):
+            raise Misfit(self._text(place, problem))  # None would never reach the model
+        would_stay_plain = not (isinstance(shape, Items) and type(data) in COLLECTIONS) if shape.in_model else (
+            isinstance(shape, Record) and not shape.keeps_unknown and data is not None)
+        self._doubt(self._checks_types, shape, place, problem, (
+            lambda node: node.get("type") == _JSON_TYPES.get(type(data), "")) if would_stay_plain else None)
+        return data
+
+    def _unknown(self, name: Any, shape: Record, place: Place) -> str:
+        path = path_of(place, self._reader.is_edit)
+        return "%s would lose the %s '%.100s'%s; run the version that has it. %s" % (
+            shape.name, "attribute" if isinstance(shape.kind, type) else "argument", name,
+            path and " at '%s'" % path, _IF_RENAMED)
+
+    def _unmarked_rename(self, name: Any, absent: Field, shape: Record) -> Misfit:
+        return Misfit("%s would lose the attribute '%.100s', and the value lacks '%s'. %s; otherwise raise the version "
+                      "of the class, and convert the value in its upgrade" % (shape.name, name, absent.name,
+                                                                              _IF_RENAMED))
+
+    # ------------------------------------------------------------ records
+
+    def components(self, state: Dict[str, Any], shape: Record, is_upgraded: bool) -> Dict[str, Any]:
+        """The top of a state keeps what the class does not know."""
+        state = self._reader.renamed(state, shape, STATE)
+        absent = _absent(state, shape)
+        for name in [name for name in state if name not in shape.fields]:
+            is_kept = not is_upgraded and name not in shape.former
+            if is_kept and not absent and not self._reader.is_edit:
+                continue
+            properties = properties_named(name, self._reader.others_at(STATE))
+            is_default = _holds_default(state[name], properties)
+            if self._reader.is_edit and not properties or not (is_kept or is_default):  # an edit may have a typo
+                raise Misfit(self._unknown(name, shape, STATE))
+            if absent and not is_default:
+                raise self._unmarked_rename(name, absent[0], shape)
+            if not is_kept:
+                del state[name]
+        return state
+
+    def names(self, data: Dict[Any, Any], shape: Record, place: Place, instance: Any = None) -> Dict[Any, Any]:
+        """Applies the rule to the names of one record. @param instance: that the data is from"""
+        named = self._reader.renamed(data, shape, place)
+        absent = [each for each in _absent(named, shape) if instance is None or not is_set_later(shape.kind, each.name)]
+        for name in [name for name in named if name not in shape.spellings and not shape.keeps_unknown]:
+            if self._is_dropped(name, named[name], absent, shape, place, instance):
+                del named[name]
+        for field in absent:
+            if field.is_required and (shape.in_model or not shape.rewrites_input):
+                is_dict = is_typed_dict(shape.kind) and not shape.in_model  # whose reader may use get()
+                self._doubt(self._reader.rules.is_strict if is_dict else self._checks_names, shape, place,
+                            "lacks '%s', which has no default in %s; give it one. %s"
+                            % (field.name, shape.name, _IF_RENAMED),
+                            None if is_dict else lambda node: _describes(node, data))
+        return data if named.keys() == data.keys() else named
+
+    def _is_dropped(self, name: Any, value: Any, absent: List[Field], shape: Record, place: Place,
+                    instance: Any) -> bool:
+        """Decides on an unknown field. False leaves it to the conversion, as in version 0.4."""
+        if name in getattr(shape.kind, "model_computed_fields", ()) or (
+                shape.rewrites_input and absent and shape.in_model and self._is_call and instance is None):
+            return False
+        properties = properties_named(name, self._reader.others_at(place))
+        is_field = bool(properties) or is_model(type(instance))  # a model has no attributes but its fields
+        if self._reader.only_looks and (is_field or self._checks_names or not (absent or self._reader.others_at(None))):
+            if absent and (self._checks_types or not self._is_call) and not _holds_default(value, properties):
+                raise self._unmarked_rename(name, absent[0], shape)
+            return is_field or shape.kind not in type(instance).__mro__
+        may_be_derived = shape.rewrites_input or instance is not None and hasattr(shape.kind, "__post_init__")
+        if not is_field and (may_be_derived or not self._checks_names):
+            if instance is None and not shape.rewrites_input:
+                self.risk = self.risk or self._unknown(name, shape, place)
+            return False
+        if _holds_default(value, properties) and (is_field or not self._reader.is_edit):
+            return True
+        if self._is_call and (shape.in_model or shape.kind in type(instance).__mro__) and not (
+                self._checks_names or absent) and self._was_removed(name, place):
+            self.risk = self.risk or self._unknown(name, shape, place)
+            return False
+        self.is_of_other_version = self.is_of_other_version or is_field
+        raise Misfit(self._unknown(name, shape, place))
+
+    def _was_removed(self, name: Any, place: Place) -> bool:
+        """Whether the earliest version had the field. Then this one may rely on 0.4, which ignored it in a call."""
+        return any(properties_named(name, nodes_at(place, first)) for first in self._reader.others_at(None)[:1])
+
+    def _record(self, data: Any, shape: Record, place: Place, instance: Any = None) -> Any:
+        if type(data) is not dict:
+            return self._other_than_dict(data, shape, place)
+        if data.keys() != shape.fields.keys():
+            data = self.names(data, shape, place, instance)
+        fitted, fields = data, shape.spellings
+        for name, part in data.items():
+            field = fields.get(name)
+            if field is not None and type(part) not in field.shape.accepts:
+                new = self.fit(part, field.shape, (place, FIELD, field))
+                if new is not part:
+                    fitted = {**fitted, name: new}
+        return fitted
+
+    def _other_than_dict(self, data: Any, shape: Record, place: Place) -> Any:
+        items = data.args if isinstance(data, StandIn) and data.args else data
+        if is_named_tuple(shape.kind) and type(items) in (list, tuple):
+            names = names_by_position(len(items), list(shape.fields), self._reader, place)
+            if names is None:
+                return self._wrong_type(data, shape, place)
+            named = dict(zip(names, items))
+            fitted = self._record(named, shape, place)
+            return data if fitted is named else list(fitted.values()) if shape.in_model else fitted
+        is_own = shape.kind in type(data).__mro__
+        parts = parts_of(data, shape.kind)
+        if parts is None:
+            return data if is_typed_dict(shape.kind) and isinstance(data, dict) else self._wrong_type(
+                data, shape, place)
+        if is_own:
+            own = shape if type(data) is shape.kind else shape_of(type(data), shape.in_model)
+            return self._instance(data, parts, own, place) if isinstance(own, Record) else data
+        if isinstance(data, StandIn) or self._checks_names or shape.in_model or class_name(data) == shape.name:
+            return self._record(parts, shape, place, data if class_name(data) == shape.name else None)
+        return self._wrong_type(data, shape, place)
+
+    def _instance(self, value: Any, parts: Dict[str, Any], shape: Record, place: Place) -> Any:
+        """It is changed in place where possible, because a new one would lack its private attributes."""
+        if id(value) in self._instances:
+            return self._instances[id(value)][1]
+        self._instances[id(value)] = value, value
+        left = self._left_to_models
+        fitted = dict(self._record(parts, shape, place, value))
+        originals = set(map(id, parts.values()))
+        replaced = [name for name, part in fitted.items() if id(part) not in originals]
+        if (shape.in_model or isinstance(value, tuple)) and (replaced or left != self._left_to_models):
+            self._instances[id(value)] = value, fitted
+            return fitted
+        if not shape.in_model and not isinstance(value, tuple):
+            for name, field in shape.fields.items():
+                if name in replaced or self._checks_types and is_data(fitted.get(name, self)):
+                    fitted[name] = self._converted(fitted[name], field.hint, (place, FIELD, field), from_call)
+        update(value, shape, parts, fitted)
+        return value
+
+    # ------------------------------------------------------------ other shapes
+
+    def _scalar(self, data: Any, shape: Scalar, place: Place) -> Any:
+        if type(data) is bool:  # which is a number for a type checker, but not for a person
+            fits = shape.kind in (int, float) and not self._reader.is_edit
+        else:
+            fits = isinstance(plain_number(data), tuple(shape.accepts))
+        return data if fits else self._wrong_type(data, shape, place)
+
+    def _constant(self, data: Any, shape: Constants, place: Place) -> Any:
+        is_foreign = isinstance(data, enum.Enum) and shape.is_enum and (
+            self._checks_names or class_name(data) == shape.name)
+        if type(data) is shape.kind or isinstance(data, enum.Enum) and not is_foreign:
+            return data
+        value = data.value if is_foreign else data.args[0] if isinstance(data, StandIn) and data.args else data
+        if not is_data(value):
+            return self._wrong_type(data, shape, place)
+        if value in shape.values:
+            return value
+        for old, new in shape.former.items():
+            if old == value:
+                return new
+        if shape.is_enum and value is not None:
+            try:
+                member_of(shape.kind, value)  # a name, a combination of flags, or what _missing_ accepts
+                return value
+            except (ValueError, TypeError):
+                for node in self._reader.others_at(place):
+                    for old, new in node.get("x-former-values", ()):
+                        if new == value and old in shape.values:
+                            return old
+        is_converted = (shape.is_enum or shape.in_model) and value is not None
+        self._doubt(self._checks_types or is_converted and self._checks_names, shape, place,
+                    "must be one of %.500s; run the version that has its value, or mark a changed value of an enum "
+                    "with holdfast.Formerly" % ", ".join(map(repr, shape.values)),
+                    (lambda node: value in node.get("enum", ())) if is_converted else None)
+        return data
+
+    def _items(self, data: Any, shape: Items, place: Place) -> Any:
+        if shape.kind is collections.deque and type(data) is dict and data.keys() == {"items", "maxlen"}:
+            inner = self._items(data["items"], shape, place)
+            return data if inner is data["items"] else dict(data, items=inner)
+        # JSON has only lists, and a set of records is stored as one.
+        if not isinstance(data, shape.kind) and not (type(data) is list and (
+                self._is_call or shape.in_model or shape.kind is collections.deque
+                or shape.kind is not tuple and type(collected(set, data)) is list)):
+            self._wrong_type(data, shape, place)
+        if type(data) not in COLLECTIONS and type(data) is not collections.deque:
+            return data
+        if shape.is_fixed and len(data) != len(shape.items):
+            self._doubt(self._checks_types, shape, place, "must have %d items; convert it, or change the annotation"
+                        % len(shape.items))
+        last = len(shape.items) - 1
+        if not last and shape.items[0].accepts.issuperset(map(type, data)):
+            return data
+        items = [self.fit(item, shape.items[at if at < last else last], (place, ITEM, at))
+                 for at, item in enumerate(data)]
+        if all(new is old for new, old in zip(items, data)):
+            return data
+        if type(data) is collections.deque:
+            return items if data.maxlen is None or shape.in_model else {"items": items, "maxlen": data.maxlen}
+        return collected(type(data), items)
+
+    def _pairs(self, data: Any, shape: Pairs, place: Place) -> Any:
+        is_listed = type(data) is list and not isinstance(shape.keys, Scalar) and shape.keys is not ANYTHING and bool(
+            data) and all(type(each) in (list, tuple) and len(each) == 2 for each in data)  # its keys are records
+        if not is_listed and not isinstance(data, dict):
+            return data if isinstance(data, shape.kind) else self._wrong_type(data, shape, place)
+        keys = ANYTHING if shape.in_model and isinstance(shape.keys, Scalar) else shape.keys  # JSON makes them text
+        if not is_listed and keys.accepts.issuperset(map(type, data)) and shape.values.accepts.issuperset(
+                map(type, data.values())):
+            return data
+        before = data if is_listed else data.items()
+        pairs = [[self.fit(key, keys, (place, KEY, key)), self.fit(item, shape.values, (place, VALUE, key))]
+                 for key, item in before]
+        if all(new[0] is old[0] and new[1] is old[1] for new, old in zip(pairs, before)):
+            return data
+        fitted = collected(dict, pairs)
+        if len(fitted) < len(pairs):
+            raise Misfit(self._text(place, "has a key under both its former and its present value; remove one"))
+        return fitted
+
+    def _alias(self, data: Any, shape: Alias, place: Place) -> Any:
+        root = (parts_of(data) or {}).get("root", data) if is_model(shape.kind) else data
+        fitted = self.fit(root, shape.target, place)
+        return data if fitted is root and not isinstance(data, StandIn) else fitted
+
+    def _choice(self, data: Any, shape: Choice, place: Place) -> Any:
+        if len(shape.members) == 1:
+            return self.fit(data, shape.members[0], place)
+        if shape.tagged and is_tagged(data) and type(data[TAG]) is str:
+            return self._member(data, data[TAG], data["value"], shape, place)
+        if not is_data(data):
+            own = next((each for base in type(data).__mro__[:-1] for each in shape.members if each.kind is base), None)
+            if shape.tagged and (own.name in shape.tagged if own else ANYTHING not in shape.members and (
+                    isinstance(data, (StandIn, enum.Enum)) or parts_of(data) is not None)):
+                return self._member(data, own.name if own else class_name(data), data, shape, place)
+            if own is not None:
+                return self.fit(data, own, place)
+        candidates = sorted((each for each in shape.members if _distance(data, each) is not None),
+                            key=lambda each: _distance(data, each) or 0)
+        for member in candidates if len(candidates) > 1 else ():
+            if (id(data), member) not in self._failed:
+                trial = copy.copy(self)
+                trial._checks_types, trial._instances = True, dict(self._instances)
+                try:
+                    fitted = trial.fit(data, member, place)
+                    if trial._left_to_models == self._left_to_models:
+                        return fitted
+                except Misfit:
+                    pass
+                self._failed[id(data), member] = data
+        return self.fit(data, candidates[0], place) if candidates else self._wrong_type(data, shape, place)
+
+    def _member(self, whole: Any, given: str, data: Any, shape: Choice, place: Place) -> Any:
+        """@param whole: the data with its tag, or an instance"""
+        tag = shape.former.get(given, given)
+        if tag not in shape.tagged:
+            others = [tags_of(node) for node in self._reader.others_at(place)]
+            tag = next((old for tags in others if given in tags for old in tags if old in shape.tagged), given)
+        if tag not in shape.tagged:
+            if not any(each.name == tag for each in shape.members):  # other languages may tag plain data, too
+                self._doubt(self._checks_names, shape, place, "is a %.100s, which is no member of %s; run the version "
+                            "that has it. %s" % (tag, shape.name, _IF_RENAMED), lambda node: tag in tags_of(node))
+            return whole
+        member = shape.tagged[tag]
+        fitted = self.fit(data, member, (place, MEMBER, (tag, *former_names(member.kind))))
+        return whole if fitted is data and tag == given else {TAG: tag, "value": fitted}
+
+
+_FIT: Dict[type, Callable[[_Fitting, Any, Any, Place], Any]] = {
+    Scalar: _Fitting._scalar, Constants: _Fitting._constant, Items: _Fitting._items, Pairs: _Fitting._pairs,
+    Alias: _Fitting._alias, Choice: _Fitting._choice, Record: _Fitting._record}
+
+
+def _distance(data: Any, member: Shape) -> Optional[int]:
+    """For a union without tags: by how many fields the data differs from this member. None if it cannot be one."""
+    if isinstance(member, Record):
+        parts = data if isinstance(data, dict) else parts_of(data)
+        if parts is None:
+            return 0 if is_named_tuple(member.kind) and type(data) in (list, tuple) else None
+        if any(isinstance(field.shape, Constants) and len(field.shape.values) == 1 and name in parts
+               and comparable(parts[name]) != comparable(field.shape.values[0])
+               for name, field in member.fields.items()):  # a discriminator
+            return None
+        return 1 + len({member.former.get(name, name) for name in parts} ^ member.fields.keys())
+    if isinstance(member, (Items, Pairs)):
+        return 0 if isinstance(data, (member.kind, list)) or type(data) is dict and (
+            member.kind.__module__ == "collections") else None
+    return None if isinstance(member, (Scalar, Constants)) and isinstance(data, dict) else 0
+
+
+def names_by_position(count: int, own: List[str], reader: Reader, place: Place) -> Optional[List[str]]:
+    """The names of values that have none. If there are too many, the versions that take so many must agree on them."""
+    if count <= len(own):
+        return own[:count]
+    found = {tuple(names[:count]) for node in reader.others_at(place) for names in [
+        [name for name, each in node.get("properties", {}).items() if not each.get("x-keyword-only")]]
+        if len(names) >= count}
+    return list(found.pop()) if len(found) == 1 else None

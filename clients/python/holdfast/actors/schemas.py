@@ -1,0 +1,191 @@
+"""Describes all that a class of actors stores and takes, as the schema of docs/bridge-protocol.md."""
+import builtins
+import collections
+import collections.abc
+import datetime
+import decimal
+import enum
+import importlib
+import inspect
+import marshal
+import re
+from typing import Any, Dict, Iterable, List, Optional, Tuple
+
+from . import is_marked_internal
+from .calls import Method, new_method
+from .entries import declared
+from .formerly import former_names
+from .forms import PLAIN
+from .places import Schema
+from .rules import rules_of
+from .shapes import MISSING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
+from .shapes import is_named_tuple, is_typed_dict, shape_of, state_shape
+from .tasks import Task
+from .values import COLLECTIONS, TAG, Writer
+
+MOST_BYTES, DEEPEST = 256 << 10, 32  # the limits of a host
+_MOST_DEFINITIONS = 2_000  # a generic class can expand without end
+_DEEPEST_OUTLINE = 8
+_PURE = (*PLAIN, *COLLECTIONS, dict, bytearray, decimal.Decimal, datetime.timedelta, collections.deque,
+         collections.Counter, collections.OrderedDict, collections.defaultdict)
+
+
+def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
+    """@raises TypeError: if a field or parameter has a mark that would be ignored"""
+    nodes = _Nodes()
+    # These methods are not kept, because their annotations may name classes that the program defines only later.
+    operations = {name: nodes.of_method(new_method(kind, name)) for name in kind._methods}
+    for name, each in operations.items():
+        each.update({"x-internal": True} if is_marked_internal(kind, name) else {})
+    return {"version": kind._version, "strict": rules_of(kind).is_strict, "state": nodes.of_record(state_shape(kind)),
+            "entries": {name: nodes.of(shape_of(form.values)) for name, form in declared(kind).items()},
+            "operations": operations,
+            "tasks": {each.name: nodes.of_method(Method(each.function, each.name, formerly=former_names(each)))
+                      for each in tasks},
+            "$defs": nodes.definitions()}
+
+
+def is_within_limits(schema: Schema) -> bool:
+    return _depth(schema) <= DEEPEST and len(marshal.dumps(schema, 2)) <= MOST_BYTES
+
+
+def _depth(data: Any) -> int:
+    if type(data) in PLAIN:
+        return 0
+    return 1 + max(map(_depth, data.values() if type(data) is dict else data), default=0)
+
+
+class _Nodes:
+    """Makes the nodes of one document. Each record is defined once, and referred to by its name."""
+
+    def __init__(self) -> None:
+        self._names: Dict[Shape, str] = {}
+        self._undefined: List[Any] = []
+
+    def definitions(self) -> Schema:
+        found = {}
+        while self._undefined:
+            shape = self._undefined.pop(0)
+            found[self._names[shape]] = self.of_record(shape) if isinstance(shape, Record) else self.of(shape.target)
+        return found
+
+    def of_method(self, method: Method) -> Schema:
+        parameters = self.of_record(method.parameters)
+        for name in parameters["properties"].keys() - method.positional:
+            parameters["properties"][name]["x-keyword-only"] = True
+        return {"parameters": parameters, "result": self.of(shape_of(method.result)), **_formerly(method.formerly)}
+
+    def of_record(self, shape: Record) -> Schema:
+        if shape.in_model and is_named_tuple(shape.kind):
+            return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()]}
+        properties = {name: {**self.of(field.shape), **_default(field, shape.in_model),
+                             **_formerly([old for old, new in shape.former.items() if new == name]),
+                             **({} if field.attribute == name else {"x-attribute": field.attribute})}
+                      for name, field in shape.fields.items()}
+        return {"type": "object", "properties": properties,
+                "required": [name for name, field in shape.fields.items() if field.is_required],
+                **({"additionalProperties": {}} if shape.keeps_unknown else {})}
+
+    def of(self, shape: Shape) -> Schema:
+        if isinstance(shape, Scalar):
+            return {"type": shape.type, **({"format": shape.format} if shape.format else {})}
+        if isinstance(shape, Constants):
+            return _of_constants(shape)
+        if isinstance(shape, Items):
+            return self._of_items(shape)
+        if isinstance(shape, Pairs):
+            is_text = shape.keys.kind is str or shape.in_model and not isinstance(shape.keys, Constants)
+            return {"type": "object", "additionalProperties": self.of(shape.values),
+                    **({} if is_text else {"propertyNames": self.of(shape.keys)})}
+        if isinstance(shape, Choice):
+            return self._of_choice(shape)
+        return self._reference(shape) if isinstance(shape, (Record, Alias)) else {}
+
+    def _of_items(self, shape: Items) -> Schema:
+        if shape.is_fixed:
+            return {"type": "array", "prefixItems": [self.of(each) for each in shape.items]}
+        node = {"type": "array", "items": self.of(shape.items[0])}
+        if shape.kind is collections.deque and not shape.in_model:
+            return {"anyOf": [node, _object({"items": dict(node), "maxlen": {"type": "integer"}})]}
+        return dict(node, uniqueItems=True) if issubclass(shape.kind, collections.abc.Set) else node
+
+    def _of_choice(self, shape: Choice) -> Schema:
+        tagged = [_object({TAG: {"const": tag, **_formerly(former_names(each.kind))}, "value": self.of(each)})
+                  for tag, each in shape.tagged.items()]
+        plain = [self.of(each) for each in shape.members if each not in shape.tagged.values()
+                 or isinstance(each, (Items, Pairs, Alias)) or is_typed_dict(each.kind)]  # plain data gets no tag
+        return {"anyOf": tagged + plain + [{"type": "null"}] * shape.is_nullable}
+
+    def _reference(self, shape: Shape) -> Schema:
+        if shape not in self._names:
+            if len(self._names) >= _MOST_DEFINITIONS or sum(each.kind is shape.kind for each in self._names) > DEEPEST:
+                return {}
+            name = re.sub(r"\W", "_", shape.name)
+            self._names[shape] = "%s-%d" % (name, len(self._names)) if name in self._names.values() else name
+            self._undefined.append(shape)
+        return {"$ref": "#/$defs/" + self._names[shape]}
+
+
+def _object(properties: Schema) -> Schema:
+    return {"type": "object", "properties": properties, "required": list(properties)}
+
+
+def _formerly(names: Iterable[str]) -> Schema:
+    return {"x-formerly": list(names)} if names else {}
+
+
+def _of_constants(shape: Constants) -> Schema:
+    try:
+        values, former = Writer().write([shape.values, [list(each) for each in shape.former.items()]], Any)
+    except TypeError:  # such an enum only travels as a pickle
+        return {}
+    node = {"enum": values, "x-names": shape.names, **({"x-former-values": former} if former else {})}
+    return {} if not values else {"anyOf": [node, {"type": "integer"}]} if issubclass(shape.kind, enum.Flag) else node
+
+
+def _default(field: Field, in_model: bool) -> Schema:
+    """Empty if the field has no default, or one that may vary."""
+    try:
+        value = field.factory() if field.factory and _is_constant(field.factory) else field.default
+        if value is MISSING:
+            return {}
+        if in_model:
+            adapter = importlib.import_module("pydantic").TypeAdapter(field.hint)
+            return {"default": adapter.dump_python(value, mode="json", by_alias=True, round_trip=True, warnings=False)}
+        return {"default": Writer().write(value, field.hint)}
+    except Exception:  # a default may be any object, such as a sentinel
+        return {}
+
+
+def _is_constant(factory: Any) -> bool:
+    """Decided without calling it: two calls of date.today agree, and a call of a counter would use up a number."""
+    if factory in _PURE or isinstance(factory, enum.EnumMeta):
+        return True
+    if inspect.isfunction(factory):
+        code = factory.__code__
+        used = {name: factory.__globals__.get(name, getattr(builtins, name, None)) for name in code.co_names}
+        members = {name for each in used.values() if isinstance(each, enum.EnumMeta) for name in each.__members__}
+        return not (code.co_freevars or code.co_argcount or any(map(inspect.iscode, code.co_consts))) and all(
+            name in members or _is_constant(each) for name, each in used.items())
+    shape = shape_of(factory) if isinstance(factory, type) else None
+    return isinstance(shape, Record) and not hasattr(factory, "__post_init__") and all(
+        each.factory is None or _is_constant(each.factory) for each in shape.fields.values())
+
+
+def outline_of(schema: Schema, node: Optional[Schema] = None, around: Tuple[Any, ...] = ()) -> Any:
+    """What hosts of version 0.4 take in place of the schema of a state."""
+    node = schema["state"] if node is None else node
+    members = [each for each in node.get("anyOf", ()) if each != {"type": "null"}]
+    if len(members) == 1 or members and "enum" in members[0]:
+        return outline_of(schema, members[0], around)
+    if "enum" in node:
+        return [[name, each] for name, each in zip(node["x-names"], node["enum"]) if type(each) in PLAIN] or None
+    if node.get("type") == "string" and node.get("format") != "bytes":
+        return "text"
+    reference = node.get("$ref", "")
+    if len(around) >= _DEEPEST_OUTLINE or reference and reference in around:
+        return None
+    node, around = schema["$defs"][reference.rpartition("/")[2]] if reference else node, (*around, reference)
+    item = node.get("items", node.get("additionalProperties"))
+    parts = node.get("properties") if item is None else {"*": item}
+    return parts and {name: outline_of(schema, each, around) for name, each in parts.items()}
