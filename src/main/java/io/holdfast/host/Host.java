@@ -270,6 +270,7 @@ public final class Host implements Shareable {
     actors.tellFloors();
     quotas.look();
     actors.offered().look();
+    actors.schemas().look();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
       reliefs.relieve(true);
@@ -370,7 +371,7 @@ public final class Host implements Shareable {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
     return partitions.heap().watch(started.compose(connected -> address.open()).compose(open -> directory.ready()))
-        .compose(reached -> actors.offered().look()).map(this);
+        .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open()).map(this);
   }
 
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */

@@ -6,6 +6,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
@@ -301,6 +302,12 @@ public interface HostOperations {
   Future<Void> mendState(String actor, long number, @Default("[]") List<Value> changes,
       @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,
       @Default("false") boolean delete);
+
+  @Operation(value = "Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that "
+      + "of the class at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. "
+      + "'stored_version' is null unless a migration has the type store an earlier version. A user needs the "
+      + "permission to watch an actor of the type, to offer the type, or for this operation on the host.", reads = true)
+  Future<ActorSchemas> actorSchemas(String type);
 
   @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "
       + "changed settings that do need one. Fails with BadArguments, which names all errors, if the settings are "

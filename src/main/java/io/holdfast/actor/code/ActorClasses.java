@@ -2,6 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ClassRevision;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -36,6 +38,7 @@ public final class ActorClasses implements Shareable {
   private volatile Map<String, ActorClass> byType = Map.of();
   private volatile Map<String, TaskCode> tasks = Map.of(); // by name
   private final KnownSchemas schemas = new KnownSchemas();
+  private final Map<String, Long> storedVersions = new ConcurrentHashMap<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public ActorClasses() {
@@ -128,6 +131,26 @@ public final class ActorClasses implements Shareable {
 
   public KnownSchemas schemas() {
     return schemas;
+  }
+
+  /** The schema of the class of this type, or of the tasks of this name. */
+  public Optional<ClassSchema> runningSchema(String name) {
+    return Optional.ofNullable(find(name)).flatMap(ActorClass::schema)
+        .or(() -> Optional.ofNullable(tasks(name)).flatMap(TaskCode::schema));
+  }
+
+  /** The state version of the class of this type; 0 if it is not known. */
+  public long versionOf(String type) {
+    return Optional.ofNullable(find(type)).flatMap(ActorClass::schema).map(ClassSchema::version).orElse(0L);
+  }
+
+  /** The version to which later classes of this type downgrade all that they store; 0 for none. */
+  public long storedVersion(String type) {
+    return storedVersions.getOrDefault(type, 0L);
+  }
+
+  public void storeVersion(String type, long version) {
+    storedVersions.put(type, version);
   }
 
   /** Null if no class of the type is deployed. */

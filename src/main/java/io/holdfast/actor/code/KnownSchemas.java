@@ -1,9 +1,12 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.model.ClassSchema;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -14,13 +17,50 @@ public final class KnownSchemas {
   public static final int MOST = 16;
 
   private final Map<String, List<ClassSchema>> byName = new ConcurrentHashMap<>();
+  private final Map<String, List<ClassSchema>> remembered = new HashMap<>(); // this and the next: guarded by this
+  private final Map<String, List<ClassSchema>> noted = new TreeMap<>(); // the latest, and those not yet remembered
+  private volatile Runnable listener = () -> { };
 
   /** A schema that is known keeps its place, so a rollback does not make an added field look like a removed one. */
   public void note(String name, ClassSchema schema) {
-    if (!of(name).contains(schema) && !ClassSchema.isTooLarge(schema.toValue())) {
-      byName.merge(name, List.of(schema), (known, one) -> known.contains(schema) ? known
-          : Stream.concat(known.stream().skip(known.size() < MOST ? 0 : 1), one.stream()).toList());
+    if (!ClassSchema.isTooLarge(schema.toValue()) && add(name, schema)) {
+      listener.run();
     }
+  }
+
+  private synchronized boolean add(String name, ClassSchema schema) {
+    List<ClassSchema> own = noted.getOrDefault(name, List.of());
+    noted.put(name, latestOf(own, List.of(schema)));
+    remember(name, remembered.getOrDefault(name, List.of()));
+    return !own.contains(schema);
+  }
+
+  /** Takes the schemas that the cluster has stored. Their order counts, whatever this host has noted first. */
+  public synchronized void remember(String name, List<ClassSchema> stored) {
+    remembered.put(name, stored);
+    noted.computeIfPresent(name, (same, own) -> own.stream()
+        .filter(each -> !stored.contains(each) || each == own.get(own.size() - 1)).toList());
+    byName.put(name, latestOf(stored, noted.getOrDefault(name, List.of())));
+  }
+
+  private static List<ClassSchema> latestOf(List<ClassSchema> earlier, List<ClassSchema> later) {
+    List<ClassSchema> all = Stream.concat(earlier.stream(), later.stream()).distinct().toList();
+    return all.subList(Math.max(0, all.size() - MOST), all.size());
+  }
+
+  /** Gives each schema that was noted here, and that the cluster has yet to store. */
+  public synchronized void forEachUnstored(BiConsumer<String, ClassSchema> taker) {
+    noted.forEach((name, own) -> own.stream().filter(each -> !remembered.get(name).contains(each))
+        .forEach(each -> taker.accept(name, each)));
+  }
+
+  /** Replaces what runs after a new schema was noted, on the thread that has noted it. */
+  public void whenNoted(Runnable next) {
+    listener = next;
+  }
+
+  public boolean isEmpty() {
+    return byName.isEmpty();
   }
 
   /** The earliest first, with that of the running class. */

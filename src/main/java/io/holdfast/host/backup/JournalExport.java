@@ -14,6 +14,7 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.BestCopies;
 import io.holdfast.journal.tools.BestCopies.Copy;
 import io.holdfast.journal.tools.ExportLine;
@@ -24,6 +25,7 @@ import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
+import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.journal.tools.ExportWriter;
@@ -64,6 +66,7 @@ public final class JournalExport {
 
   // of all partitions that were read
   private final Map<String, Map<String, Map<String, String>>> schema = new TreeMap<>();
+  private final Map<String, TypeSchemas> remembered = new TreeMap<>();
   private final Map<String, SessionOpened> sessions = new TreeMap<>();
   private final Set<CallNumber> drops = new TreeSet<>(
       Comparator.comparing(CallNumber::session).thenComparingLong(CallNumber::callId));
@@ -143,6 +146,7 @@ public final class JournalExport {
     ReplayedState state = ReplayedState.withoutHost(types, files);
     numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
     partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
+    remembered.putAll(state.schemas());
     senders.putAll(state.senders(name -> !without.contains(name)));
     Stream.of(state.sessions().records(), state.sessions().recordsOfPartition()).flatMap(List::stream)
         .forEach(record -> {
@@ -220,6 +224,9 @@ public final class JournalExport {
     out.write(new HeaderLine(ExportLine.VERSION, copies.node(), numbers, withSessions));
     for (Map.Entry<String, Map<String, Map<String, String>>> type : schema.entrySet()) {
       out.write(new TypeLine(type.getKey(), type.getValue()));
+    }
+    for (TypeSchemas type : remembered.values()) {
+      out.write(new SchemasLine(type));
     }
     for (SessionOpened session : sessions.values()) {
       out.write(new SessionLine(session));

@@ -14,6 +14,7 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine;
@@ -24,6 +25,7 @@ import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
+import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.journal.tools.ExportReader;
@@ -136,6 +138,7 @@ public final class JournalImport {
       out = builder;
       state = ReplayedState.withoutHost(types, files);
       ExportLine line = types();
+      line = schemas(line);
       line = sessions(line);
       line = drops(line);
       while (!(line instanceof EndLine end)) {
@@ -200,6 +203,21 @@ public final class JournalImport {
     }
     state.types().codecs().forEach((name, codec) -> schema.put(name, JournalBuilder.schemaOf(codec)));
     out.schema(schema);
+    return line;
+  }
+
+  private ExportLine schemas(ExportLine first) throws IOException {
+    Map<String, TypeSchemas> all = new HashMap<>();
+    ExportLine line = first;
+    while (line instanceof SchemasLine known) {
+      if (all.put(known.type().name(), known.type()) != null) {
+        throw in.bad("the schemas of this type already have a line");
+      } else if (!SchemaRegistry.fits(known.type(), all.values())) {
+        throw in.bad("a host remembers " + SchemaRegistry.LIMITS + "; remove the oldest schemas");
+      }
+      out.add(known.type());
+      line = in.next();
+    }
     return line;
   }
 

@@ -58,6 +58,7 @@ public final class HostedActors {
   private final Directory directory;
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final OfferedActors offered;
+  private final SchemaRegistry schemas;
   private final Supplier<Routes> router;
 
   public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
@@ -68,7 +69,12 @@ public final class HostedActors {
     this.services = services;
     this.objects = objects;
     this.directory = directory;
-    offered = new OfferedActors(classes, objects, directory, clock, call -> router.get().call(call));
+    schemas = new SchemaRegistry(classes, directory, clock);
+    offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
+  }
+
+  public SchemaRegistry schemas() {
+    return schemas;
   }
 
   public OfferedActors offered() {
@@ -108,7 +114,10 @@ public final class HostedActors {
 
   /** The host stops. The tables stay, so that a snapshot that is being made fails. */
   public Future<?> end(HoldfastException reason) {
-    return onEach(table -> table.close(reason)).onComplete(closed -> offered.close());
+    return onEach(table -> table.close(reason)).onComplete(closed -> {
+      schemas.close();
+      offered.close();
+    });
   }
 
   /** Tells other partitions which answers to the messages of these actors they may forget. Call it every second. */

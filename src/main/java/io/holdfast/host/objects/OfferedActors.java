@@ -43,6 +43,7 @@ public final class OfferedActors {
   private static final long LONGEST_TELLING_MS = 2_000;
 
   private final ActorClasses classes;
+  private final SchemaRegistry schemas;
   private final LocalObjects objects;
   private final Directory directory;
   private final Scheduler clock;
@@ -57,8 +58,9 @@ public final class OfferedActors {
   private record Version(Value version) implements Message<Void> {
   }
 
-  OfferedActors(ActorClasses classes, LocalObjects objects, Directory directory, Scheduler clock,
-      Consumer<Call> router) {
+  OfferedActors(ActorClasses classes, SchemaRegistry schemas, LocalObjects objects, Directory directory,
+      Scheduler clock, Consumer<Call> router) {
+    this.schemas = schemas;
     this.classes = classes;
     this.objects = objects;
     this.directory = directory;
@@ -77,7 +79,7 @@ public final class OfferedActors {
       return call("", "create", Value.of("dict"), Value.of(NAME)).compose(made -> call(NAME, "update", types))
           .compose(stored -> read());
     }).compose(known -> clock.atMost(LONGEST_TELLING_MS,
-        Future.join(directory.otherNodes().stream().map(this::tell).toList())));
+        Future.join(schemas.exchange(), Future.join(directory.otherNodes().stream().map(this::tell).toList()))));
   }
 
   /** Call it at the start, and every second. Completes when this host knows what its own dict has. */

@@ -15,6 +15,7 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Sender;
 import io.holdfast.object.ObjectType;
@@ -56,6 +57,7 @@ public final class Partition implements Replica {
   private volatile ObjectServices services;
   private volatile ReplayedState replayed; // null while its objects run
   private volatile PartitionLayout layout; // while they do: the latest that the log was given
+  private volatile Map<String, TypeSchemas> schemas; // all that the log has, or was given in this term
   private volatile Set<String> dormantTypes = Set.of(); // when they began to run
 
   /** @param firstLayout undivided for partition 0, whose log has the layout */
@@ -78,6 +80,7 @@ public final class Partition implements Replica {
     ledger = ledgers.make(index);
     services = ofLog.with(ofLog.journal(), ledger, ofLog.shortOfMemory());
     replayed = empty();
+    schemas = replayed.schemas();
   }
 
   private ReplayedState empty() {
@@ -111,6 +114,8 @@ public final class Partition implements Replica {
     }
     if (record instanceof PartitionLayout read) {
       events.layoutRead(read);
+    } else if (record instanceof TypeSchemas type) {
+      actors.schemas().adopt(type);
     }
   }
 
@@ -148,6 +153,9 @@ public final class Partition implements Replica {
     state.latest().values().forEach(object -> objects.restore(object, index));
     dormantTypes = state.latest().values().stream().filter(RestoredObject.Dormant.class::isInstance)
         .map(object -> object.made().type()).collect(Collectors.toSet());
+    if (index == 0) {
+      actors.schemas().lead(services.journal().current(), schemas);
+    }
     actors.own(index, services, state.actors());
     objects.serve();
     ledger.restoring(objects.wakeAll());
@@ -214,6 +222,7 @@ public final class Partition implements Replica {
     SessionRegistry registry = replayed == null ? ledger.registry() : replayed.sessions();
     PartitionLayout latest = replayed == null ? layout : replayed.layout();
     List<StoredRecord> records = registry.records();
+    records.addAll(schemas.values());
     if (latest.isDivided()) {
       if (index == 0) {
         records.add(0, latest);

@@ -23,6 +23,7 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.snapshot.StoredObject;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectType;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -63,6 +65,7 @@ public final class ReplayedState {
   private final SessionRegistry sessions = new SessionRegistry();
   private final Map<Long, RestoredObject> restored = new ConcurrentHashMap<>(); // by incarnation
   private final Map<String, Set<Long>> largeAnswers = new HashMap<>(); // the objects that keep some, by session
+  private final Map<String, TypeSchemas> schemas = new ConcurrentSkipListMap<>();
   private final ReplayedActors actors;
   private final AtomicLong facts = new AtomicLong();
   private volatile PartitionLayout layout;
@@ -102,6 +105,11 @@ public final class ReplayedState {
 
   public SessionRegistry sessions() {
     return sessions;
+  }
+
+  /** By name. */
+  public Map<String, TypeSchemas> schemas() {
+    return schemas;
   }
 
   public PartitionLayout layout() {
@@ -163,6 +171,8 @@ public final class ReplayedState {
       }
     } else if (record instanceof SessionFloor floor) {
       sessions.advance(floor.session(), floor.floor());
+    } else if (record instanceof TypeSchemas type) {
+      schemas.merge(type.name(), type, TypeSchemas::orLater);
     } else if (record instanceof PartitionLayout read && read.version() > layout.version()) {
       layout = read;
     }

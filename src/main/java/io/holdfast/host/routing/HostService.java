@@ -58,6 +58,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
@@ -535,6 +536,11 @@ public final class HostService implements HostOperations {
   public Future<Void> mendState(String actor, long number, List<Value> changes, Optional<DictValue> state,
       Optional<Long> version, boolean delete) {
     return states.mend(running, actor, new StateMend(number, changes, state, version, delete));
+  }
+
+  @Override
+  public Future<ActorSchemas> actorSchemas(String type) {
+    return actors.schemas().of(type);
   }
 
   /** @throws BadArguments if no actor can have this name */

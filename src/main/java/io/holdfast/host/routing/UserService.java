@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
+import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.PartitionStatus;
@@ -11,6 +12,7 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
 import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
+import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.Overview;
@@ -210,6 +212,15 @@ final class UserService implements HostOperations {
       Optional<Long> version, boolean delete) {
     watched(permitted(actor, "mend_state")); // errors show the state
     return host.mendState(actor, number, changes, state, version, delete);
+  }
+
+  @Override
+  public Future<ActorSchemas> actorSchemas(String type) {
+    if (StateService.ranges(type + "/", user.readable(type, WATCH)).isEmpty()
+        && !user.may(Names.WORKERS, "pool", Permission.withArgument("offer_actor", type), false)) {
+      require("actor_schemas", true);
+    }
+    return host.actorSchemas(type);
   }
 
   private String watched(String actor) {

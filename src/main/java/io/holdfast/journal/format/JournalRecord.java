@@ -10,7 +10,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public sealed interface JournalRecord
     permits JournalRecord.Made, TurnRecord, BatchRecord, JournalRecord.Dropped,
-    JournalRecord.SessionOpened, JournalRecord.SessionEnded, JournalRecord.SessionFloor, PartitionLayout {
+    JournalRecord.SessionOpened, JournalRecord.SessionEnded, JournalRecord.SessionFloor, PartitionLayout, TypeSchemas {
 
   /** An object was created. The facts of its incarnation follow. */
   record Made(String object, long incarnation, String type, DictValue options) implements JournalRecord, StoredRecord {

@@ -23,6 +23,7 @@ import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -39,6 +40,7 @@ public final class RecordCodec {
   static final int BATCH = 6;
   static final int SESSION_FLOOR = 7;
   static final int LAYOUT = 8;
+  static final int SCHEMAS = 9;
   static final int KEPT = 16;
   static final int KEPT_FACTS = 17;
   static final int KEPT_DROP = 18;
@@ -76,6 +78,10 @@ public final class RecordCodec {
       out.octet(SESSION_FLOOR).text(floor.session()).number(floor.floor());
     } else if (record instanceof PartitionLayout layout) {
       out.octet(LAYOUT).value(layout.toValue());
+    } else if (record instanceof TypeSchemas type) {
+      out.octet(SCHEMAS).text(type.name()).number(type.revision()).number(type.schemas().size());
+      type.schemas().forEach(out::value);
+      out.number(type.storedVersion());
     } else if (record instanceof BatchRecord batch) {
       out.octet(BATCH).number(batch.turns().size());
       batch.turns().forEach(turn -> out.bytes(encode(turn)));
@@ -247,6 +253,8 @@ public final class RecordCodec {
       case SESSION_ENDED -> new SessionEnded(in.text());
       case SESSION_FLOOR -> new SessionFloor(in.text(), in.number());
       case LAYOUT -> PartitionLayout.of(in.dict());
+      case SCHEMAS -> new TypeSchemas(in.text(), in.number(), Stream.generate(in::value).limit(in.count()).toList(),
+          in.number());
       case KEPT -> kept(in);
       case KEPT_FACTS -> new KeptFacts(in.number(), facts(in));
       case KEPT_DROP -> new KeptDrop(new CallNumber(in.text(), in.number()));

@@ -3,12 +3,13 @@ package io.holdfast.journal.tools;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.TypeSchemas;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * One line of an export. The order is: the header, types, sessions, drops; then the objects, sorted by name, each
- * followed by its progress, answers and facts; then the end.
+ * One line of an export. The order is: the header, types, schemas, sessions, drops; then the objects, sorted by name,
+ * each followed by its progress, answers and facts; then the end.
  */
 @ApiStatus.Internal
 public sealed interface ExportLine {
@@ -27,6 +28,10 @@ public sealed interface ExportLine {
 
   /** A type, with its facts and the form of their components. */
   record TypeLine(String name, Map<String, Map<String, String>> facts) implements ExportLine {
+  }
+
+  /** The remembered schemas of a type of actors. */
+  record SchemasLine(TypeSchemas type) implements ExportLine {
   }
 
   /** A session that can be resumed. */

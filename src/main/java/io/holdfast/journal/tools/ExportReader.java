@@ -12,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.RecordOutput;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.ExportLine.AnswerLine;
 import io.holdfast.journal.tools.ExportLine.DropLine;
 import io.holdfast.journal.tools.ExportLine.EndLine;
@@ -19,6 +20,7 @@ import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
+import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.value.BoolValue;
@@ -50,7 +52,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ExportReader {
   private static final List<String> KINDS = List.of("holdfast", "type", "session", "drop", "object", "progress",
-      "answer", "fact", "end");
+      "answer", "fact", "end", "schemas");
 
   private static final byte[] LAST_LINE = "{\"end\"".getBytes(StandardCharsets.US_ASCII);
   private static final int[] GZIP = {0x1f, 0x8b};
@@ -188,6 +190,7 @@ public final class ExportReader {
     return switch (kind) {
       case "holdfast" -> header();
       case "type" -> new TypeLine(text("type"), facts());
+      case "schemas" -> new SchemasLine(new TypeSchemas(text("schemas"), 1, remembered(), number("stored_version")));
       case "session" -> new SessionLine(new SessionOpened(text("session"), secret(), number("lease_ms"), text("user")));
       case "drop" -> new DropLine(new CallNumber(text("drop"), number("call")));
       case "object" -> new ObjectLine(new Made(text("object"), number("incarnation"), text("type"), options()),
@@ -286,6 +289,13 @@ public final class ExportReader {
     } catch (IllegalArgumentException e) {
       throw wrong("secret", "base64");
     }
+  }
+
+  private List<Value> remembered() {
+    if (field("remembered") instanceof ListValue schemas) {
+      return schemas.items();
+    }
+    throw wrong("remembered", "a list of schemas");
   }
 
   private DictValue options() {

@@ -13,6 +13,7 @@ import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
+import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.value.Value;
@@ -86,6 +87,9 @@ public final class ExportWriter {
           header.numbers(), "sessions", header.sessions());
     } else if (line instanceof TypeLine type) {
       return List.of("type", type.name(), "facts", type.facts());
+    } else if (line instanceof SchemasLine known) {
+      return List.of("schemas", known.type().name(), "stored_version", known.type().storedVersion(), "remembered",
+          known.type().schemas());
     } else if (line instanceof SessionLine session) {
       return List.of("session", session.opened().session(), "secret",
           Base64.getEncoder().encodeToString(session.opened().secret()), "lease_ms", session.opened().leaseMs(), "user",

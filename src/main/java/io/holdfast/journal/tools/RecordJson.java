@@ -18,6 +18,7 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,9 @@ final class RecordJson {
       json.put("record", "session_floor").put("session", floor.session()).put("floor", floor.floor());
     } else if (record instanceof PartitionLayout layout) {
       json.put("record", "partitions").putRawValue("layout", raw(layout.toValue()));
+    } else if (record instanceof TypeSchemas type) {
+      json.put("record", "schemas").put("type", type.name()).put("revision", type.revision())
+          .put("stored_version", type.storedVersion()).putRawValue("remembered", raw(Value.list(type.schemas())));
     } else if (record instanceof Kept kept) {
       made(json.put("record", "kept"), kept.made());
       json.put("fact_number", kept.factNumber());

@@ -1,0 +1,248 @@
+package io.holdfast.host.objects;
+
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.KnownSchemas;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.host.link.Message;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.journal.Journal;
+import io.holdfast.journal.format.TypeSchemas;
+import io.holdfast.overview.ActorSchemas;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.holdfast.value.Weight;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The schemas that the cluster remembers, so that old code can read what newer code has stored. They are records in the
+ * log of partition 0 and not an object, so no listing, count or quota includes them.
+ *
+ * <p>A host that has classes reports their schemas to the leader of that partition, and gets the records that it lacks.
+ * It does so when its classes change, and every second. A host with a copy of the partition also takes the records from
+ * its replay, so it has them before its first call. Thread-safe.
+ */
+@ApiStatus.Internal
+public final class SchemaRegistry {
+  private static final Logger log = LoggerFactory.getLogger(SchemaRegistry.class);
+  private static final int MOST_OF_TYPE = KnownSchemas.MOST;
+  private static final int MOST_BYTES_OF_TYPE = 2 << 20;
+  private static final int MOST_TYPES = 2_000;
+  private static final int MOST_BYTES = 16 << 20;
+  /** The levels of nesting that messages and exports may add to a schema. */
+  private static final int LEVELS_AROUND = 8;
+  private static final long LONGEST_WAIT_MS = 2_000;
+  public static final String LIMITS = "at most " + MOST_OF_TYPE + " schemas or " + (MOST_BYTES_OF_TYPE >> 20)
+      + " MiB of one type, and " + MOST_TYPES + " types or " + (MOST_BYTES >> 20) + " MiB in all";
+
+  private record NewSchema(String name, Value schema) {
+  }
+
+  /** Is answered with the records that are later than these revisions. */
+  @Message.Topic("schemas.exchange")
+  private record ExchangeSchemas(DictValue revisions, List<NewSchema> unstored) implements Message<List<TypeSchemas>> {
+  }
+
+  @Message.Topic("schemas.stored")
+  private record SchemasStored(TypeSchemas type) implements Message<Void> {
+  }
+
+  /** The log of one term, and the records for its snapshots, which include those that are not committed yet. */
+  private record LedLog(Journal journal, Map<String, TypeSchemas> records) {
+  }
+
+  private final ActorClasses classes;
+  private final Directory directory;
+  private final Scheduler clock;
+  private final Map<String, TypeSchemas> committed = new ConcurrentSkipListMap<>();
+  private final AtomicInteger exchanges = new AtomicInteger(); // without an answer so far
+  private volatile LedLog led; // null until this host leads partition 0
+  private boolean hasWarned; // on the core's thread
+
+  SchemaRegistry(ActorClasses classes, Directory directory, Scheduler clock) {
+    this.classes = classes;
+    this.directory = directory;
+    this.clock = clock;
+    directory.answerAsLeader(ExchangeSchemas.class, partition -> (from, said) -> answer(said));
+    directory.answer(SchemasStored.class, (from, said) -> {
+      adopt(said.type);
+      return Future.succeededFuture();
+    });
+  }
+
+  // ---------------------------------------------------------------- at every host
+
+  /** Call this when the host can reach a leader. With partitions, the host may have had no records to replay. */
+  public Future<Void> open() {
+    classes.schemas().whenNoted(this::exchange);
+    look();
+    return directory.partitions() == 1 ? Future.succeededFuture() : clock.atMost(LONGEST_WAIT_MS, exchange());
+  }
+
+  /** Call this every second. */
+  public void look() {
+    if (exchanges.get() == 0 && !classes.schemas().isEmpty()) {
+      exchange();
+    }
+  }
+
+  /** The next host of this Vert.x instance may have another journal. */
+  void close() {
+    classes.schemas().whenNoted(() -> { });
+    committed.keySet().forEach(type -> {
+      classes.schemas().remember(type, List.of());
+      classes.storeVersion(type, 0);
+    });
+  }
+
+  /** Answers with what this host knows if the leader does not answer soon. */
+  public Future<ActorSchemas> of(String name) {
+    return clock.atMost(LONGEST_WAIT_MS, exchange()).map(current -> new ActorSchemas(
+        classes.runningSchema(name).map(ClassSchema::toValue),
+        classes.schemas().of(name).stream().<Value>map(ClassSchema::toValue).toList(),
+        Optional.of(committed(name).storedVersion()).filter(version -> version > 0)));
+  }
+
+  Collection<TypeSchemas> all() {
+    return committed.values();
+  }
+
+  private TypeSchemas committed(String name) {
+    return committed.getOrDefault(name, new TypeSchemas(name, 0, List.of(), 0));
+  }
+
+  Future<?> exchange() {
+    Map<Value, Value> revisions = new LinkedHashMap<>();
+    committed.forEach((name, type) -> revisions.put(Value.of(name), Value.of(type.revision())));
+    List<NewSchema> unstored = new ArrayList<>();
+    classes.schemas().forEachUnstored((name, schema) -> unstored.add(new NewSchema(name, schema.toValue())));
+    unstored.removeIf(own -> !canTravel(own.schema));
+    exchanges.incrementAndGet();
+    return clock.ask(() -> directory.askLeader(0, new ExchangeSchemas(new DictValue(revisions), unstored)))
+        .andThen(answer -> {
+          exchanges.decrementAndGet();
+          if (answer.succeeded()) {
+            answer.result().forEach(this::adopt);
+          }
+        });
+  }
+
+  private static boolean canTravel(Value schema) {
+    Value nested = schema;
+    for (int i = 0; i < LEVELS_AROUND; i++) {
+      nested = Value.list(nested);
+    }
+    try {
+      ValueJson.toBytes(nested);
+      return true;
+    } catch (MalformedValue tooDeep) {
+      return false;
+    }
+  }
+
+  /** Gives a committed record to the classes of this host, unless they have a later one. */
+  synchronized void adopt(TypeSchemas type) {
+    if (type.revision() <= committed(type.name()).revision()) {
+      return;
+    }
+    List<ClassSchema> readable = new ArrayList<>();
+    for (Value schema : type.schemas()) {
+      try {
+        readable.add(ClassSchema.parse(schema));
+      } catch (RuntimeException unreadable) {
+        log.warn("a remembered schema of '{}' cannot be read, so values that need it are declined; run the version of "
+            + "Holdfast that has stored it", HoldfastException.shortened(type.name()));
+      }
+    }
+    classes.schemas().remember(type.name(), readable);
+    classes.storeVersion(type.name(), type.storedVersion());
+    committed.put(type.name(), type);
+  }
+
+  // ---------------------------------------------------------------- at the leader, on the core's thread
+
+  /** A term begins. Callable from any thread. */
+  void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
+    led = new LedLog(ofTerm, records);
+  }
+
+  private Future<List<TypeSchemas>> answer(ExchangeSchemas asked) {
+    List<Future<?>> stored = refusal() != null ? List.of()
+        : asked.unstored.stream().<Future<?>>map(own -> change(own.name, before -> with(before, own.schema))).toList();
+    return clock.atMost(LONGEST_WAIT_MS, Future.join(stored)).map(done -> committed.values().stream().filter(type ->
+        !(asked.revisions.get(type.name()) instanceof IntValue known) || known.value() < type.revision()).toList());
+  }
+
+  /** Returns why no record can be stored now, or null. */
+  String refusal() {
+    return led == null ? "the host is starting; try again in a moment" : led.journal.protocol() < TypeSchemas.PROTOCOL
+        ? "some hosts of the cluster have an earlier version of Holdfast; 'holdfast cluster status' lists them"
+        : led.journal.refusal();
+  }
+
+  private TypeSchemas with(TypeSchemas before, Value schema) {
+    String text = ValueJson.toText(schema); // in which the order of parameters counts
+    if (before.schemas().stream().map(ValueJson::toText).anyMatch(text::equals)) {
+      return before;
+    }
+    List<Value> schemas = new ArrayList<>(before.schemas());
+    schemas.add(schema);
+    int fewest = Math.min(schemas.size(), 4); // else the classes of one deployment could evict each other for ever
+    for (; schemas.size() >= fewest; schemas.remove(0)) {
+      TypeSchemas next = new TypeSchemas(before.name(), before.revision() + 1, List.copyOf(schemas),
+          before.storedVersion());
+      if (fits(next, led.records.values())) {
+        return next;
+      }
+    }
+    if (!hasWarned) {
+      hasWarned = true;
+      log.warn("the schema of '{}' is not remembered, so older classes may decline its values. A cluster remembers {}; "
+          + "to remove those of unused types, export the journal and import it without their lines", before.name(),
+          LIMITS);
+    }
+    return before;
+  }
+
+  /** Returns whether the record is within the {@link #LIMITS}, together with those of the other names. */
+  public static boolean fits(TypeSchemas type, Collection<TypeSchemas> all) {
+    List<TypeSchemas> others = all.stream().filter(other -> !other.name().equals(type.name())).toList();
+    return type.schemas().size() <= MOST_OF_TYPE && weigh(type) <= MOST_BYTES_OF_TYPE && others.size() < MOST_TYPES
+        && weigh(type) + others.stream().mapToLong(SchemaRegistry::weigh).sum() <= MOST_BYTES;
+  }
+
+  private static long weigh(TypeSchemas type) {
+    return type.name().length() + Weight.of(Value.list(type.schemas()), MOST_BYTES);
+  }
+
+  /** Stores the changed record, and completes when the other hosts have it. */
+  Future<?> change(String name, UnaryOperator<TypeSchemas> change) {
+    LedLog term = led;
+    // In a cluster without a log, a new leader has only the records that it has heard of.
+    TypeSchemas before = term.records.getOrDefault(name, committed(name)).orLater(committed(name));
+    TypeSchemas next = change.apply(before);
+    if (next == before) {
+      return Future.succeededFuture();
+    }
+    term.records.put(name, next); // before the journal: later snapshots must contain it
+    return clock.here(term.journal.append(next, Runnable::run)).compose(durable -> {
+      adopt(next);
+      return Future.join(directory.otherHosts().stream().map(host -> directory.ask(host, new SchemasStored(next)))
+          .toList());
+    });
+  }
+}
