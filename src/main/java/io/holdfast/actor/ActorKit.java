@@ -9,6 +9,9 @@ import io.holdfast.actor.java.TaskClass;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.state.ActorMigration;
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
@@ -18,6 +21,8 @@ import io.holdfast.actor.store.EntryScan.Asked;
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.KeyRange;
 import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
@@ -25,6 +30,8 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.EntryModel;
@@ -39,6 +46,8 @@ import io.holdfast.object.ManualLoop;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.MigrationStep;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -185,8 +194,54 @@ public final class ActorKit<T> {
     List<TaskCode> tasks = next.readTasks(deployment);
     ReplayedActors stored = stop();
     classes.add(this, read, tasks);
+    read.stream().map(ActorClass::name).filter(type -> classes.versionOf(type) <= classes.storedVersion(type))
+        .forEach(type -> classes.storeVersion(type, 0));
     start(stored);
     return this;
+  }
+
+  /**
+   * Stores all states and entries of the actor's type anew, as {@code holdfast migrate} does.
+   *
+   * @throws io.holdfast.error.HoldfastException for the first actor that cannot be converted
+   */
+  public ActorKit<T> migrate() {
+    return migrateTo(classes.versionOf(ActorNames.type(name)));
+  }
+
+  /**
+   * Does what {@code holdfast migrate --to} does: the type stores this version, through its {@link Downgrade}, until
+   * the kit {@link #restart(Actors) restarts} with the class of that version. Throws as {@link #migrate()} does.
+   */
+  public ActorKit<T> migrateTo(long version) {
+    String type = ActorNames.type(name);
+    if (classes.find(type) == null) {
+      throw new NoSuchObject("there is nothing to migrate: " + classes.missing(type));
+    } else if (version < 1) {
+      throw new BadArguments("versions start at 1; call migrate() for the version of the class");
+    }
+    classes.storeVersion(type, ActorMigration.versionToStore(type, version,
+        List.of(classes.find(type).latestVersion(table::call, Call.NO_DEADLINE).result())));
+    table.inHeapFrom(type + "/", true).forEachRemaining(actor -> {
+      if (type.equals(ActorNames.type(actor.getKey()))) {
+        migrateActor(actor.getKey(), version);
+      }
+    });
+    return this;
+  }
+
+  private void migrateActor(String actor, long version) {
+    Optional<Value> after = Optional.empty();
+    do {
+      PromisedCall step = new PromisedCall(CallTarget.of(actor), StateCalls.MIGRATE,
+          Arguments.positional(JavaValues.toValue(new Migrate(version, after))), Caller.anonymous());
+      table.call(step);
+      if (!step.answer().isComplete()) {
+        throw new IllegalStateException("'" + actor + "' still runs an operation; await that before you migrate");
+      }
+      done(step.answer());
+      after = JavaValues.toJava(step.answer().result(), MigrationStep.class).next();
+    } while (after.isPresent());
   }
 
   /** Sends the {@link #failed} message again, or tries it now if it waits, as {@code holdfast failed --retry} does. */

@@ -49,7 +49,21 @@ public final class Entries<K, V> extends EntryRange<K, V> {
    */
   public Entries<K, V> upgradeWith(BiFunction<Long, Object, ? extends V> upgrade) {
     owner.requireConstructing("upgradeWith()");
-    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), upgrade));
+    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), upgrade, form().downgrade()));
+    return this;
+  }
+
+  /**
+   * Converts values to an earlier {@link StateVersion}, as the {@link Downgrade} of the class converts its state.
+   * Without this, they are stored as they are. Call it where you declare the entries.
+   *
+   * @param downgrade gets that version and the value, and returns what that version would have put, never null
+   */
+  @SuppressWarnings("unchecked") // it gets only values of the class that the form has
+  public Entries<K, V> downgradeWith(BiFunction<Long, ? super V, ?> downgrade) {
+    owner.requireConstructing("downgradeWith()");
+    owner.declaredEntries().put(name, new EntryForm(name, form().keys(), form().values(), form().upgrade(),
+        (BiFunction<Long, Object, ?>) downgrade));
     return this;
   }
 

@@ -9,6 +9,7 @@ import io.holdfast.cli.commands.EndCommand;
 import io.holdfast.cli.commands.FailedCommand;
 import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
+import io.holdfast.cli.commands.MigrateCommand;
 import io.holdfast.cli.commands.OptionsCommand;
 import io.holdfast.cli.commands.ReloadCommand;
 import io.holdfast.cli.commands.StateCommand;
@@ -58,7 +59,8 @@ import picocli.CommandLine.Command;
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
       WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
-      StateCommand.class, FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
+      StateCommand.class, MigrateCommand.class,
+      FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
       DemoCommand.class, CompletionCommand.class);
 

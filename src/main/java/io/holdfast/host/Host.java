@@ -271,6 +271,7 @@ public final class Host implements Shareable {
     quotas.look();
     actors.offered().look();
     actors.schemas().look();
+    actors.migrations().look();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
       reliefs.relieve(true);

@@ -10,6 +10,7 @@ import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
@@ -303,10 +304,29 @@ public interface HostOperations {
       @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,
       @Default("false") boolean delete);
 
+  @Operation("Changes or removes one entry of an actor, if its state still has this number; else fails with "
+      + "StaleToken. 'changes' and 'version' are as for mend_state, 'value' replaces the whole value, and 'delete' "
+      + "removes the entry. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if "
+      + "there is no such entry. A user needs the permission for mend_state on the actor's name.")
+  Future<Void> mendEntry(String actor, long number, String name, Value key, @Default("[]") List<Value> changes,
+      @Default("null") Optional<Value> value, @Default("null") Optional<Long> version,
+      @Default("false") boolean delete);
+
+  @Operation("Has a type of actors store the version 'to' from now on, or without it the version of its latest class. "
+      + "Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds "
+      + "until the next call, or until no later class runs. A user needs the permissions for it and to watch, both on "
+      + "TYPE/*.")
+  Future<Long> beginMigration(String type, @Default("null") Optional<Long> to);
+
+  @Operation("Has the class store the state and the entries of an actor anew, in this version. Pass 'next' as 'after' "
+      + "until it is null; to repeat a step does no harm. Fails with Failed if the class cannot convert a value, and "
+      + "with Unavailable if it stores another version. A user needs the permissions of begin_migration.")
+  Future<MigrationStep> migrateActor(String actor, long version, @Default("null") Optional<Value> after);
+
   @Operation(value = "Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that "
       + "of the class at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. "
       + "'stored_version' is null unless a migration has the type store an earlier version. A user needs the "
-      + "permission to watch an actor of the type, to offer the type, or for this operation on the host.", reads = true)
+      + "permission to watch an actor of the type, or for this operation on the host.", reads = true)
   Future<ActorSchemas> actorSchemas(String type);
 
   @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "

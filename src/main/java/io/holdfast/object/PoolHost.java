@@ -17,4 +17,7 @@ public interface PoolHost {
 
   /** Makes types of actors known to all hosts. @param types their classes, by their names */
   Future<Void> publish(DictValue types);
+
+  /** Returns the list of the schemas that a type of actors has had. */
+  Value schemas(String type);
 }

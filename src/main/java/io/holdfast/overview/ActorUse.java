@@ -1,5 +1,6 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.Warnings;
 import java.util.Comparator;
 import java.util.List;
@@ -23,10 +24,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param stalls the operations that have run longest, if for a second or more; at most three
  * @param tasks those that they have made, sorted by name
  * @param warnings what their class does that may lose data; at most ten sentences
+ * @param versions empty if all states and entries have the version of the class, and it stores that version
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
     Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls,
-    List<TaskUse> tasks, List<String> warnings) {
+    List<TaskUse> tasks, List<String> warnings, @AbsentIfEmpty Optional<VersionUse> versions) {
   private static final int MOST_STALLS = 3;
 
   /**
@@ -51,10 +53,11 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         : warnings.stream().distinct().limit(Warnings.MOST).toList();
   }
 
-  /** Without warnings. */
+  /** Without warnings and versions. */
   public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
       long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls, List<TaskUse> tasks) {
-    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, List.of());
+    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, List.of(),
+        Optional.empty());
   }
 
   /** Without kept messages, stalls and tasks. */
@@ -77,6 +80,7 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         failed + other.failed, Stream.concat(lastFailure.stream(), other.lastFailure.stream()).min(byAge),
         kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList(),
         Stream.concat(tasks.stream(), other.tasks.stream()).toList(),
-        Stream.concat(warnings.stream(), other.warnings.stream()).toList());
+        Stream.concat(warnings.stream(), other.warnings.stream()).toList(),
+        Stream.concat(versions.stream(), other.versions.stream()).reduce(VersionUse::plus));
   }
 }

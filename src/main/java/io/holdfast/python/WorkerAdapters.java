@@ -44,6 +44,7 @@ final class WorkerAdapters {
         .unchecked("actor_sends", "actor_sends")
         .unchecked("actor_asks", "actor_asks")
         .unchecked("actor_entries", "actor_entries")
+        .unchecked("actor_schemas", "actor_schemas")
         .unchecked("task_reports", "task_reports")
         .unchecked("leave", "leave")
         .unchecked("offered", "offered")

@@ -1,13 +1,16 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.model.Call;
 import io.holdfast.model.ClassRevision;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.Warnings;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorRules;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -33,6 +36,9 @@ public interface ActorClass {
 
   /** Returns the code for one actor, which lasts while that is loaded. */
   ActorCode codeFor(ActorSite actor);
+
+  /** Gives the latest version of the code that runs now, or null if none runs. Workers are asked through the router. */
+  Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs);
 
   default String name() {
     return type().name();

@@ -2,9 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
-import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.SortedParts;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -20,8 +18,13 @@ public interface ActorCode {
   /** Throws if the code cannot run at all, because the class cannot be made or cannot take the state. */
   CodeTurn prepare(Activation activation);
 
-  /** Has the class check a mended state. Gives, on any thread, the fact with which an operation would store it. */
-  Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs);
+  /**
+   * Has the class read the values, and gives them, on any thread, as an operation would store them. The result lacks
+   * the entries that the class does not declare. Fails with {@code Failed} if a value cannot be converted.
+   *
+   * @param version the one that the class must store, or the call is {@code Unavailable}; 0 for any
+   */
+  Future<StoredValues> convert(StoredValues given, long version, long deadlineMs);
 
   /** Drops what it has cached, so that the next operation loads the state anew. */
   default void forget() {

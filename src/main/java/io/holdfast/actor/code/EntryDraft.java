@@ -2,6 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.EntriesMixed;
 import io.holdfast.actor.store.ActorFact.EntriesWritten;
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.actor.store.EntryScan.Asked;
@@ -162,7 +163,7 @@ public final class EntryDraft {
   }
 
   /** No slot may be {@link #unknown}. */
-  void addFacts(List<ActorFact> facts, long version, LongSupplier newSpace) {
+  void addFacts(List<ActorFact> facts, long version, LongSupplier newSpace, boolean notesVersions) {
     List<Value> removed = new ArrayList<>();
     List<List<Value>> put = new ArrayList<>();
     long bytes = stored == null ? 0 : stored.bytes();
@@ -180,6 +181,9 @@ public final class EntryDraft {
       long space = stored == null ? newSpace.getAsLong() : stored.space();
       facts.add(new EntriesCounted(name, space, hasTextKeys, version, size(), bytes));
       facts.add(new EntriesWritten(space, version, removed, put));
+      if (notesVersions && stored != null && stored.version() != version && size() > put.size()) {
+        facts.add(new EntriesMixed(name, true));
+      }
     }
   }
 }

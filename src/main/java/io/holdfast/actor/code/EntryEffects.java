@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -59,6 +60,7 @@ public final class EntryEffects {
   private final long version;
   private final boolean onlyReads;
   private final Map<String, EntryDraft> drafts = new TreeMap<>(); // this and the rest: guarded by this
+  private long storedVersion; // that of the class, unless it downgrades
   private boolean isDeleted;
   private boolean isSettled;
   private RuntimeException refusal; // of a change. Vert.x swallows what a handler of onSuccess throws
@@ -71,12 +73,14 @@ public final class EntryEffects {
     this.home = home;
     this.operation = operation;
     this.version = version;
+    storedVersion = version;
     this.onlyReads = onlyReads;
     store = home.entries();
   }
 
-  long version() {
-    return version;
+  /** The version in which the changes are stored. */
+  synchronized long version() {
+    return storedVersion;
   }
 
   static boolean isName(String name) {
@@ -119,7 +123,7 @@ public final class EntryEffects {
 
   // ---------------------------------------------------------------- changes
 
-  /** For code in workers. @param value null to remove the entry */
+  /** For values in their stored form. @param value null to remove the entry */
   public synchronized void write(String name, Value key, Value value) {
     EntryDraft draft = draft(name);
     draft.requireKeys(key instanceof StringValue, home.name());
@@ -324,7 +328,7 @@ public final class EntryEffects {
   // ---------------------------------------------------------------- the end
 
   /** The user's code has succeeded. Completes, on any thread, when {@link #facts} knows all that it needs. */
-  synchronized Future<?> settle() {
+  public synchronized Future<?> settle() {
     isSettled = true;
     if (refusal != null) {
       throw refusal;
@@ -362,12 +366,22 @@ public final class EntryEffects {
     return EntryBytes.stored(version, convert(draft, key, object, false));
   }
 
+  /** Between {@link #settle} and {@link #facts}: stores what code in Java has put in an earlier version. */
+  public synchronized void downgrade(long earlier, BiFunction<EntryForm, Object, Value> convert) {
+    storedVersion = earlier;
+    for (EntryDraft draft : drafts.values()) {
+      draft.slots().stream().filter(slot -> slot.written() != null && !slot.isRemoved())
+          .forEach(slot -> write(draft, slot.key, convert.apply(draft.form, slot.given)));
+    }
+  }
+
   /** After {@link #settle}, on the actor's loop. */
-  synchronized List<ActorFact> facts() {
+  public synchronized List<ActorFact> facts() {
     List<ActorFact> facts = new ArrayList<>();
     Set<String> names = new HashSet<>(isDeleted ? Set.of() : home.data().entries().keySet());
     drafts.values().forEach(draft -> {
-      draft.addFacts(facts, version, home::newToken);
+      draft.addFacts(facts, storedVersion, home::newToken,
+          home.journal().protocol() >= ActorFact.PROTOCOL_OF_MIGRATIONS);
       names.remove(draft.name);
     });
     if (names.size() + drafts.values().stream().filter(draft -> draft.size() > 0).count() > MOST_NAMES) {

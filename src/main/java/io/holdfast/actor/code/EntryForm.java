@@ -20,9 +20,11 @@ import org.jetbrains.annotations.ApiStatus;
  * What a class in Java declares of its entries.
  *
  * @param upgrade null if values of earlier versions are read as they are
+ * @param downgrade null if they are stored as they are
  */
 @ApiStatus.Internal
-public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunction<Long, Object, ?> upgrade) {
+public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunction<Long, Object, ?> upgrade,
+    BiFunction<Long, Object, ?> downgrade) {
   private static final Set<Class<?>> KEYS = Set.of(String.class, Long.class, Integer.class, long.class, int.class);
 
   /** @throws IllegalArgumentException if entries cannot be declared so */
@@ -33,7 +35,7 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
       throw new IllegalArgumentException("the keys of the entries '" + name + "' are of " + keys.getName() + "; use "
           + "String, Long or Integer");
     }
-    return new EntryForm(name, keys, EntryModel.of(values), null);
+    return new EntryForm(name, keys, EntryModel.of(values), null, null);
   }
 
   public boolean hasTextKeys() {
@@ -66,5 +68,15 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
     }
     return values.toJava(stored,
         new SchemaReader(ReadFor.STORAGE, strictness, SchemaReader.among(known, each -> each.entries().get(name))));
+  }
+
+  /** Returns the value as an earlier version stores it. Throws what the user's functions throw. */
+  public Value downgraded(long version, Object object) {
+    Value value = downgrade == null ? values.toValue(object)
+        : EntryModel.FORM.apply(() -> JavaValues.toValue(downgrade.apply(version, object)));
+    if (value == Value.none()) {
+      throw new IllegalStateException("the function of downgradeWith() has returned null");
+    }
+    return value;
   }
 }

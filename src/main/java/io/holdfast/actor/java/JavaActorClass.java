@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorAccess;
+import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.TimeLimit;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Call;
 import io.holdfast.model.ChangesTo;
 import io.holdfast.model.ClassRevision;
 import io.holdfast.model.ClassSchema;
@@ -30,6 +33,7 @@ import io.holdfast.model.Warnings;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.pool.ActorRules;
+import io.vertx.core.Future;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -38,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,6 +108,7 @@ public final class JavaActorClass implements ActorClass {
   }
 
   private ClassSchema describe(Map<String, EntryForm> entries, boolean reports) {
+    Downgrader.requireComplete(state, entries.values());
     JavaSchemas schemas = new JavaSchemas();
     ClassSchema described = schemas.ofActor(type.model(), state,
         entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())));
@@ -193,6 +199,11 @@ public final class JavaActorClass implements ActorClass {
   @Override
   public ActorCode codeFor(ActorSite actor) {
     return new JavaCode(this, actor, deployment.on(actor.clock()));
+  }
+
+  @Override
+  public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
+    return Future.succeededFuture(new ClassVersion(state.version(), Downgrade.class.isAssignableFrom(state.type())));
   }
 
   @Override

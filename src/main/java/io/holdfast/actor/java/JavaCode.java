@@ -7,12 +7,13 @@ import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
+import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.StoredValues;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.scope.OperationScope;
 import io.holdfast.actor.state.StateCalls;
-import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
@@ -29,11 +30,15 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.Strictness;
 import io.holdfast.object.CallbackOrder;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Runs the operations of one loaded actor in this JVM. Between them, it keeps the instance and the state's record. */
 final class JavaCode implements ActorCode, ActorScope {
@@ -95,10 +100,12 @@ final class JavaCode implements ActorCode, ActorScope {
     return form.write(() -> state[0]);
   }
 
-  /** Under a new name the entries would seem to be gone. */
+  /** Under a new name the entries would seem to be gone. Those that a later version has added outlast a rollback. */
   private void requireDeclared(Actor<?> actor) {
     for (EntriesCounted stored : home.data().entries().values()) {
-      if (stored.version() == form.version() && !ActorAccess.entriesOf(actor).containsKey(stored.name())) {
+      if (stored.version() == form.version() && !ActorAccess.entriesOf(actor).containsKey(stored.name())
+          && home.knownSchemas().stream()
+              .noneMatch(later -> later.version() > form.version() && later.entries().containsKey(stored.name()))) {
         throw new Unavailable(type + " does not declare the entries '" + stored.name() + "', of which "
             + stored.size() + " are stored; declare them under that name, or raise @StateVersion to do without them");
       }
@@ -106,8 +113,16 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   @Override
-  public Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs) {
+  public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
+    Downgrader down = Downgrader.of(actor, form, home);
+    long stores = down == null ? form.version() : down.version;
+    if (version != 0 && version != stores) {
+      throw new Unavailable("'" + home.name() + "' was not migrated: the class at its host stores version " + stores
+          + ", not " + version + "; deploy the same class on every host, and run one migration at a time");
+    }
+    StateSet mended = given.state();
+    SortedParts sorted = given.sorted();
     try {
       Written written = form.requireStorable(read(actor, mended, sorted));
       KeptComponents whole = KeptComponents.addTo(written, form, mended, sorted, home);
@@ -117,9 +132,28 @@ final class JavaCode implements ActorCode, ActorScope {
           throw new Unavailable("It does not have the component " + HoldfastException.shortened(name.toString()));
         }
       });
-      return Future.succeededFuture(whole.state().with(whole.sorted(), home.journal().protocol()));
-    } catch (Unavailable | Failed unfit) {
-      throw StateMending.unfit(home, unfit.getMessage().replace("the kept state", "a state"));
+      Map<String, List<StoredEntry>> entries = new TreeMap<>(given.entries());
+      entries.keySet().retainAll(ActorAccess.entriesOf(actor).keySet());
+      entries.replaceAll((name, all) -> all.stream().map(entry ->
+          new StoredEntry(entry.key(), stores, convert(ActorAccess.entriesOf(actor).get(name), entry, down))).toList());
+      KeptComponents stored = down == null ? whole : down.state(written, whole);
+      return Future.succeededFuture(new StoredValues(stored.state(), stored.sorted(), entries));
+    } catch (Unavailable unfit) {
+      return Future.failedFuture(new Failed("TypeError", unfit.getMessage()));
+    } catch (Failed unfit) {
+      return Future.failedFuture(unfit);
+    }
+  }
+
+  private Value convert(EntryForm entries, StoredEntry entry, Downgrader down) {
+    try {
+      Object read = entries.read(entry.version(), entry.value(), form.version(), strictness(), home.knownSchemas());
+      Value value = entries.values().toValue(read);
+      entries.values().requireComesBack(read, value);
+      return down == null ? value : down.entry(entries, read);
+    } catch (RuntimeException | Error unfit) { // of the class, too
+      throw new Failed("TypeError", "the entry " + HoldfastException.shortened(entry.key().toString()) + " in '"
+          + entries.name() + "' has version " + entry.version() + ", and cannot be converted: " + unfit);
     }
   }
 
@@ -235,7 +269,13 @@ final class JavaCode implements ActorCode, ActorScope {
     private List<ActorFact> close() {
       OperationScope scope = open;
       open = null;
-      written = scope.storeState();
+      Downgrader down = Downgrader.of(actor, form, home); // only now, because a migration may have begun meanwhile
+      if (down == null) {
+        written = scope.storeState(null);
+      } else { // nothing is cached, so the next operation sees only what is stored
+        Optional.ofNullable(scope.effects.entries()).ifPresent(entries -> entries.downgrade(down.version, down::entry));
+        scope.storeState(down::state);
+      }
       return scope.effects.facts();
     }
 

@@ -7,8 +7,7 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
 import io.holdfast.actor.outbox.ReportCall;
-import io.holdfast.actor.state.StateCalls;
-import io.holdfast.actor.state.StateMending;
+import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
@@ -35,7 +34,7 @@ import java.util.function.Predicate;
  * <pre>
  * Idle ─► Running ─► Returned ─► Idle    the code has its result at once
  *                └─► Awaited  ─► Idle    the result comes later, and no other turn runs meanwhile
- * Idle ─► Mending ─────────────► Idle    an operator changes the state
+ * Idle ─► Mending ─────────────► Idle    an operator edits or migrates the actor
  * </pre>
  */
 final class ActorObject extends FactObject {
@@ -52,7 +51,7 @@ final class ActorObject extends FactObject {
 
   private record Awaited(RunningOperation operation, Future<?> result) implements OperationPhase { }
 
-  private record Mending(Future<List<ActorFact>> facts) implements OperationPhase { }
+  private record Mending(Future<StateEdit> edit) implements OperationPhase { }
 
   private final LoadedActor home;
   private OperationPhase phase = IDLE;
@@ -75,10 +74,10 @@ final class ActorObject extends FactObject {
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) {
     Call call = running();
-    if (operation == StateMending.OPERATION) {
-      Mending mending = new Mending(new StateMending(home, call).facts(home.code(), home.stateNumber()));
+    if (operation == StateEdit.operation(operation.name())) {
+      Mending mending = new Mending(StateEdit.of(call, home, home.code(), home.stateNumber()));
       become(mending);
-      return mending.facts.map(Value.none());
+      return mending.edit.map(StateEdit::result);
     }
     ReminderSet due = call instanceof ReminderCall reminder ? reminder.due() : null;
     if (due != null && data().reminders().get(due.name()) != due
@@ -148,8 +147,8 @@ final class ActorObject extends FactObject {
   private HoldfastException finish(Mending mending) {
     Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
     try {
-      if (mending.facts.succeeded() && !mending.facts.result().isEmpty()) {
-        new Commit(home, running(), running().traceOfEffects()).ofMending(mending.facts.result());
+      if (mending.edit.succeeded() && !mending.edit.result().facts().isEmpty()) {
+        new Commit(home, running(), running().traceOfEffects()).ofMending(mending.edit.result().facts());
       }
       return null;
     } catch (HoldfastException refused) {
@@ -185,7 +184,7 @@ final class ActorObject extends FactObject {
 
   @Override
   protected OperationModel ofHost(String operation) {
-    return operation.equals(StateCalls.MEND) ? StateMending.OPERATION : null;
+    return StateEdit.operation(operation);
   }
 
   @Override
@@ -205,7 +204,7 @@ final class ActorObject extends FactObject {
 
   @Override
   protected boolean keepsDeadlines() {
-    return home.code().keepsTime();
+    return home.code() != null && home.code().keepsTime();
   }
 
   @Override

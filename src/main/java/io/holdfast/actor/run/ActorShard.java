@@ -3,6 +3,7 @@ package io.holdfast.actor.run;
 import io.holdfast.actor.run.ReminderCall.Retry;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateChanges;
+import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorData.Summary;
@@ -167,7 +168,7 @@ public final class ActorShard {
       throw new BadArguments("'" + actor.name() + "' is an actor, which does not expire; let it set a reminder that "
           + "calls delete()");
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
-        && !call.operation().equals(StateCalls.MEND)) {
+        && StateEdit.operation(call.operation()) == null) {
       throw new Unavailable(call + " did not run: " + table.classes.missing(actor.cell.counts.type));
     } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "

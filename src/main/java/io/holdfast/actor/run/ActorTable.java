@@ -395,7 +395,8 @@ public final class ActorTable {
         .collect(Collectors.groupingBy(stall -> ActorNames.type(stall.actor())));
     return counts.values().stream()
         .map(type -> type.use(nowMs, waiting.get(type), stalls.get(type.type),
-            Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of())))
+            Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of()),
+            type.versions.use(classes.versionOf(type.type), classes.storedVersion(type.type))))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
         .sorted(Comparator.comparing(ActorUse::type)).toList();
   }
@@ -405,7 +406,8 @@ public final class ActorTable {
     Map<String, String> problems = new TreeMap<>(unfit.sentences());
     counts.forEach((type, known) -> {
       ActorClass code = classes.find(type);
-      String problem = code != null ? known.problemOf(code::refusalOfVersion) : known.actors.get() == 0 ? null
+      String problem = code != null ? known.versions.problemOf(type, code::refusalOfVersion)
+          : known.actors.get() == 0 ? null
           : "The " + known.actors + " actors of the type " + type + " are unavailable: " + classes.missing(type) + ".";
       if (problem != null) {
         problems.put(type, problem);

@@ -16,6 +16,7 @@ import io.holdfast.model.StateModel.Written;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -95,8 +96,10 @@ public final class OperationScope {
   /**
    * Adds the state to the effects if it has changed, and returns it. It is compared, so a change inside one of its
    * lists counts as {@link #setState} does.
+   *
+   * @param downgrade converts what is to be stored; null to store the version of the class
    */
-  public Written storeState() {
+  public Written storeState(BiFunction<Written, KeptComponents, KeptComponents> downgrade) {
     recording.requireNoRefusal();
     Written after = form.write(this::state, before);
     if (activation.onlyReads() && !form.strictness().isStrict() && !after.sorted().equals(before.sorted())
@@ -108,6 +111,7 @@ public final class OperationScope {
     if (effects.needsStateForEntries() || !after.isSameAs(before) || isSet && effects.hasNoState()) {
       KeptComponents whole = KeptComponents.addTo(form.requireStorable(after), form,
           effects.hasNoState() ? null : home.data().state(), home.data().sorted(), home);
+      whole = downgrade == null ? whole : downgrade.apply(after, whole);
       effects.store(whole.state(), whole.sorted());
     }
     return after;

@@ -79,7 +79,7 @@ public final class EntryPages {
   }
 
   /** A person types a number as text, and cannot know that the key 42 is text. Code must not be so lax. */
-  private static byte[] key(Value given, String actor, EntriesCounted counted, boolean isOfCode) {
+  static byte[] key(Value given, String actor, EntriesCounted counted, boolean isOfCode) {
     byte[] key = EntryBytes.key(given);
     if (EntryBytes.isText(key) == counted.textKeys()) {
       return key;

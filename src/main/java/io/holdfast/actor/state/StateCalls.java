@@ -20,6 +20,10 @@ public final class StateCalls {
   public static final String READ = "$state";
   /** Takes a {@link StateMend}. */
   public static final String MEND = "$mend";
+  /** Takes an {@link EntryMend}. */
+  public static final String MEND_ENTRY = "$mend_entry";
+  /** Takes a {@link Migrate}, and gives a {@code MigrationStep}. */
+  public static final String MIGRATE = "$migrate";
   /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */
   public static final String ENTRIES = "$entries";
 
@@ -40,6 +44,15 @@ public final class StateCalls {
   /** As the host's {@code mend_state}. */
   public record StateMend(long number, List<Value> changes, Optional<DictValue> state, Optional<Long> version,
       boolean delete) {
+  }
+
+  /** As the host's {@code mend_entry}. */
+  public record EntryMend(long number, String name, Value key, List<Value> changes, Optional<Value> value,
+      Optional<Long> version, boolean delete) {
+  }
+
+  /** As the host's {@code migrate_actor}. */
+  public record Migrate(long version, Optional<Value> after) {
   }
 
   private StateCalls() {

@@ -2,22 +2,29 @@ package io.holdfast.actor.state;
 
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.EntryEffects;
+import io.holdfast.actor.code.StoredValues;
+import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.Deleted;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
 import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.actor.store.EntryBytes;
+import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClassSchema;
-import io.holdfast.model.OperationModel;
 import io.holdfast.model.Schema;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
@@ -25,59 +32,111 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Makes the facts for one {@link StateCalls#MEND}, in a turn of the actor. The class is never given the stored state,
- * only the mended one, so a state that does not fit it can be mended.
+ * Makes the facts for one {@link StateCalls#MEND} or {@link StateCalls#MEND_ENTRY}, in a turn of the actor. The class
+ * gets only the edited value, so a stored one that does not fit it can be repaired.
  */
 @ApiStatus.Internal
 public final class StateMending {
-  public static final OperationModel OPERATION = OperationModel.passedOn("actor", StateCalls.MEND, "", false);
   public static final int MOST_CHANGES = 100;
 
   private final ActorSite home;
   private final Call call;
   private final ActorData data;
+  private final ActorCode code; // null if no class is deployed
+  private final long number; // of the present state
   private final ClassSchema schema; // null unless a class checks states
 
-  public StateMending(ActorSite home, Call call) {
+  StateMending(ActorSite home, Call call, ActorCode code, long number) {
+    this.code = code;
+    this.number = number;
     this.home = home;
     this.call = call;
     data = home.data();
     schema = home.actorClass() == null ? null : home.actorClass().schema().orElse(null);
   }
 
-  /**
-   * @param code null if no class is deployed
-   * @param number of the present state
-   * @return no facts if the state stays as it is. Completes on any thread
-   */
-  public Future<List<ActorFact>> facts(ActorCode code, long number) {
-    return Future.succeededFuture().compose(now -> {
-      StateMend asked = StateCalls.argument(call, StateMend.class);
-      requireCurrent(asked, number);
-      if (asked.delete()) {
-        return Future.succeededFuture(List.of(new Deleted()));
-      }
-      StateSet mended = requireStorable(home, mended(asked));
-      SortedParts sorted = data.sorted().movedTo(data.state().state(), mended.state());
-      return (schema == null ? Future.succeededFuture(mended.with(sorted, home.journal().protocol()))
-          : code.convert(mended, sorted, call.deadlineMs())).map(this::unlessUnchanged);
-    });
+  /** Gives no facts if the actor stays as it is. Completes on any thread. */
+  Future<List<ActorFact>> facts() {
+    return call.operation().equals(StateCalls.MEND) ? ofState(StateCalls.argument(call, StateMend.class))
+        : ofEntry(StateCalls.argument(call, EntryMend.class));
   }
 
-  private void requireCurrent(StateMend asked, long number) {
+  private Future<List<ActorFact>> ofState(StateMend asked) {
     if (asked.delete() == (asked.state().isPresent() || !asked.changes().isEmpty() || asked.version().isPresent())) {
       throw new BadArguments("to mend a state, give 'changes' or a whole 'state'; to delete it, give only 'delete'");
-    } else if (asked.changes().size() > MOST_CHANGES) {
-      throw new TooLarge("one call makes at most " + MOST_CHANGES + " changes, not " + asked.changes().size()
-          + "; give the whole state");
+    }
+    requireCurrent(asked.number(), asked.changes());
+    if (asked.delete()) {
+      return Future.succeededFuture(List.of(new Deleted()));
+    }
+    long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
+    StateSet mended = requireStorable(home, new StateSet(version, edited(asked.state().orElse(data.state().state()),
+        asked.changes(), schema != null && schema.version() == version ? schema.state() : null)));
+    SortedParts sorted = data.sorted().movedTo(data.state().state(), mended.state());
+    return checked("state", new StoredValues(mended, sorted, Map.of()))
+        .map(values -> StateEdit.factsOfState(home, values));
+  }
+
+  private Future<List<ActorFact>> ofEntry(EntryMend asked) {
+    if (asked.delete() == (asked.value().isPresent() || !asked.changes().isEmpty() || asked.version().isPresent())) {
+      throw new BadArguments("to edit an entry, give 'changes' or a whole 'value'; to remove it, give only 'delete'");
+    }
+    requireCurrent(asked.number(), asked.changes());
+    EntriesCounted counted = data.entries().get(asked.name());
+    if (counted == null) {
+      throw noSuchEntry(asked);
+    }
+    byte[] key = EntryPages.key(asked.key(), home.name(), counted, false);
+    return StateEdit.onLoop(home, home.entries().find(new Space(home.incarnation(), counted.space()), List.of(key),
+        (same, stored) -> stored)).compose(found -> {
+          if (found.get(0) == null) {
+            throw noSuchEntry(asked);
+          } else if (asked.delete()) {
+            return withEntry(List.of(), asked.name(), new StoredEntry(EntryBytes.keyOf(key), counted.version(), null));
+          }
+          List<StoredEntry> mended = List.of(edited(EntryBytes.shown(Map.entry(key, found.get(0))), asked));
+          return checked("entry", new StoredValues(data.state(), data.sorted(), Map.of(asked.name(), mended)))
+              .compose(values -> withEntry(
+                  values.state().version() == data.state().version() ? List.of() : StateEdit.factsOfState(home, values),
+                  asked.name(), values.entries().getOrDefault(asked.name(), mended).get(0)));
+        });
+  }
+
+  private NoSuchObject noSuchEntry(EntryMend asked) {
+    return new NoSuchObject("'" + home.name() + "' has no entry " + HoldfastException.shortened(asked.key().toString())
+        + " in '" + HoldfastException.shortened(asked.name()) + "'; check the name and the key");
+  }
+
+  /** Adds the facts that store the entry, or that remove it if its value is null. */
+  private Future<List<ActorFact>> withEntry(List<ActorFact> ofState, String name, StoredEntry entry) {
+    EntryEffects entries = new EntryEffects(home, null, entry.version(), false);
+    entries.write(name, entry.key(), entry.value());
+    return StateEdit.onLoop(home, entries.settle())
+        .map(settled -> Stream.concat(ofState.stream(), entries.facts().stream()).toList());
+  }
+
+  private Future<StoredValues> checked(String what, StoredValues mended) {
+    return schema == null ? Future.succeededFuture(mended)
+        : StateEdit.onLoop(home, code.convert(mended, 0, call.deadlineMs())).recover(why -> Future.failedFuture(
+            why instanceof Failed ? new BadArguments(refused(home, "the mended " + what + " does not fit its class. "
+                + why.getMessage().replace("the kept state", "a state"))) : why));
+  }
+
+  private void requireCurrent(long seen, List<Value> changes) {
+    if (changes.size() > MOST_CHANGES) {
+      throw new TooLarge("one call makes at most " + MOST_CHANGES + " changes, not " + changes.size()
+          + "; give the whole value");
     } else if (data.state() == null) {
       throw new NoSuchObject("'" + home.name() + "' has no state, and mending makes none; check the key, or call an "
           + "operation of the actor");
-    } else if (asked.number() != number) {
-      throw new StaleToken(refused(home, "its state has changed since it had the number " + asked.number()
+    } else if (seen != number) {
+      throw new StaleToken(refused(home, "its state has changed since it had the number " + seen
           + "; read it again, and decide anew"));
     }
   }
@@ -86,16 +145,35 @@ public final class StateMending {
     return "'" + home.name() + "' was not changed: " + why;
   }
 
-  private StateSet mended(StateMend asked) {
-    long version = asked.version().orElse(data.state().version());
-    if (asked.state().isPresent() && asked.version().isEmpty() && schema != null && schema.version() != version) {
-      throw new BadArguments(refused(home, "its state has version " + version + ", and its class version "
-          + schema.version() + "; say which version the new state has, or change single components"));
+  private long versionOf(String what, long stored, Optional<Long> given, boolean isReplaced) {
+    if (isReplaced && given.isEmpty() && schema != null && schema.version() != stored) {
+      throw new BadArguments(refused(home, "its " + what + " has version " + stored + ", and its class version "
+          + schema.version() + "; say which version the new " + what + " has, or change single components"));
     }
-    boolean isDescribed = schema != null && schema.version() == version;
-    Schema components = isDescribed ? schema.state() : Schema.ANY;
-    DictValue state = asked.state().orElse(data.state().state());
-    for (Value change : asked.changes()) {
+    return given.orElse(stored);
+  }
+
+  private StoredEntry edited(StoredEntry stored, EntryMend asked) {
+    long version = versionOf("entry", stored.version(), asked.version(), asked.value().isPresent());
+    Value value = asked.value().orElse(stored.value());
+    if (version < 1) {
+      throw new BadArguments(refused(home, "an entry has a version of 1 or more"));
+    } else if (value instanceof DictValue record) {
+      value = edited(record, asked.changes(),
+          schema != null && schema.version() == version ? schema.entries().get(asked.name()) : null);
+    } else if (!asked.changes().isEmpty()) {
+      throw new BadArguments(refused(home, "the entry has no components; replace its whole value"));
+    }
+    EntryBytes.storable(version, value, () -> "the mended entry"); // before it travels to a worker
+    return new StoredEntry(stored.key(), version, value);
+  }
+
+  /** Applies the changes. {@code described} is null if no class describes this version of the value. */
+  private static DictValue edited(DictValue before, List<Value> changes, Schema described) {
+    boolean isDescribed = described != null;
+    Schema components = isDescribed ? described : Schema.ANY;
+    DictValue state = before;
+    for (Value change : changes) {
       String written = change instanceof StringValue text && text.value().contains("=") ? text.value() : null;
       List<Value> parts = written == null ? StatePath.items(change)
           : List.of(Value.of(written.substring(0, written.indexOf('=')).strip()));
@@ -112,7 +190,7 @@ public final class StateMending {
       }
       state = path.with(state, value, components);
     }
-    return new StateSet(version, state);
+    return state;
   }
 
   public static StateSet requireStorable(ActorSite home, StateSet state) {
@@ -130,15 +208,5 @@ public final class StateMending {
           + StateModel.MOST_BYTES));
     }
     return state;
-  }
-
-  public static BadArguments unfit(ActorSite home, String why) {
-    return new BadArguments(refused(home, "the mended state does not fit its class. " + why));
-  }
-
-  private List<ActorFact> unlessUnchanged(ActorFact fact) {
-    StateSet state = StateSet.in(fact);
-    return state.version() == data.state().version() // as text, because 1 and 1.0 are equal values
-        && ValueJson.toText(state.state()).equals(ValueJson.toText(data.state().state())) ? List.of() : List.of(fact);
   }
 }

@@ -1,9 +1,9 @@
 package io.holdfast.actor.store;
 
-import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.VersionUse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -29,9 +28,8 @@ public final class ActorCounts {
   public final AtomicLong onDisk = new AtomicLong(); // and not in the heap
   public final AtomicLong waiting = new AtomicLong();
   private final Map<String, TaskCounts> tasks = new ConcurrentHashMap<>();
-  private volatile long latestVersion;
-  private String latestVersionAt; // this and the rest: guarded by this
-  private long failed;
+  public final VersionCounts versions = new VersionCounts();
+  private long failed; // this and the rest: guarded by this
   private long kept;
   private long failedMs;
   private String failure;
@@ -45,21 +43,6 @@ public final class ActorCounts {
 
   public TaskCounts tasks(String name) {
     return tasks.computeIfAbsent(name, first -> new TaskCounts());
-  }
-
-  void sawVersion(long version, String actor) {
-    if (version > latestVersion) {
-      synchronized (this) {
-        latestVersionAt = version > latestVersion ? actor : latestVersionAt;
-        latestVersion = Math.max(latestVersion, version);
-      }
-    }
-  }
-
-  /** Says so if the class cannot run all actors of the type; else null. */
-  public synchronized String problemOf(LongFunction<Optional<String>> refusalOfVersion) {
-    return refusalOfVersion.apply(latestVersion).map(why -> UnfitStates.sentence(type, latestVersionAt, why))
-        .orElse(null);
   }
 
   /** A message or a reminder was refused, and its actor has not handled that. */
@@ -88,12 +71,14 @@ public final class ActorCounts {
   }
 
   /** @param message the one that has waited longest; null if none waits */
-  public synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, List<String> warnings) {
+  public synchronized ActorUse use(long nowMs, Event message, List<Stall> stalls, List<String> warnings,
+      Optional<VersionUse> otherVersions) {
     Event reminder = delay == null || nowMs - delayedMs > DELAY_IS_OVER_MS ? null
         : new Event(nowMs - delayedSinceMs, delay);
     return new ActorUse(type, actors.get(), loaded.get(), onDisk.get(), waiting.get(),
         Stream.of(message, reminder).filter(Objects::nonNull).max(Comparator.comparingLong(Event::agoMs)), failed,
         Optional.ofNullable(failure).map(what -> new Event(nowMs - failedMs, what)), kept, stalls,
-        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(), warnings);
+        tasks.entrySet().stream().map(each -> each.getValue().use(each.getKey(), nowMs)).toList(), warnings,
+        otherVersions);
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorFact.Deleted;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
+import io.holdfast.actor.store.ActorFact.EntriesMixed;
 import io.holdfast.actor.store.ActorFact.FailureEnded;
 import io.holdfast.actor.store.ActorFact.MessageDelivered;
 import io.holdfast.actor.store.ActorFact.MessageFailed;
@@ -22,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ public final class ActorData {
   private final Map<Long, MessageSent> outbox = new LinkedHashMap<>();
   private final Map<Long, MessageFailed> failed = new TreeMap<>();
   private volatile Map<String, EntriesCounted> entries = Map.of(); // replaced, never changed: other threads read it
+  private Set<String> mixedEntries = Set.of(); // their names
   private final ActorTraces traces = new ActorTraces();
   private final Outcomes outcomes = new Outcomes(failed::containsKey);
   private long stateBytes;
@@ -71,9 +75,11 @@ public final class ActorData {
    * @param reminderMs when its next reminder comes
    * @param earliestMs the latest {@link ReminderSet#earliestMs}
    * @param failed how many failed messages it keeps
+   * @param entriesVersion of all its entries; 0 if it has none, and {@link #MIXED} if they may differ
    */
-  public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed) {
-    public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0);
+  public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed, long entriesVersion) {
+    public static final long MIXED = -1;
+    public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0, 0);
 
     /** When a reminder is due: at once if its time comes from a clock that was ahead. */
     public long dueMs(long wallMs) {
@@ -99,7 +105,12 @@ public final class ActorData {
     } else if (fact instanceof SortedStateSet set) {
       apply(set.forWatchers());
       sorted = set;
+    } else if (fact instanceof EntriesMixed versions) {
+      setMixed(versions.name(), versions.mixed() && entries.containsKey(versions.name()));
     } else if (fact instanceof EntriesCounted counted) {
+      if (hasMixedEntries(counted.name()) && entries.get(counted.name()).space() != counted.space()) {
+        setMixed(counted.name(), false);
+      }
       Map<String, EntriesCounted> next = new TreeMap<>(entries);
       next.compute(counted.name(), (name, before) -> counted.size() == 0 ? null : counted);
       entries = next;
@@ -126,6 +137,7 @@ public final class ActorData {
       numbered = null;
       stateBytes = 0;
       entries = Map.of();
+      mixedEntries = Set.of();
       reminders.clear();
       reminderBytes = 0;
     }
@@ -144,6 +156,7 @@ public final class ActorData {
     List<ActorFact> facts = new ArrayList<>();
     facts.add(sorted != null ? sorted : state);
     facts.addAll(entries.values());
+    mixedEntries.forEach(name -> facts.add(new EntriesMixed(name, true)));
     facts.add(numbered); // behind all that ends it
     Stream.of(reminders, outbox, failed).forEach(more -> facts.addAll(more.values()));
     facts.removeIf(Objects::isNull);
@@ -159,7 +172,8 @@ public final class ActorData {
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
     long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
-    return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size());
+    return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size(),
+        entriesVersion());
   }
 
   /** @param runs whether an attempt of a task is running */
@@ -202,6 +216,28 @@ public final class ActorData {
   /** By name. An actor that has entries has a state, too. */
   public Map<String, EntriesCounted> entries() {
     return entries;
+  }
+
+  /** Whether the entries of this name may have several versions. */
+  public boolean hasMixedEntries(String name) {
+    return mixedEntries.contains(name);
+  }
+
+  private void setMixed(String name, boolean mixed) {
+    mixedEntries = new TreeSet<>(mixedEntries);
+    if (mixed) {
+      mixedEntries.add(name);
+    } else {
+      mixedEntries.remove(name);
+    }
+  }
+
+  private long entriesVersion() {
+    long version = mixedEntries.isEmpty() ? 0 : Summary.MIXED;
+    for (EntriesCounted counted : entries.values()) {
+      version = version == 0 || version == counted.version() ? counted.version() : Summary.MIXED;
+    }
+    return version;
   }
 
   public long entryBytes() {

@@ -29,6 +29,8 @@ public sealed interface ActorFact {
   int PROTOCOL_OF_OUTCOMES = 4;
   /** The first one that has entries. */
   int PROTOCOL_OF_ENTRIES = 4;
+  /** The first one that says which entries have several versions. */
+  int PROTOCOL_OF_MIGRATIONS = 5;
   int LONGEST_ERROR = 500;
 
   /** Returns an error as facts store it, and as operators read it. */
@@ -219,6 +221,11 @@ public sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL_OF_ENTRIES)
   record EntriesWritten(long space, long version, List<Value> removed, List<List<Value>> put) implements ActorFact {
+  }
+
+  /** Says whether some entries of this name may have another version than their {@link EntriesCounted}. */
+  @SinceProtocol(PROTOCOL_OF_MIGRATIONS)
+  record EntriesMixed(String name, boolean mixed) implements ActorFact, Bookkeeping {
   }
 
   /** The state, entries and reminders are gone, and all outcomes are dropped. The messages stay, also failed ones. */

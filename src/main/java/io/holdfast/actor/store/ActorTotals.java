@@ -89,7 +89,7 @@ public final class ActorTotals {
       failed.merge(name, now.failed() - before.failed(), (had, more) -> had + more == 0 ? null : had + more);
       type.keeps(now.failed() - before.failed());
     }
-    type.sawVersion(now.version(), name);
+    type.versions.add(name, before, now);
   }
 
   public void add(String name, Summary before, Summary now) {

@@ -18,7 +18,7 @@ public record IdleActor(Captured state, Summary summary) {
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
-  private static final int SUMMARY_BYTES = 5 * Long.BYTES;
+  private static final int SUMMARY_BYTES = 6 * Long.BYTES;
 
   /** What a start has to know of an actor that stays on disk. */
   record Head(String name, long incarnation, long factNumber, Summary summary) {
@@ -57,6 +57,7 @@ public record IdleActor(Captured state, Summary summary) {
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
         .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
+        .putLong(summary.entriesVersion())
         .putInt(kept.length).put(kept).putLong(state.factNumber()).putInt(state.facts().length);
     for (Object fact : state.facts()) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
@@ -75,7 +76,7 @@ public record IdleActor(Captured state, Summary summary) {
   }
 
   static Summary summary(ByteBuffer in) {
-    return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
   }
 
   static Head decodeHead(byte[] bytes, long incarnation) {

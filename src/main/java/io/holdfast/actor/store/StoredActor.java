@@ -31,7 +31,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class StoredActor {
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost(Optional.empty());
   /** A broken actor is listed, too. */
-  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0);
+  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0, 0);
 
   /** Whether the file was ever given it. */
   public boolean onDisk;

@@ -4,17 +4,19 @@ import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
+import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.StoredValues;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
-import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.AnyActor;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
@@ -24,11 +26,14 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.Warnings;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.ActorEffects.NewEntries;
 import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.HostedClass;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,6 +41,8 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -43,6 +50,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class WorkerClass implements ActorClass {
   private static final long LONGEST_CHECK_MS = 30_000;
+  /** A worker answers this method with its version, but declines unless that is above the version of the turn. */
+  private static final String VERSION = "$version";
 
   private final ObjectType type;
   private final ActorRules rules;
@@ -91,6 +100,25 @@ public final class WorkerClass implements ActorClass {
   }
 
   @Override
+  public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
+    return above(new ClassVersion(0, false), router, deadlineMs);
+  }
+
+  /** The pool passes a declined call from worker to worker, so the last answer is that of the latest class. */
+  private Future<ClassVersion> above(ClassVersion known, Consumer<Call> router, long deadlineMs) {
+    PromisedCall question = WorkerTurn.act(new ActorTurn(name(), VERSION, VERSION, known.version(), DictValue.of(),
+        Map.of(), 0), Arguments.positional(), false, deadlineMs, null);
+    router.accept(question);
+    return question.answer().map(WorkerTurn::outcomeIn).compose(outcome -> {
+      if (outcome.lacks().isPresent()) {
+        return Future.succeededFuture(outcome.lacks().get().equals("the actor type '" + name() + "'") ? null : known);
+      }
+      ClassVersion later = JavaValues.toJava((Value) outcome.result(), ClassVersion.class);
+      return later.version() > known.version() ? above(later, router, deadlineMs) : Future.succeededFuture(known);
+    });
+  }
+
+  @Override
   public List<TaskCode> tasks() {
     return rules.tasks().orElse(Map.of()).entrySet().stream()
         .<TaskCode>map(task -> new WorkerTasks(name(), task.getKey(), task.getValue())).toList();
@@ -118,12 +146,16 @@ public final class WorkerClass implements ActorClass {
     }
 
     @Override
-    public Future<ActorFact> convert(StateSet mended, SortedParts sorted, long deadlineMs) {
+    public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
       long nowMs = home.clock().nowMs();
       long endMs = Math.min(deadlineMs, nowMs + LONGEST_CHECK_MS);
-      PromisedCall check = WorkerTurn.act(new ActorTurn(home.actorClass().name(), home.key(), StateCalls.MEND,
-          mended.version(), mended.state(), Map.of(), home.clock().wallMs()), Arguments.positional(), false, endMs,
-          null);
+      boolean onlyState = version == 0 && given.entries().isEmpty(); // which workers of version 0.4 can check, too
+      ActorTurn turn = new ActorTurn(home.actorClass().name(), home.key(),
+          onlyState ? StateCalls.MEND : StateCalls.MIGRATE, given.state().version(), given.state().state(), Map.of(),
+          home.clock().wallMs());
+      PromisedCall check = WorkerTurn.act(turn.with(WorkerTurn.versionsOf(home.classes(), turn.type())), onlyState
+          ? Arguments.positional() : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
+          false, endMs, null);
       Promise<Value> answer = Promise.promise();
       Clock.Timer limit = home.clock().after(Math.max(1, endMs - nowMs), () -> {
         answer.tryFail("it took too long");
@@ -133,17 +165,30 @@ public final class WorkerClass implements ActorClass {
       home.host().deliver(check, false);
       return Future.future(done -> answer.future().onComplete(over -> home.run(() -> {
         limit.stop();
-        answer.future().recover(why -> Future.failedFuture(why instanceof Failed
-            ? StateMending.unfit(home, why.getMessage()) : unchecked(why.getMessage())))
-            .map(this::checked).onComplete(done);
+        answer.future().recover(why -> Future.failedFuture(why instanceof Failed ? why : unchecked(why.getMessage())))
+            .map(said -> checked(said, given)).onComplete(done);
       })));
     }
 
-    private ActorFact checked(Value answer) {
+    private StoredValues checked(Value answer, StoredValues given) {
       ActorOutcome<?> outcome = WorkerTurn.outcomeIn(answer);
       ActorEffects converted = outcome.effects().filter(effects -> effects.state().isPresent())
           .orElseThrow(() -> unchecked("it needs " + outcome.lacks().orElse("a worker that returns the state")));
-      return StateMending.requireStorable(home, new StateSet(converted.version(), converted.state().get()));
+      Map<String, List<StoredEntry>> entries = new TreeMap<>();
+      for (NewEntries each : converted.entries().orElse(List.of())) {
+        List<StoredEntry> put = each.put().stream().filter(pair -> pair.size() == 2 && pair.get(1) != Value.none())
+            .map(pair -> new StoredEntry(pair.get(0), converted.version(), pair.get(1))).toList();
+        if (!keysOf(put).equals(keysOf(given.entries().get(each.name())))) {
+          throw unchecked("it needs a worker that returns a value for each entry");
+        }
+        entries.put(each.name(), put);
+      }
+      StateSet state = new StateSet(converted.version(), converted.state().get());
+      return new StoredValues(StateMending.requireStorable(home, state), SortedParts.NONE, entries);
+    }
+
+    private static List<Value> keysOf(List<StoredEntry> entries) {
+      return entries == null ? null : entries.stream().map(StoredEntry::key).toList();
     }
 
     private Unavailable unchecked(String why) {

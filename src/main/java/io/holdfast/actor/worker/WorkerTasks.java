@@ -64,7 +64,7 @@ final class WorkerTasks extends TaskCode {
         run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
         Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
-            Optional.of(run.losses()))));
+            Optional.of(run.losses())))).with(WorkerTurn.versionsOf(run.classes(), type));
     PromisedCall inPool = WorkerTurn.act(turn, run.arguments(), false, Call.NO_DEADLINE, null);
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));

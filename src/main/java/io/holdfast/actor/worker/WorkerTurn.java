@@ -32,6 +32,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
@@ -54,6 +55,7 @@ import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
+import io.holdfast.types.pool.ActorTurn.VersionsOfTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.NoneValue;
@@ -95,6 +97,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private final Promise<Value> result = Promise.promise();
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
   private PromisedCall attempt; // this and the rest: on the loop of the actor
+  private long storedVersion; // of its type, when the attempt began
   private long pauses;
   private long nextLookMs;
   private boolean isGivenUp; // its caller does not wait any more
@@ -186,6 +189,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private void send() {
     if (!result.future().isComplete()) {
+      storedVersion = home.classes().storedVersion(type);
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
       Arguments given = activation.cause().isTriedAgain() ? ParameterNames.strip(call.arguments()) : call.arguments();
       attempt = act(turn(), given, activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
@@ -211,6 +215,13 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         Caller.anonymous(), deadlineMs, null, origin));
   }
 
+  static Optional<VersionsOfTurn> versionsOf(ActorClasses classes, String type) {
+    List<ClassSchema> known = classes.schemas().of(type);
+    long stored = classes.storedVersion(type);
+    return known.size() < 2 && stored == 0 ? Optional.empty()
+        : Optional.of(new VersionsOfTurn(known.hashCode(), stored));
+  }
+
   static ActorOutcome<?> outcomeIn(Value answer) {
     return (ActorOutcome<?>) ACT.resultObject(answer);
   }
@@ -228,7 +239,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
         Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
             stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys())))),
-        Optional.ofNullable(entriesToken));
+        Optional.ofNullable(entriesToken)).with(versionsOf(home.classes(), type));
   }
 
   @Override
@@ -263,6 +274,11 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
+      }
+      if (outcome.effects().isPresent() && effects.hasNoState()
+          && storedVersion != home.classes().storedVersion(type)) {
+        home.run(this::send); // a migration has begun, whose search may have missed this new actor
+        return;
       }
       outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));

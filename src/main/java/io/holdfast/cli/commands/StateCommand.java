@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast state order/42 --set status=CANCELLED --set address.zip=01234",
       "  holdfast state order/42 --follow",
       "  holdfast state room/lobby --entries posts --reverse --limit 20",
+      "  holdfast state room/lobby --entries posts --key 7 --set text=removed",
       "  holdfast state order/ --where status=PAYING --where 'placed<2026-12-01T10:00Z'",
       "",
       "Exit codes: 0 success, even if a search finds nothing; 1 the actor has no state or no such entries, or the "
@@ -74,7 +75,8 @@ public final class StateCommand implements CliCommand {
   @Option(names = "--entries", paramLabel = "NAME", description = "Print the actor's entries of this name, by key.")
   private String entries;
 
-  @Option(names = "--key", paramLabel = "KEY", description = "Only the entry with this key.")
+  @Option(names = "--key", paramLabel = "KEY",
+      description = "Only the entry with this key. Changes and --delete then apply to that entry.")
   private String key;
 
   @Option(names = "--from", paramLabel = "KEY", description = "Only entries with this key and higher ones.")
@@ -123,9 +125,10 @@ public final class StateCommand implements CliCommand {
     if (entries == null && (bounds || key != null || reverse)) {
       throw new UsageException("--key, --from, --through, --before, --prefix and --reverse choose among entries; give "
           + "--entries NAME as well");
-    } else if (entries != null && (searches || mends || follow)) {
-      throw new UsageException("--entries only reads those of one actor; give TYPE/KEY, and no change, --delete or "
-          + "--follow");
+    } else if (entries != null && (searches || follow)) {
+      throw new UsageException("--entries is for those of one actor; give TYPE/KEY, and no --follow");
+    } else if (entries != null && mends && key == null) {
+      throw new UsageException("without --key, --entries only reads; give the key of the entry to change or remove");
     } else if (key != null && bounds) {
       throw new UsageException("--key chooses one entry; leave out --from, --through, --before and --prefix");
     } else if (searches && (mends || follow)) {
@@ -138,6 +141,11 @@ public final class StateCommand implements CliCommand {
       throw new UsageException("--if-number goes with a change or --delete; leave it out");
     } else if (limit != null && (limit < 1 || !searches && !follow && entries == null)) {
       throw UsageException.of("--limit", limit, "give 1 or more, with a search, --follow or --entries");
+    }
+    if (entries != null && mends) {
+      Optional<Value> value = Optional.ofNullable(replace).map(StateCommand::valueOfEntry);
+      return client.converse(terminal,
+          objects -> read(objects).compose(now -> mendEntry(terminal, objects, now, value)));
     }
     Optional<DictValue> whole = Optional.ofNullable(replace).map(StateCommand::whole);
     return client.converse(terminal, objects -> searches ? print(terminal, search(objects))
@@ -194,9 +202,7 @@ public final class StateCommand implements CliCommand {
 
   private Future<Integer> mend(Terminal terminal, SharedObjects objects, ActorState<DictValue> now,
       Optional<DictValue> whole) {
-    List<Value> changes = Stream.concat(unset.stream().map(path -> Value.list(Value.of(path))),
-        set.stream().map(Value::of)).toList();
-    return objects.host().mendState(actors, number == null ? now.number() : number, changes, whole,
+    return objects.host().mendState(actors, number == null ? now.number() : number, changes(), whole,
         Optional.ofNullable(version), delete).compose(mended -> read(objects)).map(after -> {
           if (!after.exists() && !client.json()) {
             terminal.out().println("Deleted the state of " + actors
@@ -205,6 +211,30 @@ public final class StateCommand implements CliCommand {
             println(terminal, client.json() ? after.toString() : ValueJson.toText(after.state()));
           }
           return ExitCode.OK;
+        });
+  }
+
+  private List<Value> changes() {
+    return Stream.concat(unset.stream().map(path -> Value.list(Value.of(path))), set.stream().map(Value::of)).toList();
+  }
+
+  private static Value valueOfEntry(String json) {
+    try {
+      return Optional.of(ValueJson.fromText(json)).filter(value -> !value.equals(Value.none()))
+          .orElseThrow(() -> new UsageException("--replace: an entry cannot be null; remove it with --delete"));
+    } catch (MalformedValue e) {
+      throw new UsageException("--replace: " + e.getMessage() + "; give the value as JSON, so text in double quotes");
+    }
+  }
+
+  private Future<Integer> mendEntry(Terminal terminal, SharedObjects objects, ActorState<DictValue> now,
+      Optional<Value> value) {
+    return objects.host().mendEntry(actors, number == null ? now.number() : number, entries, Value.of(key), changes(),
+        value, Optional.ofNullable(version), delete).compose(mended -> {
+          if (delete && !client.json()) {
+            println(terminal, Terminal.oneLine("Removed the entry " + key + " in " + entries + " of " + actors + "."));
+          }
+          return delete ? Future.succeededFuture(ExitCode.OK) : entries(terminal, objects, now);
         });
   }
 

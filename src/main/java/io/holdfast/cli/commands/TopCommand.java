@@ -20,6 +20,7 @@ import io.holdfast.overview.Overview.Held;
 import io.holdfast.overview.Overview.Queue;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.overview.VersionUse;
 import io.holdfast.overview.Who;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
@@ -187,6 +188,7 @@ public final class TopCommand implements CliCommand {
           out.println(TextTable.plain("Longest wait of " + use.type() + ": " + delay.text())));
       use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
           + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
+      use.versions().ifPresent(versions -> out.println(TextTable.plain(versionsOf(use.type(), versions))));
       use.warnings().forEach(warning -> out.println(TextTable.plain("Warning for " + use.type() + ": " + warning)));
       if (use.kept() > 0) {
         out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
@@ -196,6 +198,15 @@ public final class TopCommand implements CliCommand {
       out.println();
       printTasks(out, overview.actors());
     }
+  }
+
+  private static String versionsOf(String type, VersionUse use) {
+    String command = "'holdfast migrate " + type + "/";
+    return "Versions of " + type + ": it stores version " + use.version()
+        + (use.downgraded() ? " until its class is rolled back, or until " + command + "'. " : ". ")
+        + "States of another version: " + use.otherStates() + "; actors with such entries: " + use.otherEntries() + "."
+        + (use.otherStates() + use.otherEntries() == 0 ? ""
+            : " " + command + (use.downgraded() ? " --to " + use.version() : "") + "' converts them.");
   }
 
   private static void printTasks(PrintStream out, List<ActorUse> types) {

@@ -5,6 +5,7 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.ReplayedState;
+import io.holdfast.host.objects.SchemaRegistry;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.ScratchDirectory;

@@ -59,6 +59,7 @@ public final class HostedActors {
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
   private final OfferedActors offered;
   private final SchemaRegistry schemas;
+  private final Migrations migrations;
   private final Supplier<Routes> router;
 
   public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
@@ -70,11 +71,16 @@ public final class HostedActors {
     this.objects = objects;
     this.directory = directory;
     schemas = new SchemaRegistry(classes, directory, clock);
+    migrations = new Migrations(classes, schemas, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
   }
 
   public SchemaRegistry schemas() {
     return schemas;
+  }
+
+  public Migrations migrations() {
+    return migrations;
   }
 
   public OfferedActors offered() {

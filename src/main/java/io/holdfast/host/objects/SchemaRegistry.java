@@ -7,6 +7,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.TypeSchemas;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -112,9 +113,13 @@ public final class SchemaRegistry {
   /** Answers with what this host knows if the leader does not answer soon. */
   public Future<ActorSchemas> of(String name) {
     return clock.atMost(LONGEST_WAIT_MS, exchange()).map(current -> new ActorSchemas(
-        classes.runningSchema(name).map(ClassSchema::toValue),
-        classes.schemas().of(name).stream().<Value>map(ClassSchema::toValue).toList(),
+        classes.runningSchema(name).map(ClassSchema::toValue), known(name),
         Optional.of(committed(name).storedVersion()).filter(version -> version > 0)));
+  }
+
+  /** Returns the schemas that readers at this host use, the oldest first. */
+  public List<Value> known(String name) {
+    return classes.schemas().of(name).stream().<Value>map(ClassSchema::toValue).toList();
   }
 
   Collection<TypeSchemas> all() {

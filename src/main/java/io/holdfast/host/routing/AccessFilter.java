@@ -140,8 +140,8 @@ final class AccessFilter {
 
   /** What the call does. A batch does what is in it, and may be made by whoever may do all of that. */
   private static Set<String> operations(Call call) {
-    if ((call.operation().equals("actor_entries") || call.operation().equals("task_reports"))
-        && call.target().name().equals(SharedPool.WORKERS)) {
+    if ((call.operation().equals("actor_entries") || call.operation().equals("task_reports")
+        || call.operation().equals("actor_schemas")) && call.target().name().equals(SharedPool.WORKERS)) {
       return Set.of("take"); // which has given the worker the state of the same actor
     }
     Set<String> ofBatch = call.operation().equals("batch") ? ObjectOperations.callsOfBatch(call.arguments()).stream()

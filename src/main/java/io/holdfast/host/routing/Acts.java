@@ -39,23 +39,25 @@ final class Acts {
     return switch (operation) {
       case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
-      case "retry_messages", "discard_messages", "abort_operation", "mend_state" ->
-          List.of(new Act(operation, actorOf(call)));
+      case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry" ->
+          List.of(new Act(operation, subjectOf(call, "actor")));
+      case "begin_migration" -> List.of(new Act(operation, subjectOf(call, "type")));
       default -> List.of();
     };
   }
 
   /** Arguments by name may come in any order. */
-  private static String actorOf(Call call) {
+  private static String subjectOf(Call call, String first) {
     Arguments given = call.arguments();
-    return IntStream.range(0, given.size()).filter(i -> given.name(i) == null ? i == 0 : given.name(i).equals("actor"))
+    return IntStream.range(0, given.size()).filter(i -> given.name(i) == null ? i == 0 : given.name(i).equals(first))
         .mapToObj(given::value).filter(StringValue.class::isInstance).map(name -> ((StringValue) name).value())
         .findFirst().orElse("");
   }
 
   private static boolean isAct(String operation) {
     return switch (operation) {
-      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND -> true;
+      case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND,
+          StateCalls.MEND_ENTRY -> true;
       default -> false;
     };
   }

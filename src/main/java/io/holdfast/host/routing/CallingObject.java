@@ -101,6 +101,11 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   }
 
   @Override
+  public Value schemas(String type) {
+    return Value.list(router.schemas().known(type));
+  }
+
+  @Override
   public Future<Void> publish(DictValue types) {
     return router.offeredActors().publish(types);
   }

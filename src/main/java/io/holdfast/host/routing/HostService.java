@@ -3,7 +3,9 @@ package io.holdfast.host.routing;
 import io.holdfast.access.Permission;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
@@ -61,6 +63,7 @@ import io.holdfast.object.SharedObject;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
@@ -536,6 +539,22 @@ public final class HostService implements HostOperations {
   public Future<Void> mendState(String actor, long number, List<Value> changes, Optional<DictValue> state,
       Optional<Long> version, boolean delete) {
     return states.mend(running, actor, new StateMend(number, changes, state, version, delete));
+  }
+
+  @Override
+  public Future<Void> mendEntry(String actor, long number, String name, Value key, List<Value> changes,
+      Optional<Value> value, Optional<Long> version, boolean delete) {
+    return states.mend(running, actor, new EntryMend(number, name, key, changes, value, version, delete));
+  }
+
+  @Override
+  public Future<Long> beginMigration(String type, Optional<Long> to) {
+    return actors.migrations().begin(type, to);
+  }
+
+  @Override
+  public Future<MigrationStep> migrateActor(String actor, long version, Optional<Value> after) {
+    return states.migrate(running, actor, new Migrate(version, after));
   }
 
   @Override

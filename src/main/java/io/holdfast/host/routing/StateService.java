@@ -4,7 +4,9 @@ import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.run.StateSearch.FoundStates;
 import io.holdfast.actor.run.StateSearch.StateQuery;
 import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
@@ -27,6 +29,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
@@ -49,7 +52,7 @@ final class StateService {
   static final int MOST_PAGES = 64;
   private static final int READS_THROUGH_FAILOVERS = 3;
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
-  private static final String TOO_OLD = "a leader has version 0.3, which cannot show or mend states; upgrade it";
+  private static final String TOO_OLD = "a leader has an earlier version of Holdfast, which cannot do this; upgrade it";
 
   /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
   @Message.Topic("actors.states")
@@ -88,6 +91,16 @@ final class StateService {
   /** It has the caller's request id, so the actor recognises a repeat. */
   Future<Void> mend(Call asked, String actor, StateMend mend) {
     return call(asked, asked.caller(), actor, StateCalls.MEND, mend).mapEmpty();
+  }
+
+  Future<Void> mend(Call asked, String actor, EntryMend mend) {
+    return call(asked, asked.caller(), actor, StateCalls.MEND_ENTRY, mend).mapEmpty();
+  }
+
+  /** A repeat does no harm, so it has no request id, and the actor keeps no answer for it. */
+  Future<MigrationStep> migrate(Call asked, String actor, Migrate step) {
+    return call(asked, Caller.anonymous(), actor, StateCalls.MIGRATE, step)
+        .map(done -> JavaValues.toJava(done, MigrationStep.class));
   }
 
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {

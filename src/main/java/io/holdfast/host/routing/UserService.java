@@ -1,7 +1,6 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
-import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.PartitionStatus;
@@ -15,6 +14,7 @@ import io.holdfast.object.HostNotes;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
@@ -215,9 +215,31 @@ final class UserService implements HostOperations {
   }
 
   @Override
+  public Future<Void> mendEntry(String actor, long number, String name, Value key, List<Value> changes,
+      Optional<Value> value, Optional<Long> version, boolean delete) {
+    return host.mendEntry(watched(permitted(actor, "mend_state")), number, name, key, changes, value, version, delete);
+  }
+
+  @Override
+  public Future<Long> beginMigration(String type, Optional<Long> to) {
+    requireMayMigrate(type);
+    return host.beginMigration(type, to);
+  }
+
+  @Override
+  public Future<MigrationStep> migrateActor(String actor, long version, Optional<Value> after) {
+    requireMayMigrate(HostService.typeOfActor(actor));
+    return host.migrateActor(actor, version, after);
+  }
+
+  /** No name has a star, so only a pattern for all actors of the type covers this one. */
+  private void requireMayMigrate(String type) {
+    watched(permitted(type + "/*", "begin_migration"));
+  }
+
+  @Override
   public Future<ActorSchemas> actorSchemas(String type) {
-    if (StateService.ranges(type + "/", user.readable(type, WATCH)).isEmpty()
-        && !user.may(Names.WORKERS, "pool", Permission.withArgument("offer_actor", type), false)) {
+    if (StateService.ranges(type + "/", user.readable(type, WATCH)).isEmpty()) {
       require("actor_schemas", true);
     }
     return host.actorSchemas(type);

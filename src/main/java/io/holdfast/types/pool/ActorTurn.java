@@ -22,13 +22,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param entries those that are stored, by their names. Absent unless the hosts read entries in the effects
  * @param entriesToken tells this operation from all others, also from those of another leader. The pool adds it to each
  *     read of entries; absent if none are stored
+ * @param versions absent if only one version of the class has run, and it stores its own version
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
     @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly,
     @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
-    @AbsentIfEmpty Optional<Long> entriesToken) {
+    @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -57,6 +58,25 @@ public record ActorTurn(String type, String key, String method, long version, Di
   public record EntriesOfTurn(long size, long version, boolean textKeys) {
   }
 
+  /**
+   * What concerns the other versions of the class.
+   *
+   * @param schemas changes whenever the result of the pool's {@code actor_schemas} does
+   * @param stored the version to which a later class downgrades all that it stores; 0 for none
+   */
+  @ApiStatus.Internal
+  public record VersionsOfTurn(long schemas, long stored) {
+  }
+
+  /** Without versions. */
+  public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
+      long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
+      Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task,
+      Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken) {
+    this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
+        task, entries, entriesToken, Optional.empty());
+  }
+
   /** Without entries. */
   public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
       long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
@@ -78,5 +98,12 @@ public record ActorTurn(String type, String key, String method, long version, Di
       long nowMs) {
     this(type, key, method, version, state, reminders, nowMs, Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.empty());
+  }
+
+  /** The same turn with these versions. */
+  @ApiStatus.Internal
+  public ActorTurn with(Optional<VersionsOfTurn> known) {
+    return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
+        trace, takesPlans, task, entries, entriesToken, known);
   }
 }

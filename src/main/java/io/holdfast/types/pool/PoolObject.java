@@ -587,6 +587,18 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     });
   }
 
+  @Override
+  public Future<ActorReply> actorSchemas(String id, String type) {
+    PoolWorker worker = workers.find(id);
+    if (worker == null) {
+      throw notAttached();
+    } else if (!runsActors() || !worker.actors().containsKey(type)) {
+      throw new BadArguments("a worker gets only the schemas of its own types; offer this one at the pool '" + WORKERS
+          + "'");
+    }
+    return awaitHost(host -> Future.succeededFuture(host.schemas(type)), PoolObject::replyOf);
+  }
+
   private static ActorReply replyOf(AsyncResult<Value> answer) {
     return answer.failed() ? ActorReply.of(Call.errorOf(answer.cause())) : new ActorReply(answer.result(), "", "", "");
   }

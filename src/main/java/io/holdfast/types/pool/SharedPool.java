@@ -110,6 +110,10 @@ public interface SharedPool<V> {
       + "result or its error. A user needs the permission for it. Fails with Cancelled if nobody waits for the method.")
   Future<ActorReply> actorAsks(String worker, long task, ObjectCall question);
 
+  @Operation("Returns the remembered schemas of a type of actors that this worker offers, the oldest first, or the "
+      + "error. A user needs only the permission for take.")
+  Future<ActorReply> actorSchemas(String worker, String type);
+
   @Operation("Reads a page of the entries of the actor whose method this session has taken. Returns the page or the "
       + "error. A user needs only the permission for take. Fails with Cancelled if nobody waits for the method.")
   Future<ActorReply> actorEntries(String worker, long task, Map<String, V> range);

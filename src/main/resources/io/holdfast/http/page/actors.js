@@ -18,8 +18,15 @@ function Tasks({ use: { name, running, waiting, retrying, failed_attempts: faile
       ${error && html`<br />Last error, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
 }
 
+function versionsOf(type, { version, downgraded, other_states: states, other_entries: entries }) {
+  const command = `holdfast migrate ${type}/`;
+  return `It stores version ${version}${downgraded ? ` until its class is rolled back, or until '${command}'` : ''}. `
+    + `States of another version: ${number(states)}; actors with such entries: ${number(entries)}.`
+    + (states + entries > 0 ? ` '${command}${downgraded ? ` --to ${version}` : ''}' converts them.` : '');
+}
+
 function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: refused, kept,
-  last_failure: failure, tasks, warnings = [] } }) {
+  last_failure: failure, tasks, warnings = [], versions } }) {
   const failed = kept || (failure ? refused : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
@@ -34,6 +41,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
       </tr>
       ${isLate && html`<${Note} label=${`Longest wait, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
+      ${versions && html`<${Note} label="Versions:" event=${{ text: versionsOf(type, versions) }} />`}
       ${warnings.map(text => html`<${Note} key=${text} label="Warning:" event=${{ text }} />`)}
       ${tasks.map(use => html`<${Tasks} key=${use.name} use=${use} />`)}
       ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">

@@ -1,0 +1,112 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import java.io.PrintStream;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast migrate}. */
+@Command(name = "migrate", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Store all states and entries of a type of actors in the version of its class.",
+      "The running class converts them while the actors serve. You can interrupt the command, and repeat it."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast migrate order/",
+      "  holdfast migrate order/ --to 1",
+      "",
+      "Exit codes: 0 all actors are converted; 1 some could not be converted, or the host refused; 2 bad usage; 3 no "
+          + "connection, or access denied."
+    })
+@ApiStatus.Internal
+public final class MigrateCommand implements CliCommand {
+  private static final int BAR = 28;
+  private static final long REDRAW_MS = 200;
+  private static final long LINE_EVERY_MS = 5_000;
+
+  @Mixin
+  private ClientOptions client;
+
+  @Parameters(index = "0", paramLabel = "TYPE/", description = "The type of the actors.")
+  private String actors;
+
+  @Option(names = "--to", paramLabel = "N", description = "Convert to this earlier version, before a rollback. The "
+      + "class needs a downgrade. It stores that version until it is rolled back, or until a migration without --to.")
+  private Long to;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    String type = actors.endsWith("/") ? actors.substring(0, actors.length() - 1) : actors;
+    if (!ActorNames.TYPE.matcher(type).matches()) {
+      throw UsageException.of("TYPE/", actors, "a migration converts all actors of a type; give one such as order/");
+    } else if (to != null && to < 1) {
+      throw UsageException.of("--to", to, "give a version of 1 or more");
+    }
+    return client.converse(terminal, (vertx, objects) -> objects.host().beginMigration(type, Optional.ofNullable(to))
+        .compose(version -> {
+          TypeMigration migration = new TypeMigration(vertx, objects.host(), type, version);
+          Future<Long> total = objects.host().overview().map(all -> all.actors().stream()
+              .filter(use -> use.type().equals(type)).mapToLong(ActorUse::actors).sum());
+          long timer = vertx.setPeriodic(terminal.interactive() ? REDRAW_MS : LINE_EVERY_MS,
+              tick -> show(terminal, migration.counts(), total.succeeded() ? total.result() : 0));
+          return migration.run().andThen(over -> {
+            vertx.cancelTimer(timer);
+            terminal.err().print(terminal.interactive() ? "\r\u001b[K" : "");
+            if (over.failed() && !client.json()) {
+              terminal.say("the migration to version " + version + " is incomplete; repeat the command to finish it");
+            }
+          }).map(counts -> report(terminal, counts));
+        }));
+  }
+
+  /** The total is 0 for a user who may not see the overview. */
+  private static void show(Terminal terminal, MigrationCounts counts, long total) {
+    int filled = total == 0 ? 0 : (int) Math.min(BAR, BAR * counts.actors() / total);
+    String line = (total == 0 ? "" : "[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "]  ") + counts.actors()
+        + (total == 0 ? "" : "/" + Math.max(total, counts.actors())) + " actors"
+        + (counts.entriesRead() == 0 ? "" : ", " + counts.entriesRead() + " entries read")
+        + (counts.failed() == 0 ? "" : ", " + counts.failed() + " failed");
+    if (terminal.interactive()) {
+      terminal.err().print("\r" + line + "\u001b[K");
+      terminal.err().flush();
+    } else {
+      terminal.say(line);
+    }
+  }
+
+  private int report(Terminal terminal, MigrationCounts counts) {
+    PrintStream out = terminal.out();
+    if (client.json()) {
+      out.println(ValueJson.toText(JavaValues.toValue(counts)));
+    } else {
+      counts.failures().forEach((actor, why) -> out.println(Terminal.oneLine(actor + ": " + why)));
+      out.println(counts.type() + ": " + (counts.actors() - counts.failed()) + " of " + counts.actors() + " actors "
+          + "have version " + counts.version() + ". States stored anew: " + counts.statesChanged() + "; entries: "
+          + counts.entriesChanged() + ".");
+      if (counts.failed() > 0) {
+        out.println("The others could not be converted. Correct the class, or edit them with 'holdfast state', and "
+            + "repeat this command.");
+      }
+      if (to != null) {
+        out.println("A later class stores version " + to + " until it is rolled back. To keep that class instead, run "
+            + "'holdfast migrate " + counts.type() + "/'.");
+      }
+    }
+    return counts.failed() == 0 ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

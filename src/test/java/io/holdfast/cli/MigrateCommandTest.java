@@ -1,0 +1,96 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.access.NamePattern;
+import io.holdfast.access.Permission;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Savings;
+import io.holdfast.actor.Savings.FirstSavings;
+import io.holdfast.actor.Savings.SecondSavings;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.LongTest;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code holdfast migrate}, what {@code top} says of it, and the repair of an entry. */
+@Timeout(120)
+@LongTest
+class MigrateCommandTest {
+  private AnasHost host;
+  private SharedObjects objects;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    host = new AnasHost(directory, new Permission(List.of(new NamePattern("savings/1*")), List.of(), List.of("*")));
+    host.vertx().deployVerticle(Actors.of(FirstSavings.class)).await();
+    objects = host.connect("bank");
+  }
+
+  @AfterEach
+  void stop() {
+    host.close();
+  }
+
+  private Savings savings(int key) {
+    return objects.actor(Savings.class, "" + key);
+  }
+
+  private static String said(int code, Ended ended) {
+    assertThat(ended.code()).as("%s", ended).isEqualTo(code);
+    return String.join("\n", ended.out()) + String.join("\n", ended.err());
+  }
+
+  @Test
+  void aTypeGoesForwardsAndBackAndAnActorThatFailsIsReported() throws Exception {
+    Future.all(IntStream.range(0, 1_010).mapToObj(key -> savings(key).book(0, key == 1 ? 600 : 0, 3)).toList()).await();
+    savings(1).book(600, 1, Savings.NO_UPGRADE).await();
+    String second = host.vertx().deployVerticle(Actors.of(SecondSavings.class)).await();
+    String top;
+    do { // the host reuses an overview for a moment
+      top = said(0, host.run("top --once"));
+    } while (!top.contains("Versions of savings"));
+    assertThat(top).contains("States of another version: 1010; actors with such entries: 1.");
+
+    assertThat(said(1, host.run("migrate savings/"))).contains("savings/1: the entry 600", "1009 of 1010 actors");
+    assertThat(said(0, host.run("state savings/1 --entries lines --key 600 --set euros=7")))
+        .isEqualTo("{\"key\":600,\"version\":2,\"value\":{\"cents\":700}}");
+    assertThat(said(0, host.run("migrate savings/ --json"))).contains("\"states_changed\":0,\"entries_changed\":600");
+
+    assertThat(said(0, host.run("migrate savings/ --to 1"))).contains("States stored anew: 1010; entries: 601.");
+    savings(2).book(0, 1, 1).await();
+    host.vertx().undeploy(second).await();
+    assertThat(savings(2).book(0, 0, 1).await()).isEqualTo(5);
+    assertThat(savings(1).booked(600).await()).isEqualTo(7);
+  }
+
+  @Test
+  void anEntryIsEditedOnlyIfItFitsAndCanBeRemoved() throws Exception {
+    savings(1).book(0, 2, 3).await();
+    String entry = "state savings/1 --entries lines --key 1 ";
+    assertThat(said(1, host.run(entry + "--set euros=many"))).contains("does not fit its class");
+    assertThat(said(1, host.run(entry + "--delete --if-number 1"))).contains("StaleToken");
+    said(0, host.run(entry + "--replace {\"euros\":9}"));
+    assertThat(savings(1).booked(1).await()).isEqualTo(9);
+    said(0, host.runAsAna(entry + "--delete"));
+    assertThat(said(1, host.run(entry + "--delete"))).contains("has no entry");
+    assertThat(said(0, host.run("state savings/1"))).contains("{\"euros\":3}", "lines (1)");
+  }
+
+  @Test
+  void aUserNeedsTheWholeTypeToMigrateAndOneActorToSeeItsSchemas() throws Exception {
+    assertThat(said(1, host.runAsAna("migrate savings/"))).contains("may not call 'begin_migration' on 'savings/*'");
+    assertThat(said(1, host.runAsAna("call", "", "mend_entry", "savings/2", "1", "lines", "1"))).contains("Denied");
+    assertThat(said(0, host.runAsAna("call", "", "actor_schemas", "savings"))).contains("euros");
+    assertThat(said(1, host.runAsAna("call", "", "actor_schemas", "cart"))).contains("Denied");
+    assertThat(said(2, host.run("migrate savings/1"))).contains("all actors of a type");
+  }
+}

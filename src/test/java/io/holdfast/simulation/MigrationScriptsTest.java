@@ -1,0 +1,89 @@
+package io.holdfast.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Savings.FirstSavings;
+import io.holdfast.actor.Savings.NotedSavings;
+import io.holdfast.actor.Savings.SecondSavings;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
+import io.holdfast.model.Caller;
+import io.holdfast.simulation.SimulatedHost.Deployment;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Classes are rolled back host by host in a divided cluster, in which one host has no copy of partition 0. */
+@LongTest
+class MigrationScriptsTest {
+  private static final int PARTITIONS = 4;
+  private static final Value TYPE = Value.of("savings");
+  private static final List<String> NAMES = IntStream.range(0, 12).mapToObj(key -> "savings/" + key).toList();
+
+  private static Deployment of(Class<? extends Actor<?>> type) {
+    return new Deployment(() -> Actors.of(type), List.of(Ledger.TYPE));
+  }
+
+  private static void restart(SimulatedCluster cluster, int machine, Class<? extends Actor<?>> type) {
+    cluster.hosts().get(machine).kill();
+    cluster.world.await("the start", cluster.start(machine, of(type)).ready());
+    cluster.world.run(5_000);
+  }
+
+  private static List<Value> callAll(SimulatedCluster cluster, String operation, int... numbers) {
+    Value[] arguments = IntStream.of(numbers).mapToObj(Value::of).toArray(Value[]::new);
+    return NAMES.stream().map(name -> cluster.world.await("a call",
+        cluster.leader().call(Caller.anonymous(), name, operation, arguments))).toList();
+  }
+
+  private static Value command(SimulatedCluster cluster, String operation, Value... arguments) {
+    return cluster.world.await(operation, cluster.command(cluster.follower(), operation, arguments));
+  }
+
+  private static Value storedVersion(SimulatedCluster cluster) {
+    return ((DictValue) command(cluster, "actor_schemas", TYPE)).get("stored_version");
+  }
+
+  private static List<Integer> grow(SimulatedCluster cluster, Class<? extends Actor<?>> type) {
+    SimulatedHost added = cluster.start(cluster.hosts().size(), of(type));
+    List<Integer> machines = List.of(0, 1, 2, added.machine);
+    cluster.awaitBalance(machines, 120_000);
+    return machines;
+  }
+
+  @Test
+  void everyHostKnowsTheDefaultsOfAClassThatIsGone() {
+    SimulatedCluster.run(Seeds.of(0), PARTITIONS, of(NotedSavings.class), cluster -> {
+      List<Integer> machines = grow(cluster, NotedSavings.class);
+      callAll(cluster, "book", 0, 1, 3);
+      cluster.world.run(1_000);
+      cluster.leader().log.snapshot();
+      cluster.world.run(1_000);
+      IntStream.range(0, cluster.hosts().size()).forEach(machine -> restart(cluster, machine, FirstSavings.class));
+      cluster.awaitBalance(machines, 120_000);
+      assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
+    });
+  }
+
+  @Test
+  void anEarlierVersionIsStoredUntilTheLastLaterClassIsGone() {
+    SimulatedCluster.run(Seeds.of(1), PARTITIONS, of(SecondSavings.class), cluster -> {
+      grow(cluster, SecondSavings.class);
+      callAll(cluster, "book", 0, 1, 3);
+      Value version = command(cluster, "begin_migration", TYPE, Value.of(1));
+      NAMES.forEach(name -> command(cluster, "migrate_actor", Value.of(name), version));
+      restart(cluster, cluster.leader().machine, SecondSavings.class);
+      for (int machine = 0; machine < cluster.hosts().size(); machine++) {
+        assertThat(storedVersion(cluster)).isEqualTo(Value.of(1));
+        assertThat(callAll(cluster, "book", 1, 1, 1)).containsOnly(Value.of(4 + machine));
+        restart(cluster, machine, FirstSavings.class);
+      }
+      assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
+      assertThat(storedVersion(cluster)).isEqualTo(Value.none());
+    });
+  }
+}
