@@ -804,15 +804,16 @@ export interface SharedPool<V = any> extends SharedObject {
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
       object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
-      Integer | null; losses?: Integer | null } | null; entries?: object | null; entries_token?: Integer | null },
-      args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version:
-      number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op: string; args:
-      any })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: { function: string;
-      args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number; longest_pause_ms:
-      number } | null; then: { op: string; args: any; slot: any } | null; or_else: { op: string; args: any; slot: any }
-      | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared:
-      boolean; put: any[][]; removed: any[] })[] | null } | null; messages: ({ object: string; op: string; args: any
-      })[]; lacks: string | null; warnings?: string[] | null }>;
+      Integer | null; losses?: Integer | null } | null; entries?: object | null; entries_token?: Integer | null;
+      versions?: { schemas: Integer; stored: Integer } | null }, args?: readonly V[], named?: object, waits?: boolean):
+      Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string;
+      at_ms: number; every_ms: number | null; op: string; args: any })[]; cancelled: string[]; to_actors: boolean[];
+      plans?: ({ message: number | null; task: { function: string; args: any; name: string | null; timeout_ms: number;
+      attempts: number; first_pause_ms: number; longest_pause_ms: number } | null; then: { op: string; args: any; slot:
+      any } | null; or_else: { op: string; args: any; slot: any } | null; dropped: boolean })[] | null;
+      cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[]
+      | null } | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?:
+      string[] | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -827,6 +828,13 @@ export interface SharedPool<V = any> extends SharedObject {
    */
   actorEntries(worker: string, task: Integer, range: object): Promise<{ result: any; code: string; type: string;
       message: string; attributes?: any | null }>;
+
+  /**
+   * Returns the remembered schemas of a type of actors that this worker offers, the oldest first, or the error. A
+   * user needs only the permission for take.
+   */
+  actorSchemas(worker: string, type: string): Promise<{ result: any; code: string; type: string; message: string;
+      attributes?: any | null }>;
 
   /**
    * Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
@@ -931,8 +939,8 @@ export interface SharedPool<V = any> extends SharedObject {
       reminders: any; now_ms: number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?:
       boolean | null; trace?: any | null; takes_plans?: boolean | null; task?: { id: string; number: number;
       wants_result: boolean; token?: number | null; losses?: number | null } | null; entries?: any | null;
-      entries_token?: number | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type:
-      'cancel_task'; id: number })[]>;
+      entries_token?: number | null; versions?: { schemas: number; stored: number } | null }; args: V[]; named: any } |
+      { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,
@@ -1717,6 +1725,14 @@ export interface Host {
       key: any; version: number; value: any })[]; next: any | null }>;
 
   /**
+   * Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
+   * at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. 'stored_version' is
+   * null unless a migration has the type store an earlier version. A user needs the permission to watch an actor
+   * of the type, or for this operation on the host.
+   */
+  actorSchemas(type: string): Promise<{ running: any | null; remembered: any[]; stored_version: number | null }>;
+
+  /**
    * Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state' is
    * null and 'number' is 0. If it has entries, 'entries' says how many of each name. With 'seen', waits until the
    * number is another or the wait is over, and returns the latest state then. Waits for no operation, and needs no
@@ -1759,6 +1775,13 @@ export interface Host {
   batch(calls: readonly ({ object: string; op: string; args: unknown; use: readonly ({ argument: Integer; result:
       Integer })[] | null; must: { be: string; value: unknown } | null; incarnation: Integer | null })[]):
       Promise<any[]>;
+
+  /**
+   * Has a type of actors store the version 'to' from now on, or without it the version of its latest class.
+   * Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds until
+   * the next call, or until no later class runs. A user needs the permissions for it and to watch, both on TYPE/*.
+   */
+  beginMigration(type: string, to?: Integer | null): Promise<number>;
 
   /**
    * Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
@@ -1841,6 +1864,15 @@ export interface Host {
       string; incarnation: number; host: string })[]; next: string | null }>;
 
   /**
+   * Changes or removes one entry of an actor, if its state still has this number; else fails with StaleToken.
+   * 'changes' and 'version' are as for mend_state, 'value' replaces the whole value, and 'delete' removes the
+   * entry. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if there is no such
+   * entry. A user needs the permission for mend_state on the actor's name.
+   */
+  mendEntry(actor: string, number: Integer, name: string, key: unknown, changes?: readonly unknown[], value?:
+      unknown | null, version?: Integer | null, delete_?: boolean): Promise<void>;
+
+  /**
    * Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
    * text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole,
    * and 'version' says which version of the class that is for. 'delete' removes the state, the entries and the
@@ -1849,6 +1881,14 @@ export interface Host {
    */
   mendState(actor: string, number: Integer, changes?: readonly unknown[], state?: object | null, version?: Integer |
       null, delete_?: boolean): Promise<void>;
+
+  /**
+   * Has the class store the state and the entries of an actor anew, in this version. Pass 'next' as 'after' until
+   * it is null; to repeat a step does no harm. Fails with Failed if the class cannot convert a value, and with
+   * Unavailable if it stores another version. A user needs the permissions of begin_migration.
+   */
+  migrateActor(actor: string, version: Integer, after?: unknown | null): Promise<{ state_changed: boolean;
+      entries_changed: number; entries_read: number; next: any | null }>;
 
   /**
    * Returns what is stuck, and why: clients that wait for each other, holders that have gone silent while others
@@ -1875,7 +1915,8 @@ export interface Host {
       ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } | null;
       kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
-      text: string } | null })[]; warnings: string[] })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
+      text: string } | null })[]; warnings: string[]; versions?: { version: number; downgraded: boolean; other_states:
+      number; other_entries: number } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
       'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
 
   /**

@@ -14,11 +14,11 @@ TIME_OPTIONS = ["patience", "per", "timeout"]
 PARAMETERS = frozenset("""
 acknowledge.id acknowledge.name acknowledge.number acknowledge_many.ids acquire.permits acquire.wait acquire_read.wait
 acquire_write.wait act.args act.named act.turn act.waits actor_asks.question actor_asks.task actor_asks.worker
-actor_entries.range actor_entries.task actor_entries.worker actor_sends.messages actor_sends.task actor_sends.worker
-actor_worker.key actor_worker.type actor_worker.wait add.amount add.member add_if_absent.member after.call
-after.delay_ms after.name after.time_limit_ms append.item at.arguments at.call at.name at.operation at.path
-at.time_limit_ms at.time_ms attach.classes attach.code attach.functions attach.name attach.worker await.condition
-await.wait batch.calls call.args call.function call.named call.tries cancel.call cancel_job.key_or_id
+actor_entries.range actor_entries.task actor_entries.worker actor_schemas.type actor_schemas.worker actor_sends.messages
+actor_sends.task actor_sends.worker actor_worker.key actor_worker.type actor_worker.wait add.amount add.member
+add_if_absent.member after.call after.delay_ms after.name after.time_limit_ms append.item at.arguments at.call at.name
+at.operation at.path at.time_limit_ms at.time_ms attach.classes attach.code attach.functions attach.name attach.worker
+await.condition await.wait batch.calls call.args call.function call.named call.tries cancel.call cancel_job.key_or_id
 change_options.options combine.operator combine.other combine_in_place.operator combine_in_place.other
 combine_over.operator combine_over.other compare.operator compare.other compare_and_set.expected compare_and_set.index
 compare_and_set.item compare_and_set.key compare_and_set.name compare_and_set.value concat.other contains.item
@@ -140,6 +140,13 @@ class HostOperations(Proxy):
         name without entries gives an empty page. A user needs the permission to watch the actor."""
         return self._call("actor_entries", actor, name, from_, through, before, prefix, after, reverse, limit)
 
+    def actor_schemas(self, type: str) -> Dict[str, Any]:
+        """Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
+        at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. 'stored_version' is
+        null unless a migration has the type store an earlier version. A user needs the permission to watch an actor of
+        the type, or for this operation on the host."""
+        return self._call("actor_schemas", type)
+
     def actor_state(self, actor: str, seen: Optional[int] = None, timeout: Optional[Time] = None) -> Dict[str, Any]:
         """Returns the last committed state of an actor: {actor, key, number, version, state}. If it has none, 'state'
         is null and 'number' is 0. If it has entries, 'entries' says how many of each name. With 'seen', waits until the
@@ -173,6 +180,13 @@ class HostOperations(Proxy):
         'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a batch waits. The
         objects live on one host, not in workers, and the journal keeps all of them or none."""
         return self._call("batch", calls)
+
+    def begin_migration(self, type: str, to: Optional[int] = None) -> int:
+        """Has a type of actors store the version 'to' from now on, or without it the version of its latest class.
+        Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds until
+        the next call, or until no later class runs. A user needs the permissions for it and to watch, both on
+        TYPE/*."""
+        return self._call("begin_migration", type, to)
 
     def clients(self, prefix: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
@@ -245,6 +259,15 @@ class HostOperations(Proxy):
         although 'next' says that more follow."""
         return self._call("list", prefix, type, after, limit)
 
+    def mend_entry(self, actor: str, number: int, name: str, key: Any, changes: Optional[List[Any]] = None,
+                   value: Optional[Any] = None, version: Optional[int] = None, delete: bool = False) -> None:
+        """Changes or removes one entry of an actor, if its state still has this number; else fails with StaleToken.
+        'changes' and 'version' are as for mend_state, 'value' replaces the whole value, and 'delete' removes the entry.
+        Fails with BadArguments if the result does not fit the class, and with NoSuchObject if there is no such entry. A
+        user needs the permission for mend_state on the actor's name."""
+        return self._call("mend_entry", actor, number, name, key, [] if changes is None else changes, value, version,
+                          delete)
+
     def mend_state(self, actor: str, number: int, changes: Optional[List[Any]] = None,
                    state: Optional[Dict[Any, Any]] = None, version: Optional[int] = None, delete: bool = False) -> None:
         """Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of 'changes' is
@@ -253,6 +276,12 @@ class HostOperations(Proxy):
         reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the actor has
         no state. A user needs the permission for it on the actor's name."""
         return self._call("mend_state", actor, number, [] if changes is None else changes, state, version, delete)
+
+    def migrate_actor(self, actor: str, version: int, after: Optional[Any] = None) -> Dict[str, Any]:
+        """Has the class store the state and the entries of an actor anew, in this version. Pass 'next' as 'after' until
+        it is null; to repeat a step does no harm. Fails with Failed if the class cannot convert a value, and with
+        Unavailable if it stores another version. A user needs the permissions of begin_migration."""
+        return self._call("migrate_actor", actor, version, after)
 
     def overview(self) -> Dict[str, Any]:
         """Returns what is stuck, and why: clients that wait for each other, holders that have gone silent while others
@@ -1331,6 +1360,11 @@ class PoolOperations(ObjectOperations, Generic[V]):
         """Reads a page of the entries of the actor whose method this session has taken. Returns the page or the error.
         A user needs only the permission for take. Fails with Cancelled if nobody waits for the method."""
         return self._call("actor_entries", worker, task, range)
+
+    def actor_schemas(self, worker: str, type: str) -> Dict[str, Any]:
+        """Returns the remembered schemas of a type of actors that this worker offers, the oldest first, or the error. A
+        user needs only the permission for take."""
+        return self._call("actor_schemas", worker, type)
 
     def actor_sends(self, worker: str, task: int, messages: List[ObjectCall]) -> None:
         """Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
