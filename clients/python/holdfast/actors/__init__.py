@@ -155,7 +155,8 @@ class Actor:
     """A durable object, one for each key: `class Cart(holdfast.Actor, type="cart", strict=True)`. Its annotated
     attributes are its state, and its public methods are its operations. A method takes effect whole or not at all.
     With `strict=True`, which subclasses inherit, a change that would not be stored is refused. Without it, the change
-    causes a warning. `version=2` has upgrade() convert earlier states.
+    causes a warning. `version=2` has upgrade() convert earlier states, and a classmethod
+    `downgrade(cls, version, state)` converts them back for `holdfast migrate --to`.
     With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
     `changes_to="cart-changes"`, each change of a state is put into that queue."""
 

@@ -39,6 +39,12 @@ class Entries(MutableMapping[K, V]):
             raise TypeError("upgrade_with takes a function of a version and a value, not %r" % (convert,))
         return _Attribute("", convert)
 
+    @staticmethod
+    def downgrade_with(convert: Callable[[int, Any], Any]) -> Any:
+        """Converts values to an earlier version for `holdfast migrate --to`, as the classmethod downgrade() converts
+        the state: `Entries.upgrade_with(up).downgrade_with(down)`. The function gets that version and plain data."""
+        return _Attribute("").downgrade_with(convert)
+
     def __getitem__(self, key: K) -> V:
         draft = self._call.to_read(self._name)
         value: Optional[V] = draft.get(draft.key(key))
@@ -197,8 +203,17 @@ class _Items(ItemsView[K, V]):
 class _Attribute:
     """Stands in the class for the entries of one name."""
 
-    def __init__(self, name: str, upgrade: Optional[Callable[[int, Any], Any]] = None) -> None:
-        self._name, self.upgrade = name, upgrade
+    def __init__(self, name: str, upgrade: Optional[Callable[[int, Any], Any]] = None,
+                 downgrade: Optional[Callable[[int, Any], Any]] = None) -> None:
+        self._name, self.upgrade, self.downgrade = name, upgrade, downgrade
+
+    def upgrade_with(self, convert: Callable[[int, Any], Any]) -> Any:
+        return _Attribute("", Entries.upgrade_with(convert).upgrade, self.downgrade)
+
+    def downgrade_with(self, convert: Callable[[int, Any], Any]) -> Any:
+        if not callable(convert):
+            raise TypeError("downgrade_with takes a function of a version and a value, not %r" % (convert,))
+        return _Attribute("", self.upgrade, convert)
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._name = name
@@ -235,7 +250,7 @@ def declared(kind: Any) -> Dict[str, EntryForm]:
             raise TypeError("'%s' of %s needs an annotation such as holdfast.Entries[int, Post], or else a default of "
                             "its own" % (name, kind.__name__))
     for name, form in forms.items():
-        setattr(kind, name, _Attribute(name, form.upgrade))
+        setattr(kind, name, _Attribute(name, form.upgrade, form.downgrade))
     return forms
 
 
@@ -265,5 +280,13 @@ def _form(kind: Any, name: str, hint: Any) -> EntryForm:
     # The default of a base class does not count if that has the name in its state.
     if not isinstance(member, _Attribute) and is_entries(typing.get_type_hints(owner).get(name)):
         raise refusal("cannot have a default: they begin empty. Remove it")
-    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values,
-                     member.upgrade if isinstance(member, _Attribute) else None)
+    own = member if isinstance(member, _Attribute) else _Attribute(name)
+    if own.downgrade and (kind._version == 1 or not has_downgrade(kind)):
+        raise refusal("have a downgrade that never runs; give the class a higher version= and the classmethod "
+                      "downgrade()")
+    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade)
+
+
+def has_downgrade(kind: Any) -> bool:
+    """A plain method of that name is an operation, as it may be in a class of subscriptions."""
+    return isinstance(inspect.getattr_static(kind, "downgrade", None), (classmethod, staticmethod))

@@ -31,6 +31,7 @@ class EntryForm(NamedTuple):
     keys: type
     values: Any  # their annotation
     upgrade: Optional[Callable[[int, Any], Any]]
+    downgrade: Optional[Callable[[int, Any], Any]] = None
 
     def __str__(self) -> str:
         return "'%s' of %s" % (self.name, self.owner)

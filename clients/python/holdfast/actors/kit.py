@@ -18,7 +18,7 @@ from ..errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperati
                       Unknown)
 from ..times import Span, in_ms
 from ..values import encoded
-from . import Actor, Effects, Message, Recorder, split
+from . import Actor, Effects, Message, Recorder, kit_migration, migration, split
 from . import turns as actor_turns
 from .calls import Method, Mismatch
 from .entries import declared
@@ -82,6 +82,7 @@ class ActorKit(Generic[A]):
         self._running: List[str] = []
         self._tasks = KitTasks(self._deliver, self._run, self._reader)
         self._schemas = KitSchemas()
+        self._downgraded_to: Dict[str, int] = defaultdict(int)  # by type
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
         self._delivers = False
@@ -126,17 +127,33 @@ class ActorKit(Generic[A]):
         if (mended := changed(kind, before, with_entries, self._other_schemas(kind))) or changes:
             try:
                 outcome = actor_turns.mended(kind, mended or copy.deepcopy(before), self._other_schemas(kind))
+                effects = migration.downgraded(kind, dict(outcome.effects or {}, entries=changes),
+                                               self._downgraded_to[self._type], self._other_schemas(kind))
             except TypeError as unfit:
                 raise BadArguments("'%s' was not changed: the mended state does not fit its class. %s"
                                    % (self._name, unfit)) from None
-            effects = dict(outcome.effects or {}, entries=changes)
-            outcome = outcome._replace(effects=effects)
-            self._check(self._name, effects, [])
-            self._add_change(self._name, effects, outcome.messages)
-            self._require_room(self._name, outcome, None)
-            self._commit(self._name, effects, outcome.messages)
+            self._edit(self._name, effects)
             self._deliver()
         return self
+
+    def migrate(self, to: Optional[int] = None) -> "ActorKit[A]":
+        """Stores all states and entries of the tested type anew, as `holdfast migrate` does. With `to`, the type stores
+        that version until the kit restarts with its class. Raises TypeError for an actor that cannot be converted."""
+        kind = self._classes[self._type]
+        stored = self._downgraded_to[self._type] = kit_migration.version_chosen(kind, to)
+        for name in sorted(name for name in self._states if name.startswith(self._type + "/")):
+            for effects in kit_migration.steps(kind, self._states[name], self._entries[name], stored,
+                                               self._other_schemas(kind)):
+                self._edit(name, effects)
+        self._deliver()
+        return self
+
+    def _edit(self, name: str, effects: Dict[str, Any]) -> None:
+        outcome = actor_turns.Outcome(None, effects, [])
+        self._check(name, effects, [])
+        self._add_change(name, effects, outcome.messages)
+        self._require_room(name, outcome, None)
+        self._commit(name, effects, outcome.messages)
 
     def warnings(self) -> List[str]:
         """What `strict=True` would have refused in the classes of this kit. Each class collects its warnings for as
@@ -208,6 +225,8 @@ class ActorKit(Generic[A]):
             actor_turns.described(kind)
             self._classes[kind._type] = kind
             self._schemas.note(kind)
+            if kind._version <= self._downgraded_to[kind._type]:
+                self._downgraded_to[kind._type] = 0
         self._tasks.restart()
         self._deliver()
         return self
@@ -436,13 +455,14 @@ class ActorKit(Generic[A]):
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
                 "now_ms": self._now_ms, "data_only": True, "entries": self._entries[name].described(),
-                "names": letter and letter.names}
+                "names": letter and letter.names, "versions": {"stored": self._downgraded_to[kind._type]}}
         self._running.append(name)
         began = monotonic()
         try:
-            outcome = actor_turns.run(kind, turn, *split(copy.deepcopy(call.args)), self._ask,
-                                      functools.partial(_checked, kind), _finish, True, self._entries[name].page,
-                                      self._other_schemas(kind))
+            others = self._other_schemas(kind)
+            outcome = migration.outcome_of(kind, turn, (), others, lambda: actor_turns.run(
+                kind, turn, *split(copy.deepcopy(call.args)), self._ask, functools.partial(_checked, kind), _finish,
+                True, self._entries[name].page, others))
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None

@@ -36,6 +36,9 @@ class KitEntries:
             own.version, own.keys, own.stored = space.version, list(space.keys), dict(space.stored)
         return made
 
+    def whole(self) -> Dict[str, List[Stored]]:
+        return {name: [space.stored[key] for key in space.keys] for name, space in self._spaces.items()}
+
     def page(self, asked: Dict[str, Any]) -> Dict[str, Any]:
         space, limit = self._spaces[asked["name"]], asked["limit"]
         wanted = Range(*(asked[part] for part in ("from", "after", "through", "before", "prefix", "reverse")))

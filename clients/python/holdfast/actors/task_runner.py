@@ -35,8 +35,8 @@ class TaskRunner:
     """One connection takes all attempts, and one hands in reports and answers. A plain function gets a thread."""
 
     def __init__(self, name: str, tasks: Dict[str, Task[Any, Any]],
-                 connect: Callable[[], ContextManager[Link]], reader: Callable[[str], Reader]) -> None:
-        """@param reader: makes one for a type of actors"""
+                 connect: Callable[[], ContextManager[Link]], reader: Callable[[Dict[str, Any], Link], Reader]) -> None:
+        """@param reader: makes one for a turn"""
         self.tasks, self._reader = by_any_name(tasks.values()), reader
         self._name, self._connect = name, connect
         self._lock = threading.Lock()
@@ -82,7 +82,7 @@ class TaskRunner:
             return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
                                                 "calls a timeout, and restart %s)" % (late, self._name)})
         try:
-            args, named = task.method.received(*link.arguments(given), self._reader(attempt.turn["type"]),
+            args, named = task.method.received(*link.arguments(given), self._reader(attempt.turn, link),
                                                attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
             why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)

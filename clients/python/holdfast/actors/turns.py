@@ -216,7 +216,9 @@ def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any, re
     """None if its class declares none. @raises Unfit: if it lacks some, which under a new name would seem to be gone"""
     forms = declared(type(actor))
     for name, each in stored.items():
-        if each["version"] == actor._version and name not in forms:
+        if each["version"] == actor._version and name not in forms and not any(
+                later.get("version", 1) > actor._version and name in later.get("entries", ())
+                for later in reader.others_at(None)):  # those that a later version has added outlast a rollback
             raise Unfit("a class of %s that declares the entries '%s', of which %d are stored, or that has a higher "
                         "version" % (actor._type, name, each["size"]))
     if not forms:

@@ -5,7 +5,7 @@ from typing import Any
 from .._operations import ObjectOperations
 from . import Actor
 from .calls import renamed_methods
-from .entries import declared
+from .entries import declared, has_downgrade
 from .formerly import former_names, marks_in
 from .rules import rules_of
 from .values import attributes
@@ -28,10 +28,16 @@ def check_marks(kind: Any) -> None:
         if old.startswith("_") or not old.isidentifier() or old != "cancel" and hasattr(ObjectOperations, old):
             raise TypeError("%s.%s is marked Formerly(\"%s\"), but no operation can have had that name; correct it"
                             % (kind.__name__, name, old))
+    for name, form in declared(kind).items():
+        if form.upgrade and not form.downgrade and has_downgrade(kind):
+            risk = "downgrade() cannot be used, because the entries '%s' have only an upgrade. Add downgrade_with()"
+            rules_of(kind).doubt(TypeError("%s: %s" % (kind.__name__, risk % name)), risk % name)
     if kind._version == 1:
         unused = ["the upgrade of the entries '%s'" % name for name, form in declared(kind).items() if form.upgrade]
         if next(base for base in kind.__mro__ if "upgrade" in vars(base)) is not Actor:
             unused.append("upgrade()")
+        if has_downgrade(kind):
+            unused.append("downgrade()")
         unused += ["the version of its base class %s" % base.__name__ for base in kind.__mro__
                    if issubclass(base, Actor) and base._version > 1 and not base._type]
         for each in unused:

@@ -18,10 +18,11 @@ from ..outages import tell
 from ..processes import forget, stop_at_exit
 from ..protocol import Settings, addresses_of
 from ..proxy import classes as proxy_classes
-from . import Actor, Effects, Message
+from . import Actor, Effects, Message, migration
 from . import turns as actor_turns
 from .calls import Mismatch
 from .failure_log import FailureLog
+from .known_schemas import KnownSchemas
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
 from .reading import Reader
 from .rules import rules_of
@@ -63,7 +64,9 @@ class ActorWorker:
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
         self.tasks = dict(defined_tasks)
-        self._runner = TaskRunner(name, self.tasks, self._link, lambda type: Reader(self._classes[type]))
+        self._schemas = KnownSchemas()
+        self._runner = TaskRunner(name, self.tasks, self._link, lambda turn, link: Reader(
+            self._classes[turn["type"]], self._schemas.of(turn, link, self._stay.id)))
         self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
         for offer in self._offers.values() if self.tasks else ():
             offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
@@ -252,17 +255,20 @@ class ActorWorker:
                 raise unread[0]
 
         sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
+        others = self._schemas.of(turn, link, stay.id)
         self._count(stay, 1)
         try:
             try:
-                outcome = actor_turns.run(self._classes[turn["type"]], turn, *link.arguments(task), ask, sent,
-                                          self._finish, fetch=fetch)
+                kind, (args, named) = self._classes[turn["type"]], link.arguments(task)
+                outcome = migration.outcome_of(kind, turn, args, others, lambda: actor_turns.run(
+                    kind, turn, args, named, ask, sent, self._finish, fetch=fetch, other_schemas=others))
             finally:
                 with in_use:
                     is_over = True
                 if unread:
                     raise unread[0]
-            if outcome.effects and "entries" in outcome.effects and turn.get("entries") is None:
+            if outcome.effects and "entries" in outcome.effects and turn.get("entries") is None and (
+                    turn["method"] != migration.MIGRATE):
                 raise Unavailable("%s.%s had no effect: entries need a later version of Holdfast than the host has; "
                                   "upgrade the hosts" % (turn["type"], turn["method"]))  # which would ignore them
             if outcome.effects and "plans" in outcome.effects:

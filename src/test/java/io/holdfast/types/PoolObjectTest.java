@@ -726,6 +726,7 @@ class PoolObjectTest {
         .hasMessageContaining("another session");
     assertThat(kit.call("other", "", "actor_entries", id("w1"), number(task), Map.of("name", "lines")).failure())
         .hasMessageContaining("another session");
+    assertThat(kit.call("w1", "", "actor_schemas", id("w1"), "order").failure()).hasMessageContaining("its own types");
     kit.call("w1", "", "actor_sends", id("w1"), number(task), List.of(message)).result();
     handIn("w1", answer(task, 1)).result();
     assertThat(call.failure()).hasMessageContaining("'to_actors' has 0");

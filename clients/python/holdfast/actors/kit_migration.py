@@ -1,0 +1,44 @@
+"""What the test kit does in the place of a host for `holdfast migrate`."""
+import copy
+from typing import Any, Dict, Iterator, Optional, Tuple
+
+from ..errors import BadArguments
+from .kit_entries import KitEntries
+from .migration import downgrades, migrated
+from .places import OtherSchemas
+from .state_forms import exact
+
+PAGE = 512  # entries that one step stores
+
+
+def version_chosen(kind: Any, to: Optional[int]) -> int:
+    """The version that the type has to downgrade to; 0 for none."""
+    if to is None or to == kind._version:
+        return 0
+    if not 1 <= to < kind._version:
+        raise BadArguments("%s has version %d, so it cannot store version %d; give an earlier one"
+                           % (kind.__name__, kind._version, to))
+    if not downgrades(kind):
+        raise BadArguments("%s has no downgrade; give it the classmethod downgrade(), and downgrade_with() for all "
+                           "entries that have upgrade_with()" % kind.__name__)
+    return to
+
+
+def steps(kind: Any, state: Tuple[int, Dict[str, Any]], entries: KitEntries, stored: int,
+          others: OtherSchemas) -> Iterator[Dict[str, Any]]:
+    """The effects that store those values of one actor which differ. All are converted before the first step."""
+    wanted, before = stored or kind._version, entries.whole()
+
+    def differs(version: int, old: Any, new: Any) -> bool:
+        return version != wanted or not stored and exact(old) != exact(new)
+
+    effects = migrated(kind, {"version": state[0], "state": copy.deepcopy(state[1])}, wanted, before, stored, others)
+    new_state = effects["state"] if differs(*state, effects["state"]) else None
+    for each in effects["entries"]:
+        put = [pair for pair, old in zip(each["put"], before[each["name"]])
+               if differs(old["version"], old["value"], pair[1])]
+        for first in range(0, len(put), PAGE):
+            yield dict(effects, state=new_state, entries=[dict(each, put=put[first:first + PAGE])])
+            new_state = None
+    if new_state is not None:
+        yield dict(effects, state=new_state, entries=[])

@@ -1,0 +1,26 @@
+"""A worker's copy of the schemas that the host remembers of its types."""
+import contextlib
+from typing import Any, Dict, List, Tuple
+
+from .links import REFUSALS, Link
+from .places import OtherSchemas, Schema
+
+
+class KnownSchemas:
+    """Asks the host only when a turn says that the schemas have changed, so about once for each deployment."""
+
+    def __init__(self) -> None:
+        self._by_type: Dict[str, Tuple[Any, List[Schema]]] = {}
+
+    def of(self, turn: Dict[str, Any], link: Link, worker_id: str) -> OtherSchemas:
+        """Call it before the method, which may run on the event loop and may use the link."""
+        if not turn.get("versions"):
+            return tuple
+        stamp, schemas = self._by_type.get(turn["type"], (None, []))
+        if stamp != turn["versions"]["schemas"]:
+            with contextlib.suppress(*REFUSALS):  # a worker that is leaving goes on with what it has
+                reply = link.call("actor_schemas", worker_id, turn["type"])
+                if not reply["code"]:
+                    schemas = reply["result"]
+                    self._by_type[turn["type"]] = turn["versions"]["schemas"], schemas
+        return lambda: schemas

@@ -1,0 +1,122 @@
+"""Converts stored values for `holdfast migrate`, and downgrades all that a class stores before its rollback."""
+import copy
+from typing import Any, Callable, Dict, List, Optional, Sequence
+
+from ..errors import Unavailable
+from .entries import declared, has_downgrade
+from .entry_forms import EntryForm
+from .entry_pages import Stored
+from .places import OtherSchemas
+from .reading import Reader, reason
+from .state_forms import exact
+from .turns import MEND, Outcome, Unfit, load, unknown_in
+
+MIGRATE = "$migrate"  # the method by which the host has a state and some entries converted
+VERSION = "$version"  # the one by which it looks for the latest class among the workers
+
+
+def downgrades(kind: Any) -> bool:
+    return has_downgrade(kind) and all(form.downgrade for form in declared(kind).values() if form.upgrade)
+
+
+def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: OtherSchemas,
+               run: Callable[[], Outcome]) -> Outcome:
+    """The outcome of a turn, in the version that its type stores. @param run: runs any other method than the above"""
+    if turn["method"] == VERSION:
+        if kind._version <= turn["version"]:
+            raise Unfit("a class of %s with a later version than %d" % (kind._type, turn["version"]))
+        return Outcome({"version": kind._version, "downgrades": downgrades(kind)}, None, [])
+    stored = (turn.get("versions") or {}).get("stored", 0)
+    if turn["method"] == MIGRATE:
+        return Outcome(None, migrated(kind, turn, args[0], args[1], stored, others), [])
+    if version_to_store(kind, stored) == kind._version:
+        return run()
+    before = copy.deepcopy(turn["state"]) if turn["version"] == kind._version else {}
+    outcome = run()
+    if (effects := outcome.effects) is None:
+        return outcome
+    if effects["state"] is None and effects.get("entries"):  # changed entries need a state of their version
+        effects["state"] = load(object.__new__(kind), turn["version"], before, Reader(kind, others))
+    try:
+        return outcome._replace(effects=downgraded(kind, effects, stored, others))
+    except TypeError as error:
+        if turn["method"] == MEND:
+            raise
+        raise Unfit("code that can read and store these values (%s)" % error) from error
+
+
+def version_to_store(kind: Any, stored: int) -> int:
+    """@param stored: the version that a migration has chosen; 0 for none"""
+    return stored if 0 < stored < kind._version and downgrades(kind) else int(kind._version)
+
+
+def migrated(kind: Any, turn: Dict[str, Any], wanted: int, entries: Dict[str, List[Stored]], stored: int,
+             others: OtherSchemas) -> Dict[str, Any]:
+    """The effects that store the state of the turn anew, and those of the entries that the class declares.
+
+    @param wanted: the version; 0 if an operator has edited the entries, and any version will do
+    @raises TypeError: if a value cannot be converted"""
+    latest = max([turn["version"], *(each["version"] for own in entries.values() for each in own)])
+    if wanted and (wanted != version_to_store(kind, stored) or stored and latest > kind._version):
+        raise Unfit("a class of %s that converts version %d to %d" % (kind._type, latest, wanted))
+    reader = Reader(kind, others, is_edit=not wanted)
+    try:
+        state = load(object.__new__(kind), turn["version"], turn["state"], Reader(kind, others))
+        changes = [{"name": name, "cleared": False, "removed": [],
+                    "put": [[each["key"], form.data(each["key"], form.value(each, reader)[0])] for each in own]}
+                   for name, own in entries.items() if (form := declared(kind).get(name))]
+    except Unfit as unfit:
+        raise TypeError("it needs %s" % unfit) from unfit
+    except Unavailable as unreadable:
+        raise TypeError(str(unreadable)) from unreadable
+    return downgraded(kind, {"deleted": False, "version": kind._version, "state": state, "reminders": [],
+                             "cancelled": [], "to_actors": [], "entries": changes}, stored, others)
+
+
+def downgraded(kind: Any, effects: Dict[str, Any], stored: int, others: OtherSchemas) -> Dict[str, Any]:
+    """The class serves until it is rolled back, so each result is also read back. @raises TypeError: if that fails"""
+    if version_to_store(kind, stored) == kind._version:
+        return effects
+    reader = Reader(kind, others)
+    try:
+        result = dict(effects, version=stored, state=_state(kind, effects["state"], stored, reader))
+        if "entries" in effects:
+            result["entries"] = [dict(each, put=[[key, _entry(declared(kind)[each["name"]], key, data, stored, reader)]
+                                                 for key, data in each["put"]]) for each in effects["entries"]]
+        return result
+    except Exception as error:  # whatever downgrade() does
+        raise TypeError("%s cannot downgrade to version %d (%s); correct the downgrade, or let the type store its own "
+                        "version with 'holdfast migrate %s/'"
+                        % (kind.__name__, stored, reason(error), kind._type)) from error
+
+
+def _state(kind: Any, state: Optional[Dict[str, Any]], version: int, reader: Reader) -> Optional[Dict[str, Any]]:
+    if state is None:
+        return None
+    unknown = unknown_in(kind, state)
+    known = {name: each for name, each in state.items() if name not in unknown}
+    earlier = _plain(kind.downgrade(version, copy.deepcopy(known)))
+    if not isinstance(earlier, dict):
+        raise TypeError("downgrade() must return a dict")
+    whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
+    load(object.__new__(kind), version, copy.deepcopy(whole), reader)
+    return whole
+
+
+def _entry(form: EntryForm, key: Any, data: Any, version: int, reader: Reader) -> Any:
+    if form.downgrade is not None:
+        data = _plain(form.downgrade(version, copy.deepcopy(data)))
+    form.weigh(key, data)
+    form.value({"key": key, "version": version, "value": data}, reader)
+    return data
+
+
+def _plain(data: Any) -> Any:
+    if data is None:
+        raise TypeError("a downgrade has returned None")
+    try:
+        exact(data)
+    except ValueError:
+        raise TypeError("a downgrade must return plain data, as it gets: text for a decimal, a dict for a "
+                        "dataclass") from None
+    return data
