@@ -71,11 +71,11 @@ public final class Migrations {
 
   private Future<Long> decide(String type, long to) {
     return runningClasses(type).compose(running -> {
-      if (schemas.refusal() != null) {
-        throw new Unavailable("the migration has not begun: " + schemas.refusal());
-      } else if (running.isEmpty()) {
+      if (running.isEmpty()) {
         throw classes.find(type) == null ? new NoSuchObject("there is nothing to migrate: " + classes.missing(type))
             : new Unavailable("no worker has the class of " + type + "; start one, and try again");
+      } else if (schemas.refusal() != null) {
+        throw new Unavailable("the migration has not begun: " + schemas.refusal());
       }
       long stored = ActorMigration.versionToStore(type, to, running);
       return schemas.change(type, before -> storing(before, stored))
