@@ -62,6 +62,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -787,6 +788,17 @@ public final class Host implements Shareable {
       stopped = end();
     }
     return stopped;
+  }
+
+  /**
+   * Prepares a {@link #stop}: the actors here begin no further attempts of tasks, and those that run may finish.
+   * Everything else is served as before.
+   *
+   * @return completes when their outcomes are durable, or after the grace period
+   */
+  public Future<Void> finishTasks(Duration grace) {
+    return router.isClosed() || grace.toMillis() <= 0 ? Future.succeededFuture()
+        : clock.atMost(grace.toMillis(), actors.onEach(table -> table.outboxes.finishTasks()));
   }
 
   /** As {@link #handOver}, but never fails or waits long: without it, the others elect a leader. */

@@ -12,11 +12,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param lately what happened there, the latest first
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
  * @param largest the objects that may not grow because they fill its heap, and the problems of its disk
+ * @param actorWaits which operations wait for its actors; hosts before version 0.5 tell none
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
     List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
-    List<Loss> losses, List<Overview.Stuck> largest) {
+    List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits) {
 
   /** Hosts of version 0.2 tell no actors, problems, losses or largest objects. */
   public NodeView {
@@ -24,12 +25,14 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
     problems = problems == null ? List.of() : problems;
     losses = losses == null ? List.of() : losses;
     largest = largest == null ? List.of() : largest;
+    actorWaits = actorWaits == null ? List.of() : actorWaits;
   }
 
   /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
-    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of(), List.of());
+    this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of(), List.of(),
+        List.of());
   }
 
   /**
@@ -48,6 +51,7 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       telling.add(new InUse(object.name(), object.type(), who, object.use(), object.stillMs(), object.trace()));
       left -= 1 + who.holders().size() + who.waiting().size();
     }
-    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses, largest);
+    return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses, largest,
+        actorWaits.stream().limit(most).toList());
   }
 }

@@ -49,6 +49,8 @@ public final class OverviewBuilder {
     views.stream().flatMap(view -> view.problems().stream()).distinct()
         .forEach(text -> stuck.add(new Stuck(Reason.REFUSES_WRITES, List.of(), List.of(), text, 0, 0)));
     stuck.addAll(StuckFinder.find(objects, clients, thresholds));
+    stuck.addAll(ActorWait.deadlocks(views.stream().flatMap(view -> view.actorWaits().stream())
+        .filter(wait -> wait.waitedMs() >= thresholds.deadlockMs())));
     losses = views.stream().flatMap(view -> view.losses().stream()).sorted(Comparator.comparingLong(Loss::agoMs))
         .toList();
     losses.stream().filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).forEach(loss -> stuck.add(

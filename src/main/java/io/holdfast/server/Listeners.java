@@ -24,6 +24,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class Listeners {
   private final Optional<Endpoint> httpAt;
   private final Optional<ClusterSettings> cluster;
   private final Optional<UsersReload> users;
+  private final Duration grace;
   private volatile Settings settings;
   private volatile Bridge bridge; // each is null unless it is open
   private volatile PythonEntrance python;
@@ -53,6 +55,7 @@ final class Listeners {
     this.host = host;
     this.terminal = terminal;
     settings = setup.settings;
+    grace = Duration.ofMillis(settings.whole(Setting.GRACE));
     key = setup.key;
     otherKeys = setup.otherKeys;
     templates = setup.input.templates();
@@ -229,6 +232,7 @@ final class Listeners {
   /** Stops the listeners and their host. Clients stay for the hand-over, and HTTP reports health until the end. */
   Future<Void> stopWithHost() {
     return new StopSteps()
+        .await(() -> host.finishTasks(grace))
         .run(() -> Optional.ofNullable(http).ifPresent(HttpEntrance::beginStop))
         .await(host::handOverInTime)
         .await(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),

@@ -83,6 +83,36 @@ class TasksTest {
     assertThat(use().open()).isZero();
   }
 
+  /** The kit's loop runs at once, so the first attempt frees its place before the third task is stopped. */
+  @Test
+  void noAttemptBeginsWhileATableCloses() {
+    run(actor -> IntStream.range(0, 5).forEach(each -> charge(actor)));
+    kit.restart(buyers);
+    assertThat(attempts).hasSize(2);
+    assertThat(use().open()).isEqualTo(5);
+  }
+
+  interface Patient {
+    void run();
+  }
+
+  interface Impatient {
+    @TaskPolicy(timeout = -1)
+    void call();
+  }
+
+  @Test
+  void aPolicyThatIsOutOfRangeOrWouldBeIgnoredIsRefused() {
+    assertThatThrownBy(() -> kit.stub(Impatient.class, () -> { })).hasMessageContaining("correct the @TaskPolicy");
+    assertThatThrownBy(() -> kit.stub(Patient.class, new Patient() {
+      @Override
+      @TaskPolicy(timeout = 1)
+      public void run() {
+        isDown = true;
+      }
+    })).hasMessageContaining("has no effect");
+  }
+
   @Test
   void pausesGrowAndTheCountAndTheIdSurviveRestarts() {
     isDown = true;

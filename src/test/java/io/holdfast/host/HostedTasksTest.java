@@ -121,6 +121,21 @@ class HostedTasksTest {
   }
 
   @Test
+  void beforeAStopTheRunningTaskMayFinishAndNoOtherBegins() {
+    deployBank();
+    run(actor -> List.of(1, 2).forEach(each -> actor.bank(Bank::ring).then(Buyer::done)));
+    Events.until(bell::hasQueuedThreads, "the first task");
+    await(host.finishTasks(Duration.ofMillis(1)));
+    Future<Void> finished = host.finishTasks(Duration.ofHours(1));
+    assertThat(await(buyer.notes())).isEmpty();
+    assertThat(finished.isComplete()).isFalse();
+    bell.release();
+    await(finished);
+    assertThat(notes(1)).containsExactly("done");
+    assertThat(bell.hasQueuedThreads()).isFalse();
+  }
+
+  @Test
   void aBuiltInObjectGivesItsResultAndKeepsOneThatTheActorCouldNotStore() {
     SharedQueue<String> jobs = objects.queue("jobs", String.class);
     await(jobs.putMany(List.of("abc", "x".repeat(1_100_000))));

@@ -69,6 +69,22 @@ class StuckFinderTest {
         new NodeView(node, 0, 0, List.of(other), List.of(), List.of())), new Thresholds(5_000, 60_000));
   }
 
+  /** Each wait is at a host of its own. In "a1 b2", operation 1 of a waits for operation 2 of b. */
+  private static List<Stuck> ofActors(long waitedMs, String... waits) {
+    return new OverviewBuilder(Stream.of(waits).map(wait -> new NodeView(new Node(wait, "", true, 0, 0, true, ""), 0, 0,
+        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+        List.of(new ActorWait(wait.substring(0, 2), wait.substring(3), wait.substring(3, 4), "run", waitedMs)))
+        .shortened(10)).toList(), new Thresholds(5_000, 60_000)).stuck();
+  }
+
+  @Test
+  void actorsAreInADeadlockIfTheirOperationsFormACycle() {
+    assertThat(only(ofActors(5_000, "a1 c1", "c1 e1", "c1 d1", "d1 b1", "b1 c1", "b1 c1"), Reason.DEADLOCK))
+        .startsWith("Deadlock. b waits in run for c; c waits in run for d; d waits in run for b.");
+    assertThat(ofActors(4_999, "a1 b1", "b1 a1")).isEmpty();
+    assertThat(ofActors(5_000, "a1 b1", "b1 a2")).as("an earlier operation has called").isEmpty();
+  }
+
   @Test
   void aDeadlockAcrossHostsMustBeSeenTwice() {
     InUse stock = lock("stock", "1", "2");

@@ -739,9 +739,13 @@ class PoolObjectTest {
   }
 
   private KitCall attempt(String function) {
+    return attempt(function, 4_000, 0);
+  }
+
+  private KitCall attempt(String function, long timeoutMs, int losses) {
     return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
-        Map.of(), 0, Optional.empty(), Optional.of(4_000L), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.empty())))));
+        Map.of(), 0, Optional.empty(), Optional.of(timeoutMs), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.of(losses))))));
   }
 
   private KitCall takeAttempt(String worker) {
@@ -766,6 +770,33 @@ class PoolObjectTest {
     assertThat(call.failure()).hasMessageContaining("longer than 4000 ms");
     assertThat(task(news)).isEqualTo(DictValue.of("type", "cancel_task", "id", id));
     assertThat(others).noneMatch(KitCall::isAnswered);
+  }
+
+  @Test
+  void suspectAttemptsBeginApartAndRunAloneBeforeALossCounts() {
+    attach("w1");
+    offerOrder("w1", List.of(), List.of(), Map.of("charge", 9)).result();
+    List.of(2, 4, 3, 1).forEach(losses -> attempt("charge", 3_600_000, losses));
+    assertThat(task(takeAttempt("w1")).toString()).contains("'losses': 2");
+    assertThat(task(takeAttempt("w1")).toString()).contains("'losses': 1");
+    KitCall second = takeAttempt("w1");
+    kit.passTime(10_000);
+    KitCall third = takeAttempt("w1");
+    kit.passTime(600_000);
+    assertThat(third.isAnswered()).isFalse();
+    kit.call("w1", "", "take", id("w1"), List.of(Map.of("id", number(task(second)), "result", 1)), 0, 0).result();
+    assertThat(task(third).toString()).contains("'losses': 3");
+  }
+
+  @Test
+  void anAttemptThatOutlastsTheGraceOfItsWorkerIsNoLoss() {
+    attach("w1");
+    offerOrder("w1", List.of(), List.of(), Map.of("charge", 1)).result();
+    KitCall call = attempt("charge");
+    takeAttempt("w1").result();
+    kit.call("w1", "", "leave", id("w1"), 0).result();
+    kit.endSession("w1");
+    assertThat(call.failure()).isInstanceOf(Unavailable.class).hasMessageContaining("--grace");
   }
 
   @Test

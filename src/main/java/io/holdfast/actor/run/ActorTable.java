@@ -33,6 +33,7 @@ import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UnfitStates;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
@@ -399,6 +400,11 @@ public final class ActorTable {
             type.versions.use(classes.versionOf(type.type), classes.storedVersion(type.type))))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
         .sorted(Comparator.comparing(ActorUse::type)).toList();
+  }
+
+  /** The calls of operations that are queued at these actors, for finding deadlocks. */
+  public Stream<ActorWait> waits() {
+    return shards.stream().flatMap(shard -> shard.stalls.waits());
   }
 
   /** A sentence for each type whose actors this host cannot run, or not all of them. */

@@ -23,6 +23,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.RequestResults;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Failures;
@@ -108,8 +109,15 @@ final class Settlement {
   private List<ActorFact> end(long number, Value result, HoldfastException error) {
     ActorFact end = new MessageDelivered(number, Optional.ofNullable(error).map(ActorFact::shown));
     OutcomeExpected one = data.outcomes().of(number);
-    Continuation next = one == null || one.dropped() ? null : (error == null ? one.then() : one.orElse()).orElse(null);
+    Continuation next = one == null ? null : (error == null ? one.then() : one.orElse()).orElse(null);
     if (next == null) {
+      return List.of(end);
+    } else if (one.dropped()) {
+      ObjectCall call = data.message(number).call();
+      home.warn("dropped " + call.op() + " " + next.op(), call.object() + "." + call.op() + " of '" + home.name()
+          + (error == null ? "' has succeeded" : "' has failed") + ", but its outcome is dropped and " + next.op()
+          + " does not run, because the actor was deleted or has cancelled it. Check whether its effect must be undone"
+          + one.task().map(terms -> "; the id of the task is " + terms.id(home.name())).orElse(""), "");
       return List.of(end);
     }
     Value outcome = error == null ? result : JavaValues.toValue(ActorReply.of(error));

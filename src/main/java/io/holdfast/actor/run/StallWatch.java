@@ -1,8 +1,11 @@
 package io.holdfast.actor.run;
 
 import io.holdfast.actor.outbox.FailureLog;
+import io.holdfast.model.Origin;
 import io.holdfast.object.Loop;
+import io.holdfast.object.UserObject;
 import io.holdfast.overview.ActorUse.Stall;
+import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Ages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +30,18 @@ final class StallWatch {
   /** Of each type, in the overview, and in the log at a time. */
   private static final int MOST_SHOWN = 3;
   private static final long NEVER = Long.MAX_VALUE;
+  private static final int MOST_BEHIND = 10_000;
+
+  /** A call that another operation has made, and the operation that holds it up. */
+  private record Behind(UserObject.Queued queued, RunningOperation holder) {
+  }
 
   /** The operation whose code has the loop now; null for none. */
   volatile RunningOperation onLoop;
   private final Loop loop;
   private final Set<RunningOperation> awaited = new LinkedHashSet<>(); // the eldest first; changed under its lock
   private volatile Map<RunningOperation, Stall> shown = Map.of();
+  private volatile List<Behind> behind = List.of();
   private volatile long lookMs = NEVER; // when the timer is due
 
   StallWatch(Loop loop) {
@@ -87,7 +97,21 @@ final class StallWatch {
       }
     });
     shown = now;
+    behind = awaited.stream().takeWhile(operation -> operation.ageMs() >= NOTABLE_MS)
+        .flatMap(operation -> operation.home.object().queuedCalls().filter(queued -> queued.call().origin() != null)
+            .map(queued -> new Behind(queued, operation))).limit(MOST_BEHIND).toList();
     lookLater();
+  }
+
+  /** Callable from any thread. */
+  Stream<ActorWait> waits() {
+    return behind.stream().filter(one -> !one.holder.isOver && !one.queued.call().isAnswered())
+        .map(one -> new ActorWait(idOf(one.queued.call().origin()), idOf(one.holder.activation.origin()),
+            one.holder.home.name(), one.holder.call.operation(), loop.nowMs() - one.queued.sinceMs()));
+  }
+
+  private static String idOf(Origin operation) {
+    return operation.object() + " " + operation.incarnation() + " " + operation.number();
   }
 
   private static void warn(RunningOperation operation, String text) {

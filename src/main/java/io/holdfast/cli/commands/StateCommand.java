@@ -14,7 +14,9 @@ import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
@@ -151,7 +153,8 @@ public final class StateCommand implements CliCommand {
     return client.converse(terminal, objects -> searches ? print(terminal, search(objects))
         : read(objects).compose(now -> follow ? follow(terminal, objects)
             : entries != null ? entries(terminal, objects, now)
-            : mends ? mend(terminal, objects, now, whole) : Future.succeededFuture(show(terminal, now))));
+            : mends ? openCalls(objects).compose(open -> mend(terminal, objects, now, whole, open))
+            : Future.succeededFuture(show(terminal, now))));
   }
 
   private static DictValue whole(String json) {
@@ -201,9 +204,13 @@ public final class StateCommand implements CliCommand {
   }
 
   private Future<Integer> mend(Terminal terminal, SharedObjects objects, ActorState<DictValue> now,
-      Optional<DictValue> whole) {
+      Optional<DictValue> whole, List<String> open) {
     return objects.host().mendState(actors, number == null ? now.number() : number, changes(), whole,
-        Optional.ofNullable(version), delete).compose(mended -> read(objects)).map(after -> {
+        Optional.ofNullable(version), delete)
+        .compose(mended -> {
+          warnOfDropped(terminal, open);
+          return read(objects);
+        }).map(after -> {
           if (!after.exists() && !client.json()) {
             terminal.out().println("Deleted the state of " + actors
                 + (now.entries().isEmpty() ? "." : ", and its entries: " + Terminal.oneLine(sizes(now)) + "."));
@@ -236,6 +243,23 @@ public final class StateCommand implements CliCommand {
           }
           return delete ? Future.succeededFuture(ExitCode.OK) : entries(terminal, objects, now);
         });
+  }
+
+  /** The requests and tasks whose outcomes --delete drops. A user may lack the permission to see them. */
+  private Future<List<String>> openCalls(SharedObjects objects) {
+    return !delete ? Future.succeededFuture(List.of()) : objects.describe(actors).map(details ->
+        Stream.of("tasks", "requests").map(details::get).filter(ListValue.class::isInstance)
+            .flatMap(all -> ((ListValue) all).items().stream())
+            .map(one -> ((StringValue) ((DictValue) one).get("call")).value()).distinct().toList())
+        .otherwise(List.of());
+  }
+
+  private void warnOfDropped(Terminal terminal, List<String> open) {
+    if (!open.isEmpty()) {
+      terminal.say("warning: these tasks and requests of " + actors + " go on, and their outcomes are dropped: "
+          + Terminal.oneLine(String.join(", ", open)) + ". Check whether their effects must be undone; 'holdfast "
+          + "failed " + actors + "' lists and discards those that have not ended");
+    }
   }
 
   private int show(Terminal terminal, ActorState<DictValue> now) {

@@ -103,6 +103,10 @@ public final class ServeCommand implements CliCommand {
       description = "Run the tasks of actors with this class of yours, at most N at once (default 100); repeatable.")
   private List<String> tasks;
 
+  @Option(names = "--grace", paramLabel = "SECONDS",
+      description = "How long running tasks of actors may still take after SIGTERM or Ctrl-C (default 3).")
+  private Integer grace;
+
   @Option(names = "--classpath", paramLabel = "PATH",
       description = "Jars and directories with the classes of --deploy, --actors and --tasks.")
   private List<String> classpath;
@@ -220,6 +224,7 @@ public final class ServeCommand implements CliCommand {
     settings.override(Setting.DEPLOY, deploy, "--deploy");
     settings.override(Setting.ACTORS, actors, "--actors");
     settings.override(Setting.TASKS, tasks, "--tasks");
+    settings.override(Setting.GRACE, grace == null ? null : 1_000L * grace, "--grace");
     settings.override(Setting.CLASSPATH, classpath, "--classpath");
     settings.override(Setting.CLUSTER, cluster, "--cluster");
     if (clusterHost != null) {

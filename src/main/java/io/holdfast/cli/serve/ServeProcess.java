@@ -58,7 +58,8 @@ final class ServeProcess implements HostProgram {
     HostSetup setup = new HostSetup(settings, this);
     Server server = new Server(this, () -> setup);
     Promise<Void> stopRequested = Promise.promise();
-    StopSignal.on(stopRequested::tryComplete);
+    // The default grace is part of the 10 s within which a host exits.
+    StopSignal.on(stopRequested::tryComplete, settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0);
     StopSignal.onHangUp(server::reload);
     Promise<Void> served = Promise.promise(); // of no context, because what follows it outlives Vert.x
     openVertx(settings, setup).compose(opened -> {

@@ -22,8 +22,14 @@ public final class StopSignal {
 
   /** Runs the action on a signal. The process exits with 0 a few seconds later at most, whatever the action does. */
   public static void on(Runnable action) {
+    on(action, 0);
+  }
+
+  /** The same, for an action that may first wait for this grace period. */
+  public static void on(Runnable action, long graceMs) {
+    long longestMs = LONGEST_STOP_MS + graceMs;
     onEach(() -> {
-      CompletableFuture.delayedExecutor(LONGEST_STOP_MS, TimeUnit.MILLISECONDS, Runnable::run)
+      CompletableFuture.delayedExecutor(longestMs, TimeUnit.MILLISECONDS, Runnable::run)
           .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
       action.run();
     });

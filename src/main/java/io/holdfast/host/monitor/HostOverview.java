@@ -1,5 +1,6 @@
 package io.holdfast.host.monitor;
 
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -180,7 +181,7 @@ public final class HostOverview {
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.concat(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)))
-            .toList());
+            .toList(), actors.tables().stream().flatMap(ActorTable::waits).toList());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

@@ -144,6 +144,8 @@ public enum Setting {
       "What is logged, in place of the levels in conf/logback.xml. A level alone is for all of Holdfast."),
   LOG_FORMAT("logFormat", SettingKind.logFormat(), "text",
       "How the log is written: text for people, or json for a collector, with one object in each line."),
+  GRACE("graceMs", SettingKind.whole(0, 86_400_000, "ms"), 3_000L,
+      "How long a host that is told to stop lets the running tasks of its actors finish. It serves meanwhile."),
   STUCK_DEADLOCK("stuck.deadlockMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.deadlockMs(),
       "Clients that wait for each other for this long are reported as stuck, for example by 'holdfast top'."),
   STUCK_SILENT("stuck.silentMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.silentMs(),

@@ -17,7 +17,7 @@ function oneThing({ reason, objects, clients }, names) {
   const who = listed.format(clients.map(client => names.get(client) ?? client));
   const [are, hold] = clients.length === 1 ? ['is', 'holds'] : ['are', 'hold'];
   switch (reason) {
-    case 'deadlock': return `${who} ${are} in a deadlock`;
+    case 'deadlock': return `${who || what} ${are} in a deadlock`;
     case 'perhaps_deadlock': return `${who} may be in a deadlock`;
     case 'silent_holder': return who ? `${who} ${hold} ${what} and ${are} silent` : `Nobody releases ${what}`;
     case 'no_taker': return `Nobody takes items from ${what}`;

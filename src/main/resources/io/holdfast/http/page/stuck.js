@@ -34,7 +34,7 @@ const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
 function remedies({ objects, clients }, reason, overview, names, me) {
-  if (reason === 'actor_hangs') {
+  if (reason === 'actor_hangs' || reason === 'deadlock' && !clients.length) {
     return [abort(objects[0])];
   }
   return HOLDERS.has(reason) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];

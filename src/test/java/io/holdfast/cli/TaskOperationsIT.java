@@ -1,0 +1,158 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.cli.ServedShop.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator does to a host whose actors are at work. */
+@ReleaseTest
+class TaskOperationsIT {
+  private static final Semaphore APPROVALS = new Semaphore(0); // in the host's process
+
+  @TempDir
+  private Path directory;
+
+  public interface Cards {
+    void charge(int seconds);
+  }
+
+  public static class SlowCards implements Cards {
+    @Override
+    public void charge(int seconds) {
+      try {
+        APPROVALS.tryAcquire(seconds, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  @SharedType("till")
+  public interface Till {
+    Future<Void> pay(int seconds);
+
+    Future<Void> approve();
+
+    Future<Void> paid();
+
+    /** Lets this till and the other ask each other at the same moment. */
+    Future<Void> meet(String other);
+
+    Future<String> compare(String other);
+
+    @Operation(reads = true)
+    Future<String> stage();
+  }
+
+  public static class TillActor extends Actor<TillActor.State> implements Till {
+    private static final Promise<Void> BOTH_RUN = Promise.promise();
+    private static final AtomicInteger RUNNING = new AtomicInteger();
+
+    public record State(String stage) {
+    }
+
+    @Override
+    protected State initial() {
+      return new State("new");
+    }
+
+    @Override
+    public Future<Void> pay(int seconds) {
+      setState(new State("paying"));
+      task(Cards.class, cards -> cards.charge(seconds)).timeout(Duration.ofHours(1)).then(Till::paid);
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> approve() {
+      APPROVALS.release();
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> paid() {
+      setState(new State("paid"));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> meet(String other) {
+      send(Till.class, other, till -> till.compare(key()));
+      send(Till.class, key(), till -> till.compare(other));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<String> compare(String other) {
+      if (RUNNING.incrementAndGet() == 2) {
+        BOTH_RUN.complete();
+      }
+      return Future.fromCompletionStage(BOTH_RUN.future().toCompletionStage(), vertx.getOrCreateContext())
+          .compose(both -> ask(Till.class, other, Till::stage));
+    }
+
+    @Override
+    public Future<String> stage() {
+      return Future.succeededFuture(state().stage());
+    }
+  }
+
+  private ServedShop start(String... more) throws IOException {
+    return ServedShop.start(directory, Stream.concat(Stream.of(more), Stream.of("--actors", TillActor.class.getName(),
+        "--python", "off", "--http", "off")).toArray(String[]::new));
+  }
+
+  private static void pay(ServedShop host, int seconds) throws Exception {
+    host.call("till/1", "pay", "" + seconds);
+    until("the charge runs", () -> host.call("till/1", "describe").matches("(?si).*running.: ?true.*"));
+  }
+
+  @Test
+  void aHostThatStopsGivesItsTasksTheirGrace() throws Exception {
+    try (ServedShop host = start("--tasks", SlowCards.class.getName(), "--grace", "600")) {
+      pay(host, 12); // longer than a stop may take otherwise
+      succeeded(host.stop());
+    }
+    try (ServedShop withoutCards = start()) {
+      assertThat(withoutCards.call("till/1", "describe")).doesNotContain("cards.charge");
+      until("the continuation has run", () -> withoutCards.call("till/1", "stage").contains("paid"));
+    }
+  }
+
+  @Test
+  void deletingAStateWarnsOfItsTaskAndTheDroppedOutcomeIsLogged() throws Exception {
+    try (ServedShop host = start("--tasks", SlowCards.class.getName())) {
+      pay(host, 3_600);
+      assertThat(String.join(" ", succeeded(host.run("state", "till/1", "--delete")).err()))
+          .contains("cards.charge", "dropped");
+      host.call("till/2", "approve");
+      until("the charge has ended", () -> !host.call("till/1", "describe").contains("cards.charge"));
+      assertThat(host.stop().err()).anyMatch(line -> line.contains("cards.charge of 'till/1' has succeeded"));
+    }
+  }
+
+  @Test
+  void topNamesActorsThatAskEachOther() throws Exception {
+    try (ServedShop host = start()) {
+      host.call("till/1", "meet", "b");
+      until("top names the deadlock", () -> String.join(" ", host.run("top", "--once").out())
+          .contains("Deadlock. till/1 waits in compare for till/b; till/b waits in compare for till/1."));
+    }
+  }
+}
