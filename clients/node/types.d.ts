@@ -1954,6 +1954,16 @@ export interface Host {
   status(): Promise<any>;
 
   /**
+   * Lists the stored calls that the code of these 'types' (1 to 1000 types of actors, or interfaces of tasks) has
+   * yet to read, also failed ones: messages from any sender, reminders, tasks, outcomes and continuations. A page
+   * covers at most 'limit' (1 to 1000) calls, with their continuations. It may be short or even empty although
+   * 'next' says that more follow; pass that as 'after'.
+   */
+  storedCalls(types: readonly string[], after?: string, limit?: Integer): Promise<{ calls: ({ actor: string; id:
+      string; kind: string; failed: boolean; call: { object: string; op: string; args: any }; names: string[] | null;
+      slot: any | null; result_of: { object: string; op: string; args: any } | null })[]; next: string | null }>;
+
+  /**
    * Lists the types of which objects can be made, with their options and operations. These include the classes
    * that attached workers offer.
    */

@@ -431,6 +431,7 @@ exports.TYPES = {
     retry_messages: 'actor id',
     stats: '',
     status: '',
+    stored_calls: 'types after limit',
     types: '',
   },
 };

@@ -275,6 +275,13 @@ class HostOperations(Proxy):
         node of a cluster, 'reaches_owner' says whether it can reach the leader."""
         return self._call("status")
 
+    def stored_calls(self, types: List[str], after: str = '', limit: int = 100) -> Answer[Dict[str, Any]]:
+        """Lists the stored calls that the code of these 'types' (1 to 1000 types of actors, or interfaces of tasks) has
+        yet to read, also failed ones: messages from any sender, reminders, tasks, outcomes and continuations. A page
+        covers at most 'limit' (1 to 1000) calls, with their continuations. It may be short or even empty although
+        'next' says that more follow; pass that as 'after'."""
+        return self._call("stored_calls", types, after, limit)
+
     def types(self) -> Answer[List[Dict[str, Any]]]:
         """Lists the types of which objects can be made, with their options and operations. These include the classes
         that attached workers offer."""

@@ -58,6 +58,14 @@ class _Reader(pickle.Unpickler):
         return self._find(module, name)
 
 
+def unpickled(data: bytes, classes: Tuple[Any, ...]) -> Any:
+    """Opens a pickle from a holder of the shared key, also if its classes have changed or moved."""
+    try:
+        return pickle.loads(data)
+    except Exception:  # whatever a class does
+        return opened(lambda find: _Reader(data, find).load(), classes, True)
+
+
 class ListenerLink:
     """Through the Python listener, which takes only the shared key."""
 
@@ -74,10 +82,7 @@ class ListenerLink:
         return args, named
 
     def _loads(self, data: bytes) -> Any:
-        try:
-            return pickle.loads(data)
-        except Exception:  # whatever a class does
-            return opened(lambda find: _Reader(data, find).load(), self._classes, True)
+        return unpickled(data, self._classes)
 
     def result(self, value: Any) -> Dict[str, Any]:
         return {"pickle": worker.dumps(value)}

@@ -2,10 +2,11 @@
 
 Some checks guess at a mistake, so a correct program can fail them. They report to `doubt`, which refuses the call of
 a strict class, and only warns about any other class."""
+import contextlib
 import contextvars
 import functools
 import os
-from typing import Any, Callable, Dict, List, Optional, TypeVar
+from typing import Any, Callable, Dict, Iterator, List, Optional, TypeVar
 
 from ..outages import tell
 
@@ -27,6 +28,7 @@ class Rules:
         self.has_forms_of_0_3 = forms == "0.3" and not self.is_strict  # no class of 0.3 has the mark
         self._name: str = kind.__name__
         self._warnings: Dict[str, str] = {}
+        self._collected: Optional[Dict[str, None]] = None
 
     def doubt(self, refusal: Exception, risk: str) -> None:
         """Raises the refusal if the class is strict, and otherwise warns of the risk."""
@@ -36,11 +38,22 @@ class Rules:
 
     def warn(self, risk: str, if_strict: str = "this is refused") -> None:
         """Logs each risk once. @param risk: says what may be lost and what to do, and contains no data or key"""
-        if risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
+        if self._collected is not None:
+            self._collected[risk] = None
+        elif risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
             advice = "" if self.is_strict else " With strict=True in its class statement, %s." % if_strict
             text = "%s: %s.%s" % (self._name, risk, advice)
             if self._warnings.setdefault(risk, text) is text:  # without a lock, because the garbage collector calls it
                 tell("%s", text)
+
+    @contextlib.contextmanager
+    def collecting(self) -> Iterator[Dict[str, None]]:
+        """For `holdfast preflight`, which has one thread: each risk becomes a key of this dict, and is not logged."""
+        self._collected = {}
+        try:
+            yield self._collected
+        finally:
+            self._collected = None
 
     def has_warned(self, risk: str) -> bool:
         return risk in self._warnings

@@ -354,9 +354,13 @@ async def _caught(method: Coroutine[Any, Any, Any]) -> Tuple[Any, Optional[BaseE
         return None, error
 
 
+def classes_of(module: str) -> List[Type[Actor]]:
+    return [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
+
+
 def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optional[ActorWorker]:
     """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
-    classes = [kind for kind in defined.values() if (kind.__module__ + ".").startswith(module + ".")]
+    classes = classes_of(module)
     settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
     connect = functools.partial(BridgeLink, settings) if user else functools.partial(ListenerLink, host)
     return ActorWorker(connect, name, classes) if classes else None

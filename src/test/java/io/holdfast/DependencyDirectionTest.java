@@ -56,7 +56,7 @@ class DependencyDirectionTest {
         .whereLayer("bridge").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http")
         .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo")
         .whereLayer("connection").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("pickle").mayOnlyBeAccessedByLayers("bridge", "python", "connection")
+        .whereLayer("pickle").mayOnlyBeAccessedByLayers("cli", "bridge", "python", "connection")
         .whereLayer("client").mayOnlyBeAccessedByLayers("main", "cli", "demo")
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")

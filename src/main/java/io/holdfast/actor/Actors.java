@@ -4,6 +4,7 @@ import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.java.DryReader;
 import io.holdfast.actor.java.JavaActorClass;
 import io.holdfast.actor.java.TaskClass;
 import io.vertx.core.Context;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Classes of actors, as something that Vert.x deploys. While it is deployed, the host of that Vert.x instance runs
@@ -103,6 +105,17 @@ public final class Actors implements Deployable {
   public List<String> types() {
     readTasks(new ActorDeployment((Vertx) null));
     return read().stream().map(ActorClass::name).toList();
+  }
+
+  /**
+   * For {@code holdfast preflight}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public DryReader dryReader(Vertx vertx) {
+    ActorDeployment deployment = new ActorDeployment(vertx);
+    return new DryReader(read(deployment), readTasks(deployment));
   }
 
   /** For no host: their actors have no {@code vertx}. */

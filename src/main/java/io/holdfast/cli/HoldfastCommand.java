@@ -11,6 +11,7 @@ import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
 import io.holdfast.cli.commands.MigrateCommand;
 import io.holdfast.cli.commands.OptionsCommand;
+import io.holdfast.cli.commands.PreflightCommand;
 import io.holdfast.cli.commands.ReloadCommand;
 import io.holdfast.cli.commands.StateCommand;
 import io.holdfast.cli.commands.StatsCommand;
@@ -62,7 +63,7 @@ public final class HoldfastCommand {
       StateCommand.class, MigrateCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
-      DemoCommand.class, CompletionCommand.class);
+      PreflightCommand.class, DemoCommand.class, CompletionCommand.class);
 
   /** The command line with all commands. */
   static CommandLine line() {

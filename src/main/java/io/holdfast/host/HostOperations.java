@@ -13,6 +13,7 @@ import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -257,6 +258,12 @@ public interface HostOperations {
       + "the permission for it on the actor's name.", reads = true)
   Future<MessagePage> failedMessages(@Default("\"\"") String prefix, @Default("\"\"") String after,
       @Default("100") int limit);
+
+  @Operation(value = "Lists the stored calls that the code of these 'types' (1 to 1000 types of actors, or interfaces "
+      + "of tasks) has yet to read, also failed ones: messages from any sender, reminders, tasks, outcomes and "
+      + "continuations. A page covers at most 'limit' (1 to 1000) calls, with their continuations. It may be short or "
+      + "even empty although 'next' says that more follow; pass that as 'after'.", reads = true)
+  Future<StoredCallPage> storedCalls(List<String> types, @Default("\"\"") String after, @Default("100") int limit);
 
   @Operation("Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without "
       + "'id', does so with all of that actor. Returns how many there were.")

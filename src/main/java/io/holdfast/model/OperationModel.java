@@ -261,6 +261,15 @@ public final class OperationModel {
     }
   }
 
+  /** As {@link #check}, but the argument that is this very object is not converted. */
+  public void checkAllBut(Value unknown, Arguments arguments) {
+    if (former != null && !parameters.have(arguments)) {
+      former.checkAllBut(unknown, arguments);
+    } else {
+      parameters.bind(parameters.values(arguments), unknown);
+    }
+  }
+
   /**
    * Runs the method and returns its result, which may be a Future. Throws what the method throws.
    *

@@ -80,11 +80,16 @@ final class Parameters {
   }
 
   Object[] bind(Value[] values) {
+    return bind(values, null);
+  }
+
+  /** @param skipped becomes null, whatever its parameter takes */
+  Object[] bind(Value[] values, Value skipped) {
     Object[] bound = new Object[values.length];
     for (int i = 0; i < values.length; i++) {
       ParameterModel model = models.get(i);
       try {
-        bound[i] = model.conversion().toJava(values[i]);
+        bound[i] = values[i] == skipped ? null : model.conversion().toJava(values[i]);
       } catch (IllegalArgumentException e) {
         throw new BadArguments(owner + ": '" + model.name() + "' takes " + model.expects() + ", " + e.getMessage());
       }

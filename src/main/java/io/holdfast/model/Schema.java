@@ -33,11 +33,13 @@ public final class Schema {
   String type = "";
   String format = "";
   boolean isForeign;
+  boolean isSet;
   boolean isBean;
   Map<Value, Property> properties; // null unless it is a record
   List<Property> positional = List.of(); // the properties without the tag
   Property tag; // null unless it is a record with a constant property
   List<Value> otherNames = List.of(); // which the class reads itself, in place of its properties
+  Set<Value> keywordOnly = Set.of();
   Schema keys; // this and the next three are null if the schema does not have them
   Schema values;
   Schema items;
@@ -78,6 +80,11 @@ public final class Schema {
   /** In their order, by their names. */
   public Map<Value, Property> properties() {
     return properties == null ? Map.of() : Collections.unmodifiableMap(properties);
+  }
+
+  /** Whether this parameter of a Python method has no position. */
+  public boolean isKeywordOnly(Value name) {
+    return keywordOnly.contains(name);
   }
 
   /** The stored values of an enum, by their names in the code. */

@@ -58,6 +58,7 @@ final class SchemaParser {
     schema.type = given.get("type") instanceof StringValue one ? one.value() : "";
     schema.format = text(given.get("format"));
     schema.isForeign = isSet(given, "x-foreign");
+    schema.isSet = isSet(given, "uniqueItems");
     schema.isBean = isSet(given, "x-bean");
     schema.constant = given.get("const");
     schema.keys = orNull(given.get("propertyNames"));
@@ -77,12 +78,16 @@ final class SchemaParser {
   private void fillRecord(Schema schema, DictValue given) {
     Set<Value> required = new HashSet<>(names(given.get("required")));
     schema.otherNames = names(given.get("x-other-names"));
+    schema.keywordOnly = new HashSet<>();
     schema.properties = new LinkedHashMap<>();
     dict(given.get("properties")).entries().forEach((name, described) -> {
       DictValue its = described instanceof BoolValue ? DictValue.of() : dict(described);
       Property property = new Property(Value.of(text(name)), parse(its), its.get("default"), required.contains(name),
           isSet(its, "x-omitted"), list(its.get("x-formerly")));
       schema.properties.put(name, property);
+      if (isSet(its, "x-keyword-only")) {
+        schema.keywordOnly.add(name);
+      }
       if (schema.tag == null && property.schema().constant != null) {
         schema.tag = property;
       }

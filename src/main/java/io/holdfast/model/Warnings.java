@@ -1,6 +1,8 @@
 package io.holdfast.model;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -12,14 +14,29 @@ public final class Warnings {
   /** Further warnings are dropped. */
   public static final int MOST = 10;
   private static final int LONGEST = 600;
+  private static final ThreadLocal<Set<String>> COLLECTED = new ThreadLocal<>();
   private static final Logger log = LoggerFactory.getLogger(Warnings.class);
 
   private final List<String> all = new CopyOnWriteArrayList<>();
 
+  /** Returns the warnings that the work causes on this thread, also known ones. They are neither kept nor logged. */
+  public static Set<String> during(Runnable work) {
+    Set<String> collected = new LinkedHashSet<>();
+    COLLECTED.set(collected);
+    try {
+      work.run();
+      return collected;
+    } finally {
+      COLLECTED.remove();
+    }
+  }
+
   /** Adds a sentence, unless it is known. It must contain no data of users. */
   public void add(String sentence) {
     String kept = sentence.length() <= LONGEST ? sentence : sentence.substring(0, LONGEST) + "…";
-    if (isNew(kept)) {
+    if (COLLECTED.get() != null) {
+      COLLECTED.get().add(kept);
+    } else if (isNew(kept)) {
       synchronized (this) {
         if (isNew(kept)) {
           all.add(kept);

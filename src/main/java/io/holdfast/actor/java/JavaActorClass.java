@@ -13,6 +13,7 @@ import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ActorNames;
@@ -26,7 +27,9 @@ import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Warnings;
@@ -219,6 +222,13 @@ public final class JavaActorClass implements ActorClass {
   @Override
   public Optional<ClassRevision> revision() {
     return Optional.of(state.revision());
+  }
+
+  /** Reads a stored state, through the upgrade of this instance if it is old. */
+  Written read(Actor<?> actor, StateSet stored, SortedParts sorted, List<ClassSchema> known) {
+    Object[] record = new Object[1];
+    state.read(stored.version(), stored.state(), sorted, known, ActorAccess.upgradeOf(actor), read -> record[0] = read);
+    return state.write(() -> record[0]);
   }
 
   /** Throws what the factory throws. */

@@ -94,10 +94,7 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   private Written read(Actor<?> actor, StateSet stored, SortedParts sorted) {
-    Object[] state = new Object[1];
-    form.read(stored.version(), stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor),
-        read -> state[0] = read);
-    return form.write(() -> state[0]);
+    return type.read(actor, stored, sorted, home.knownSchemas());
   }
 
   /** Under a new name the entries would seem to be gone. Those that a later version has added outlast a rollback. */

@@ -51,7 +51,7 @@ public final class TaskClass extends TaskCode {
   });
   private static final int MOST_CAUSES = 16;
 
-  private final TypeModel model;
+  final TypeModel model;
   private final Object implementation;
   private final ClassSchema schema;
   private final Strictness strictness;
@@ -109,6 +109,11 @@ public final class TaskClass extends TaskCode {
     return "@TaskPolicy(timeout = …) on its method";
   }
 
+  /** @param sender the class of the actor that has made the task; null if it is not deployed */
+  Strictness strictnessFor(ActorClass sender) {
+    return strictness.isStrict() || sender == null ? strictness : sender.strictness();
+  }
+
   @Override
   protected void begin(TaskRun run) {
     OperationModel method;
@@ -117,7 +122,7 @@ public final class TaskClass extends TaskCode {
       method = model.operation(run.operation());
       ActorClass sender = run.classes().find(ActorNames.type(run.actor()));
       arguments = method.versions().arguments(run.arguments(), true,
-          strictness.isStrict() || sender == null ? strictness : sender.strictness(), run.classes().schemas().of(name));
+          strictnessFor(sender), run.classes().schemas().of(name));
       method.check(arguments);
     } catch (RuntimeException unfit) { // another version of the interface has made it
       run.cannotRun("the code at this host cannot run it (" + unfit.getMessage() + "); deploy code that can, or "

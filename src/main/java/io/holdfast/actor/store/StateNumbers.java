@@ -115,7 +115,7 @@ public final class StateNumbers {
     long sum = packed.made().incarnation() + packed.factNumber();
     for (Object each : packed.facts()) {
       byte[] fact = (byte[]) each;
-      if (begins(fact, STATE) || begins(fact, SORTED_STATE)) {
+      if (isState(fact)) {
         state = fact;
       } else if (begins(fact, NUMBERED)) {
         held = ((StateNumbered) FactObject.STORED.facts().decode(fact)).number();
@@ -129,6 +129,10 @@ public final class StateNumbers {
     ActorFact fact = (ActorFact) FactObject.STORED.facts().decode(state);
     return new NumberedState(packed.made().incarnation(), held != 0 ? held : sum,
         StateSet.in(fact), EntryFacts.countsIn(packed), state.length);
+  }
+
+  static boolean isState(byte[] fact) {
+    return begins(fact, STATE) || begins(fact, SORTED_STATE);
   }
 
   static boolean begins(byte[] fact, byte[] beginning) {

@@ -158,6 +158,18 @@ public final class StoredActor {
         List.copyOf(state.answers()), Arrays.stream(state.facts()).map(state.codec()::encode).toArray(), null);
   }
 
+  /** Decodes a packed actor, but not its state, which is the only fact of most. */
+  public static ActorData withoutState(Captured packed) {
+    ActorData data = new ActorData();
+    for (Object each : packed.facts()) {
+      if (!StateNumbers.isState((byte[]) each)
+          && FactObject.STORED.facts().decode((byte[]) each) instanceof ActorFact own) {
+        data.apply(own);
+      }
+    }
+    return data;
+  }
+
   public static void unpack(Captured packed, ObjectRuntime into) {
     if (packed.facts() == null) {
       into.breakBecause("a fact of '" + into.name() + "' in the journal cannot be applied");

@@ -87,6 +87,15 @@ final class ClientOptions {
     return at;
   }
 
+  /** Null if the command connects as a user. */
+  byte[] sharedKey(Terminal terminal) {
+    return user == null ? AuthKey.ofClient(terminal, authkeyFile, data, null).bytes() : null;
+  }
+
+  boolean isUser() {
+    return user != null;
+  }
+
   boolean json() {
     return json;
   }

@@ -395,7 +395,8 @@ public final class UsersCommand implements CliCommand {
       if (everywhere != null) {
         return everywhere.reads();
       }
-      return object.isEmpty() || operation.equals("find") || operation.equals("failed_messages")
+      return object.isEmpty() && !operation.equals("stored_calls")
+          || operation.equals("find") || operation.equals("failed_messages")
           || BuiltInTypes.all().stream()
           .filter(candidate -> candidate.name().equals(ofType)).map(ObjectType::model)
           .map(model -> model.find(operation)).anyMatch(found -> found != null && found.reads());

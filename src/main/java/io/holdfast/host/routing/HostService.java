@@ -66,6 +66,7 @@ import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -495,6 +496,12 @@ public final class HostService implements HostOperations {
   public Future<MessagePage> failedMessages(String prefix, String after, int limit) {
     requireLimit(limit);
     return failed.everywhere(new FailedListing.Query(prefix, after, limit));
+  }
+
+  @Override
+  public Future<StoredCallPage> storedCalls(List<String> types, String after, int limit) {
+    requireLimit(limit);
+    return states.calls(types, after, limit);
   }
 
   @Override

@@ -1,8 +1,11 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.run.StateSearch.FoundStates;
 import io.holdfast.actor.run.StateSearch.StateQuery;
+import io.holdfast.actor.run.StoredCallSearch;
+import io.holdfast.actor.run.StoredCallSearch.CallQuery;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
@@ -31,6 +34,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
@@ -38,8 +42,10 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -52,11 +58,18 @@ final class StateService {
   static final int MOST_PAGES = 64;
   private static final int READS_THROUGH_FAILOVERS = 3;
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
+  private static final int MOST_TYPES = 1_000;
+  private static final Pattern CALL_CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
   private static final String TOO_OLD = "a leader has an earlier version of Holdfast, which cannot do this; upgrade it";
 
   /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
   @Message.Topic("actors.states")
   private record SearchStates(Value query) implements Message<Value> {
+  }
+
+  /** Has a {@link CallQuery}, and gives a {@link StoredCallPage}. */
+  @Message.Topic("actors.calls")
+  private record SearchCalls(Value query) implements Message<Value> {
   }
 
   private final HostedActors actors;
@@ -66,6 +79,10 @@ final class StateService {
   StateService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
+    directory.answerAsLeader(SearchCalls.class, partition -> (from, said) -> {
+      CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
+      return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
+    });
     directory.answerAsLeader(SearchStates.class, partition -> (from, said) ->
         here(partition, JavaValues.toJava(said.query, StateQuery.class)).map(JavaValues::toValue));
   }
@@ -160,10 +177,7 @@ final class StateService {
   Future<StatePage> search(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
     String type = typeOf(prefix);
     StateSearch.requireWellFormed(where);
-    Matcher cursor = CURSOR.matcher(after.isEmpty() ? "0:" : after);
-    if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
-      throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
-    }
+    Matcher cursor = cursor(CURSOR, after);
     return search(Integer.parseInt(cursor.group(1)),
         new StateQuery(type, ranges(prefix, patterns), where, cursor.group(2), limit, after.isEmpty(), false));
   }
@@ -186,15 +200,45 @@ final class StateService {
         });
   }
 
+  /** Returns a page of the calls that actors have stored for these types. */
+  Future<StoredCallPage> calls(List<String> types, String after, int limit) {
+    if (types.isEmpty() || types.size() > MOST_TYPES
+        || types.stream().anyMatch(type -> type == null || type.length() > Names.MAX_LENGTH || type.contains("/"))) {
+      throw new BadArguments("'types' takes 1 to " + MOST_TYPES + " names of types, without a slash");
+    }
+    Matcher cursor = cursor(CALL_CURSOR, after);
+    int partition = Integer.parseInt(cursor.group(1));
+    Value query = JavaValues.toValue(new CallQuery(Set.copyOf(types), cursor.group(2), limit));
+    return directory.askLeader(partition, new SearchCalls(query)).recover(e -> Future.failedFuture(
+        e instanceof NoSuchOperation ? new NoSuchOperation("a leader is too old to list stored calls; upgrade it")
+            : HoldfastException.ofCallNotMade(e))).map(said -> {
+              StoredCallPage page = JavaValues.toJava(said, StoredCallPage.class);
+              return new StoredCallPage(page.calls(), page.next().map(at -> partition + ":" + at)
+                  .or(() -> Optional.of(partition + 1 + ":").filter(next -> partition + 1 < directory.partitions())));
+            });
+  }
+
+  private Matcher cursor(Pattern form, String after) {
+    Matcher cursor = form.matcher(after.isEmpty() ? "0:" : after);
+    if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
+      throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
+    }
+    return cursor;
+  }
+
   private Future<FoundStates> here(int partition, StateQuery query) {
+    return page(partition, table -> Future.<Void>future(known ->
+        actors.offered().whenKnown(query.type(), known::complete)).compose(known -> StateSearch.page(table, query)));
+  }
+
+  private <T> Future<T> page(int partition, Function<ActorTable, Future<T>> search) {
     return actors.tableOf(partition).map(table -> {
       if (pages.incrementAndGet() > MOST_PAGES) {
         pages.decrementAndGet();
-        return Future.<FoundStates>failedFuture(new Unavailable(MOST_PAGES + " searches wait at this host, the limit; "
+        return Future.<T>failedFuture(new Unavailable(MOST_PAGES + " searches wait at this host, the limit; "
             + "try again later"));
       }
-      return Future.<Void>future(known -> actors.offered().whenKnown(query.type(), known::complete))
-          .compose(known -> StateSearch.page(table, query)).andThen(done -> pages.decrementAndGet());
+      return search.apply(table).andThen(done -> pages.decrementAndGet());
     }).orElseGet(() -> Future.failedFuture(NodeLink.ELSEWHERE));
   }
 }

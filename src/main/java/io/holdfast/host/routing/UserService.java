@@ -17,6 +17,7 @@ import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -169,6 +170,13 @@ final class UserService implements HostOperations {
     return host.failedMessages(prefix, after, limit).map(page -> new MessagePage(page.messages().stream()
         .filter(message -> user.may(message.actor(), ActorNames.type(message.actor()), "failed_messages", true))
         .toList(), page.next()));
+  }
+
+  /** It shows the arguments of every sender, so the permission to read the host's metrics is not enough. */
+  @Override
+  public Future<StoredCallPage> storedCalls(List<String> types, String after, int limit) {
+    require("stored_calls", false);
+    return host.storedCalls(types, after, limit);
   }
 
   @Override

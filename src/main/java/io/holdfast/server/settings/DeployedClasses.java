@@ -5,9 +5,11 @@ import io.holdfast.actor.Actors;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
+import io.vertx.core.Vertx;
 import java.io.File;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -119,6 +121,29 @@ public final class DeployedClasses {
       throw refused.apply("the class is abstract, or has no constructor without parameters; give one that has");
     } catch (IllegalArgumentException | LinkageError e) {
       throw refused.apply(e.getMessage());
+    }
+  }
+
+  /** Returns what the static method {@code CLASS.METHOD} gives, which takes nothing or a Vertx. */
+  public Actors ofFactory(String text, Vertx vertx, String source) {
+    Function<String, UsageException> refused = why -> UsageException.unusable(source, text, why);
+    String cure = "give CLASS.METHOD of a static method that returns Actors, and takes nothing or a Vertx";
+    int dot = text.lastIndexOf('.');
+    if (dot < 1) {
+      throw refused.apply(cure);
+    }
+    try {
+      Method method = Stream.of(load(text.substring(0, dot), refused).getDeclaredMethods())
+          .filter(each -> each.getName().equals(text.substring(dot + 1)) && Modifier.isStatic(each.getModifiers())
+              && (each.getParameterCount() == 0 || List.of(each.getParameterTypes()).equals(List.of(Vertx.class)))
+              && each.getReturnType() == Actors.class).findFirst().orElseThrow(() -> refused.apply(cure));
+      method.setAccessible(true);
+      if ((method.getParameterCount() == 0 ? method.invoke(null) : method.invoke(null, vertx)) instanceof Actors all) {
+        return all;
+      }
+      throw refused.apply("it has returned null; return the Actors");
+    } catch (ReflectiveOperationException | LinkageError e) {
+      throw refused.apply("it has failed: " + Terminal.oneLine(Objects.requireNonNullElse(e.getCause(), e).toString()));
     }
   }
 

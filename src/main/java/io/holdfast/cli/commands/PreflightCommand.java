@@ -1,0 +1,118 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.cli.preflight.Findings;
+import io.holdfast.cli.preflight.JavaDeployment;
+import io.holdfast.cli.preflight.NewCode;
+import io.holdfast.cli.preflight.Preflight;
+import io.holdfast.cli.preflight.PythonModule;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.server.settings.DeployedClasses;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.Setting;
+import io.holdfast.server.settings.Settings;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "preflight", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {
+      "Check new code against the states, entries and waiting calls of a running host.",
+      "Reads each stored value with the new classes, on this machine, and compares their schemas with the running "
+          + "ones. Says what would be lost or stuck. Changes nothing, and runs no operation."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  holdfast preflight --classpath shop-2.jar --actors shop.OrderActor --tasks shop.Bank",
+      "  holdfast preflight --classpath shop-2.jar --factory shop.Main.actors",
+      "  holdfast preflight shop      check the actors and tasks of shop.py",
+      "",
+      "Exit codes: 0 no problems; 1 problems, or the host refused; 2 bad usage, or code that cannot be loaded; 3 no "
+          + "connection, or access denied."
+    })
+@ApiStatus.Internal
+public final class PreflightCommand implements CliCommand {
+  @Mixin
+  private ClientOptions client;
+
+  @Parameters(index = "0", arity = "0..1", paramLabel = "MODULE", description = "The Python module with the actors.")
+  private String module;
+
+  @Option(names = "--actors", paramLabel = "CLASS", split = ",", description = "Java classes of actors; repeatable.")
+  private List<String> actors;
+
+  @Option(names = "--tasks", paramLabel = "CLASS[:N]", split = ",", description = "Java classes of tasks; repeatable.")
+  private List<String> tasks;
+
+  @Option(names = "--factory", paramLabel = "CLASS.METHOD", description = "A static method that returns the Actors to "
+      + "check, for classes whose constructors have parameters. It takes nothing, or a Vertx.")
+  private String factory;
+
+  @Option(names = "--classpath", paramLabel = "PATH", description = "Jars and directories with these classes.")
+  private List<String> classpath;
+
+  @Option(names = "--config", paramLabel = "FILE",
+      description = "Take actors, tasks and classpath from this file of settings, as serve does.")
+  private String config;
+
+  @Option(names = "--stored-only", description = "Fail only for stored values. What running callers and consumers "
+      + "would meet is then a note.")
+  private boolean storedOnly;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    Settings settings = config == null ? Settings.defaults() : Settings.ofFile(terminal.resolve(config), config);
+    settings.override(Setting.ACTORS, actors, "--actors");
+    settings.override(Setting.TASKS, tasks, "--tasks");
+    settings.override(Setting.CLASSPATH, classpath, "--classpath");
+    if (!settings.problems().isEmpty()) {
+      throw settings.problems().get(0);
+    }
+    boolean hasJava = factory != null || !settings.texts(Setting.ACTORS).isEmpty()
+        || !settings.texts(Setting.TASKS).isEmpty();
+    if (hasJava == (module != null)) {
+      throw new UsageException("preflight: give either a Python MODULE, or Java classes with --actors, --tasks or "
+          + "--factory");
+    }
+    return client.converse(terminal, (vertx, objects) -> Future.future(done -> new Thread(() -> {
+      try (NewCode code = hasJava ? new JavaDeployment(load(settings, terminal, vertx), vertx)
+          : new PythonModule(terminal, module.split(":", 2)[0], client.sharedKey(terminal))) {
+        if (code.declared().isEmpty()) {
+          throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors; give "
+              + "the code that you are about to deploy");
+        } else if (client.isUser()) {
+          terminal.say("states and entries are checked only for the actors that this user may read");
+        }
+        done.complete(print(new Preflight(objects.host(), code, storedOnly, terminal).run(), terminal));
+      } catch (RuntimeException | Error e) {
+        done.fail(e);
+      }
+    }, "preflight").start()));
+  }
+
+  private Actors load(Settings settings, Terminal terminal, Vertx vertx) {
+    DeployedClasses classes = new DeployedClasses(settings.texts(Setting.CLASSPATH), settings.source(Setting.CLASSPATH),
+        terminal, getClass().getClassLoader());
+    Actors all = factory == null ? Actors.of() : classes.ofFactory(factory, vertx, "--factory");
+    for (String name : settings.texts(Setting.ACTORS)) {
+      all = classes.actors(all, name, settings.source(Setting.ACTORS));
+    }
+    for (String name : settings.texts(Setting.TASKS)) {
+      all = classes.tasks(all, name, settings.source(Setting.TASKS));
+    }
+    return all;
+  }
+
+  private int print(Findings report, Terminal terminal) {
+    (client.json() ? List.of(report.json().encode()) : report.lines()).forEach(terminal.out()::println);
+    return report.problems() == 0 ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,57 @@
+package io.holdfast.cli.preflight;
+
+import io.holdfast.cli.preflight.Findings.Severity;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The code that is about to be deployed, in either language. It reads values, and runs no operation. Methods block. */
+@ApiStatus.Internal
+public interface NewCode extends AutoCloseable {
+
+  /**
+   * A class of actors, or a Java interface of tasks.
+   *
+   * @param schema empty if the class is too large to have one
+   * @param textKeys by the names of its entries, whether their keys are text
+   */
+  record Declared(String name, boolean isJava, boolean hasActors, long version, Optional<Value> schema,
+      Map<String, Boolean> textKeys, boolean sendsChanges) {
+  }
+
+  /**
+   * A stored value to read.
+   *
+   * @param reader {@code state}, {@code entry}, {@code operation} or {@code task}
+   * @param name of the entries, the operation or the task
+   * @param names of the parameters, if the arguments were stored with them
+   * @param slot the position or name of an argument that is not known yet
+   * @param sender the type of the actor that has stored it
+   */
+  record Sample(String type, String reader, String name, long version, Value value, Optional<List<String>> names,
+      Optional<Value> slot, String sender) {
+
+    /** Of a state or an entry. */
+    Sample(String type, String reader, String name, long version, Value value) {
+      this(type, reader, name, version, value, Optional.empty(), Optional.empty(), type);
+    }
+  }
+
+  /** Why a value does not simply fit. */
+  record Objection(Severity severity, String reason) {
+  }
+
+  List<Declared> declared();
+
+  /** Gives the readers of this type the schemas that a host would give them. */
+  void remember(String type, List<Value> schemas);
+
+  /** Returns the objections to each sample, in their order. */
+  List<List<Objection>> read(List<Sample> samples);
+
+  @Override
+  default void close() {
+  }
+}

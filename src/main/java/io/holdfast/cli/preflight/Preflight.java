@@ -1,0 +1,267 @@
+package io.holdfast.cli.preflight;
+
+import io.holdfast.actor.code.Refusal;
+import io.holdfast.cli.preflight.Findings.Severity;
+import io.holdfast.cli.preflight.NewCode.Declared;
+import io.holdfast.cli.preflight.NewCode.Objection;
+import io.holdfast.cli.preflight.NewCode.Sample;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.host.HostOperations;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Schema;
+import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCall;
+import io.holdfast.overview.StoredCallPage;
+import io.holdfast.overview.StoredEntry;
+import io.holdfast.overview.StoredState;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/** One run: it gives all that a host has stored for some types to their new code, a page at a time. Blocks. */
+@ApiStatus.Internal
+public final class Preflight {
+  private static final int PAGE = 1_000;
+  /** Most actors have few entries, so one read at a time would mostly wait for the network. */
+  private static final int READS_OF_ENTRIES = 16;
+  private static final long PROGRESS_NANOS = 5_000_000_000L;
+  /** Under this name, a Python call with arguments by name has those by position. */
+  private static final String POSITIONAL = "*args";
+
+  /** @param ofSchemas what the schemas have against the value, even if it can be read */
+  private record Check(Sample sample, String place, Supplier<String> example, List<Objection> ofSchemas) {
+  }
+
+  /** The operation or task that a call names. */
+  private record Callee(String type, String name, boolean isTask) {
+    static Callee of(ObjectCall call) {
+      String type = StoredCall.readerOf(call.object());
+      boolean isOfWorker = call.object().startsWith(type + ".");
+      return new Callee(type, isOfWorker ? call.object().substring(type.length() + 1) : call.op(),
+          !call.object().contains("/"));
+    }
+
+    Schema resultIn(ClassSchema schema) {
+      return schema == null || schema.call(name) == null ? Schema.ANY
+          : (isTask ? schema.tasks() : schema.operations()).getOrDefault(name, schema.call(name)).result();
+    }
+  }
+
+  private final HostOperations host;
+  private final NewCode code;
+  private final boolean storedOnly;
+  private final Terminal terminal;
+  private final List<String> names;
+  private final Findings report;
+  private final Map<String, Declared> actors = new LinkedHashMap<>();
+  private final Map<String, Declared> tasks = new HashMap<>();
+  private final Map<Declared, SchemaChanges> changes = new IdentityHashMap<>();
+  private final Map<String, ActorSchemas> schemas = new HashMap<>();
+  private long checked;
+  private long toldNanos = System.nanoTime();
+
+  public Preflight(HostOperations host, NewCode code, boolean storedOnly, Terminal terminal) {
+    this.host = host;
+    this.code = code;
+    this.storedOnly = storedOnly;
+    this.terminal = terminal;
+    names = code.declared().stream().map(Declared::name).distinct().toList();
+    report = new Findings(names);
+    code.declared().stream().filter(Declared::hasActors).forEach(type -> actors.put(type.name(), type));
+    code.declared().stream().filter(type -> !type.isJava() || !type.hasActors())
+        .forEach(type -> tasks.put(type.name(), type));
+  }
+
+  /** @throws HoldfastException if the host denies a read, or stays unavailable */
+  public Findings run() {
+    code.declared().forEach(this::compare);
+    actors.values().forEach(this::checkStates);
+    try {
+      HostPages.begin(after -> host.storedCalls(names, after.orElse(""), PAGE), StoredCallPage::next,
+          page -> checkCalls(page.calls())).run();
+    } catch (NoSuchOperation tooOld) {
+      checkFailedCalls();
+    }
+    return report;
+  }
+
+  // ---------------------------------------------------------------- schemas
+
+  /** Null if the host is too old. */
+  private ActorSchemas schemasOf(String type) {
+    try {
+      return schemas.computeIfAbsent(type, first -> HostPages.begin(() -> host.actorSchemas(type)).get());
+    } catch (NoSuchOperation tooOld) {
+      report.add("", "schema", Severity.UNCHECKED, "what running callers and consumers would meet, and changed "
+          + "positions. A host of version 0.4 has no schemas; upgrade the hosts first, with the old classes");
+      return null;
+    }
+  }
+
+  private void compare(Declared type) {
+    ActorSchemas known = schemasOf(type.name());
+    List<Value> all = new ArrayList<>(known == null ? List.of() : known.remembered());
+    Optional<Value> running = known == null ? Optional.empty() : known.running();
+    running.ifPresent(all::add);
+    // While no worker runs, its callers most likely have the latest class. Tasks may share their name with a type.
+    Optional<ClassSchema> old = all.stream().map(ClassSchema::parse)
+        .filter(each -> each.operations().isEmpty() != type.hasActors()).reduce((earlier, later) -> later);
+    if (old.isPresent() && type.schema().isPresent()) {
+      changes.put(type, new SchemaChanges(type, old.get(), ClassSchema.parse(type.schema().get())));
+      changes.get(type).addTo(report, storedOnly ? Severity.NOTE : Severity.BREAK);
+    } else if (known != null) {
+      report.add(type.name(), "schema", Severity.UNCHECKED, "what running programs would meet. There are no two "
+          + "schemas to compare: the name is new, its workers have version 0.4, or a schema is too large");
+    }
+    type.schema().ifPresent(all::add);
+    code.remember(type.name(), all);
+  }
+
+  // ---------------------------------------------------------------- states and entries
+
+  private void checkStates(Declared type) {
+    try {
+      HostPages.begin(after -> host.actorStates(type.name() + "/", List.of(), after.orElse(""), PAGE), StatePage::next,
+          page -> checkStates(type, page.states())).run();
+    } catch (NoSuchObject unknown) {
+      report.add(type.name(), "state", Severity.NOTE, "the host does not have this type. If you have renamed it, "
+          + "restore the name, or the stored actors will not be found");
+    }
+  }
+
+  private void checkStates(Declared type, List<StoredState> states) {
+    read(states.stream().map(state -> new Check(new Sample(type.name(), "state", "", state.version(),
+        state.state().orElseThrow()), "state", state::actor, List.of())).toList());
+    Deque<Runnable> begun = new ArrayDeque<>();
+    for (StoredState state : states) {
+      for (String name : state.entries().orElse(Map.of()).keySet()) {
+        begun.add(HostPages.begin(after -> host.actorEntries(state.actor(), name, Optional.empty(), Optional.empty(),
+            Optional.empty(), Optional.empty(), after, false, PAGE), EntryPage::next,
+            page -> checkEntries(type, state.actor(), name, page.entries())));
+        if (begun.size() == READS_OF_ENTRIES) {
+          begun.remove().run();
+        }
+      }
+    }
+    begun.forEach(Runnable::run);
+  }
+
+  private void checkEntries(Declared type, String actor, String name, List<StoredEntry> entries) {
+    Boolean hasTextKeys = type.textKeys().get(name);
+    List<Check> checks = new ArrayList<>();
+    for (StoredEntry entry : entries) {
+      Supplier<String> example = () -> actor + " " + name + "[" + HoldfastException.shortened(entry.key().toString())
+          + "]";
+      if (hasTextKeys == null) {
+        boolean isMeant = entry.version() < type.version();
+        report.add(type.name(), "entry", isMeant ? Severity.NOTE : Severity.STUCK, "the class does not declare the "
+            + "entries '" + name + "'" + (isMeant ? "" : "; declare them, or raise its version to do without them"),
+            example.get());
+      } else if (hasTextKeys != entry.key() instanceof StringValue) {
+        report.add(type.name(), "entry", Severity.STUCK, "the keys of the entries '" + name + "' are stored as "
+            + (hasTextKeys ? "numbers" : "text") + "; keep the type of the keys", example.get());
+      } else {
+        checks.add(new Check(new Sample(type.name(), "entry", name, entry.version(), entry.value()), "entry", example,
+            List.of()));
+      }
+    }
+    read(checks);
+  }
+
+  // ---------------------------------------------------------------- calls
+
+  private void checkFailedCalls() {
+    report.add("", "calls", Severity.UNCHECKED, "reminders that are not due, continuations, and calls that have only "
+        + "just been made. A host of version 0.4 lists only what 'holdfast failed' shows");
+    HostPages.begin(after -> host.failedMessages("", after.orElse(""), PAGE), MessagePage::next, page ->
+        checkCalls(page.messages().stream().filter(one -> declaring(Callee.of(one.call())) != null
+            && !one.call().op().equals(Refusal.NOTICE)).map(one -> new StoredCall(one.actor(), one.id(),
+                one.reminder().isPresent() ? "reminder" : Callee.of(one.call()).isTask ? "task" : "message",
+                !one.waits(), one.call(), Optional.empty(), Optional.empty(), Optional.empty())).toList())).run();
+  }
+
+  /** Null if the new code has nothing of that name. */
+  private Declared declaring(Callee callee) {
+    return (callee.isTask ? tasks : actors).get(callee.type);
+  }
+
+  private void checkCalls(List<StoredCall> calls) {
+    List<Check> checks = new ArrayList<>();
+    for (StoredCall call : calls) {
+      Callee callee = Callee.of(call.call());
+      String place = (call.failed() ? "failed " : "") + call.kind();
+      Supplier<String> example = () -> call.actor() + " id " + call.id();
+      if (declaring(callee) != null) {
+        checks.add(new Check(new Sample(callee.type, callee.isTask ? "task" : "operation", callee.name, 0,
+            call.call().args(), call.names(), call.slot(), ActorNames.type(call.actor())), place, example,
+            objectionsOfSchemas(call, callee)));
+      } else if (callee.isTask) {
+        report.add(callee.type, place, Severity.UNCHECKED, "no code for them was given; add it with --tasks. If you "
+            + "have renamed their interface, they will be stuck", example.get());
+      }
+    }
+    read(checks);
+  }
+
+  private List<Objection> objectionsOfSchemas(StoredCall call, Callee callee) {
+    SchemaChanges own = changes.get(declaring(callee));
+    if (own == null) {
+      return List.of();
+    }
+    Value args = call.call().args();
+    int positional = (args instanceof DictValue named ? named.get(POSITIONAL) : args) instanceof ListValue list
+        ? list.items().size() : 0;
+    List<Objection> all = new ArrayList<>(own.ofCall(callee.name, callee.isTask,
+        call.names().isPresent() || !(args instanceof ListValue) ? 0 : positional));
+    if (call.slot().isPresent() && call.resultOf().isPresent()) {
+      int position = call.slot().get() instanceof IntValue at ? (int) at.value() : positional;
+      Value parameter = call.names().map(known -> Value.of(known.get(position))).orElse(Value.of(position));
+      Callee source = Callee.of(call.resultOf().get());
+      SchemaChanges its = changes.get(declaring(source));
+      all.addAll(its == null ? own.ofOutcome(callee.name, parameter)
+          : own.ofOutcome(callee.name, parameter, source.resultIn(its.running), source.resultIn(its.next)));
+    }
+    return all;
+  }
+
+  private void read(List<Check> checks) {
+    Iterator<List<Objection>> answers = code.read(checks.stream().map(Check::sample).toList()).iterator();
+    for (Check check : checks) {
+      List<Objection> ofCode = answers.next();
+      List<Objection> all = ofCode.isEmpty() ? check.ofSchemas : ofCode;
+      if (all.isEmpty()) {
+        report.fits(check.sample.type(), check.place);
+      }
+      all.forEach(one -> report.add(check.sample.type(), check.place, one.severity(), one.reason(),
+          check.example.get()));
+    }
+    checked += checks.size();
+    if (System.nanoTime() - toldNanos > PROGRESS_NANOS) {
+      toldNanos = System.nanoTime();
+      terminal.say(String.format(Locale.ROOT, "checked %,d values so far", checked));
+    }
+  }
+}
