@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.TypedReads;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -16,11 +16,15 @@ import java.util.List;
  * @param <V> the class of the value
  */
 public final class ActorEntry<K, V> {
+  private final String name;
+  private final TypedReads reads;
   private final StoredEntry stored;
   private final Class<K> keys;
   private final Class<V> values;
 
-  ActorEntry(StoredEntry stored, Class<K> keys, Class<V> values) {
+  ActorEntry(String name, StoredEntry stored, Class<K> keys, Class<V> values, TypedReads reads) {
+    this.name = name;
+    this.reads = reads;
     this.stored = stored;
     this.keys = keys;
     this.values = values;
@@ -46,11 +50,11 @@ public final class ActorEntry<K, V> {
 
   private <T> T as(Class<T> type, Value part, String what) {
     try {
-      return EntryModel.FORM.apply(() -> JavaValues.toJava(part, type));
+      return reads.entry(name, stored.version(), part, type);
     } catch (IllegalArgumentException e) {
       throw new Failed("TypeError", "the " + what + " of the entry " + ValueJson.toText(stored.key()) + ", of version "
-          + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored()",
-          List.of(part), "");
+          + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or "
+          + "run 'holdfast migrate'", List.of(part), "");
     }
   }
 

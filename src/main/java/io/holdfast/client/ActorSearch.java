@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.TypedReads;
 import io.holdfast.overview.StatePage;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -50,10 +51,15 @@ public final class ActorSearch<S> extends StateStream<S> {
     }
 
     @Override
-    public List<ActorState<S>> take(Value answer) {
+    public Future<TypedReads> reads(RunningClasses classes) {
+      return classes.readsOf(prefix, type);
+    }
+
+    @Override
+    public List<ActorState<S>> take(Value answer, TypedReads reads) {
       StatePage page = JavaValues.toJava(answer, StatePage.class);
       after = page.next();
-      return page.states().stream().map(stored -> ActorState.of(stored, type)).toList();
+      return page.states().stream().map(stored -> new ActorState<>(stored, type, reads)).toList();
     }
   }
 

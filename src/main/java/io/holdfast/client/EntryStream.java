@@ -2,8 +2,11 @@ package io.holdfast.client;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.TypedReads;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
 import java.util.List;
@@ -52,10 +55,20 @@ public final class EntryStream<K, V> extends PagedStream<ActorEntry<K, V>, Entry
     }
 
     @Override
-    public List<ActorEntry<K, V>> take(Value answer) {
+    public Future<TypedReads> reads(RunningClasses classes) {
+      return classes.readsOf(text("actor"), values);
+    }
+
+    @Override
+    public List<ActorEntry<K, V>> take(Value answer, TypedReads reads) {
       EntryPage page = JavaValues.toJava(answer, EntryPage.class);
       after = page.next();
-      return page.entries().stream().map(stored -> new ActorEntry<>(stored, keys, values)).toList();
+      return page.entries().stream().map(stored -> new ActorEntry<>(text("name"), stored, keys, values, reads))
+          .toList();
+    }
+
+    private String text(String argument) {
+      return ((StringValue) asked.get(argument)).value();
     }
   }
 

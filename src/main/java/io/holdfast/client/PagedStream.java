@@ -6,8 +6,10 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.TypedReads;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -41,7 +43,9 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     Arguments next();
 
     /** The new items in its answer. */
-    List<T> take(Value answer);
+    List<T> take(Value answer, TypedReads reads);
+
+    Future<TypedReads> reads(RunningClasses classes);
 
     /** How often in a row a call may fail for a passing reason. */
     default int retries() {
@@ -50,7 +54,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   }
 
   /** What the streams of one client share. @param open those that wait for an answer */
-  record Shared(CallMaker calls, Set<PagedStream<?, ?>> open) {
+  record Shared(CallMaker calls, Set<PagedStream<?, ?>> open, RunningClasses classes) {
   }
 
   final Shared client;
@@ -173,7 +177,8 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     ClientCall call = client.calls.newCall(CallTarget.of(""), source.operation(), arguments, answer);
     asking = call;
     client.open.add(this);
-    answer.future().onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
+    Future<TypedReads> reads = answer.future().compose(page -> source.reads(client.classes));
+    reads.onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
       client.open.remove(this);
       if (cancel != null) {
         cancel.remove(call);
@@ -181,7 +186,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
       asking = null;
       if (!hasEnded && done.succeeded()) {
         failures = 0;
-        items.addAll(source.take((Value) done.result()));
+        items.addAll(source.take((Value) answer.future().result(), done.result()));
         tell();
       } else if (!hasEnded) {
         failed(done.cause());

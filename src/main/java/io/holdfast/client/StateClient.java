@@ -8,6 +8,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.TypedReads;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -55,11 +56,16 @@ final class StateClient {
     }
 
     @Override
-    public List<ActorState<S>> take(Value answer) {
+    public Future<TypedReads> reads(RunningClasses classes) {
+      return classes.readsOf(actor, type);
+    }
+
+    @Override
+    public List<ActorState<S>> take(Value answer, TypedReads reads) {
       StoredState state = JavaValues.toJava(answer, StoredState.class);
       Value before = seen;
       seen = Value.of(state.number());
-      return seen.equals(before) ? List.of() : List.of(ActorState.of(state, type));
+      return seen.equals(before) ? List.of() : List.of(new ActorState<>(state, type, reads));
     }
 
     @Override
@@ -71,7 +77,7 @@ final class StateClient {
   StateClient(Vertx vertx, CallMaker calls, HostOperations host) {
     this.vertx = vertx;
     this.host = host;
-    streams = new PagedStream.Shared(calls, ConcurrentHashMap.newKeySet());
+    streams = new PagedStream.Shared(calls, ConcurrentHashMap.newKeySet(), new RunningClasses(vertx, host));
   }
 
   /** @param actor its proxy or its name */
@@ -101,8 +107,9 @@ final class StateClient {
   }
 
   <S> Future<ActorState<S>> read(Object actor, Class<S> type) {
-    return CallFutures.map(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none()),
-        stored -> ActorState.of(stored, type));
+    Future<TypedReads> known = streams.classes().readsOf(nameOf(actor), type);
+    return CallFutures.of(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none())
+        .compose(stored -> known.map(reads -> new ActorState<>(stored, type, reads))));
   }
 
   <S> ActorSearch<S> search(String prefix, Class<S> type) {

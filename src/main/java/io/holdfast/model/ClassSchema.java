@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -102,6 +103,12 @@ public final class ClassSchema {
     CallSchema found = operations.getOrDefault(name, tasks.get(name));
     return found != null ? found : Stream.concat(operations.values().stream(), tasks.values().stream())
         .filter(each -> each.formerly.contains(name)).findFirst().orElse(null);
+  }
+
+  /** The names that an operation or task of this name had before, in any of these versions. */
+  public static Stream<String> formerNames(List<ClassSchema> versions, String name) {
+    return versions.stream().map(each -> each.operations.getOrDefault(name, each.tasks.get(name)))
+        .filter(Objects::nonNull).flatMap(call -> call.formerly.stream());
   }
 
   @Override

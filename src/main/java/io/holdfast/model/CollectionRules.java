@@ -71,7 +71,8 @@ final class CollectionRules {
     while (!ClassFields.isOfJava(base)) {
       base = base.getSuperclass();
     }
-    return base != type && base != Object.class && !Modifier.isAbstract(base.getModifiers());
+    return base != type && base != Object.class && type != UpgradeParts.class
+        && !Modifier.isAbstract(base.getModifiers());
   }
 
   private static String lostWithClass(Object original, Object copy) {

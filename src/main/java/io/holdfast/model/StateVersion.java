@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The version of the record that a {@link StateForm} returns. Start with 1. You may add {@code Optional} components
- * without a new version; for any other change of the record add one, and implement {@link StateForm#upgrade}.
+ * The version of the record that a {@link StateForm} returns. Start with 1. You may add components with a {@link
+ * Default}, and rename them with {@link Formerly}. For any other change, raise it and implement the upgrade.
  */
 @Documented
 @Inherited

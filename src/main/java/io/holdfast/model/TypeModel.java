@@ -18,7 +18,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A shared type: its name and operations, read from its declaration once. Immutable. */
@@ -33,8 +35,9 @@ public final class TypeModel {
   private final Map<String, OperationModel> operations;
   private final List<OperationModel> internal;
   private final boolean storesAnnotatedRecords;
-  private final Map<String, OperationModel> byOtherName = new HashMap<>();
-  private final Map<Method, OperationModel> byMethod = new HashMap<>();
+  private final Map<String, OperationModel> byOtherName;
+  private final Map<Method, OperationModel> byMethod;
+  private final Supplier<List<ClassSchema>> versions;
 
   private TypeModel(String name, String doc, String python, JavaType type, List<Method> methods, Conversions arguments,
       Conversions results, boolean isOfTasks) {
@@ -42,6 +45,9 @@ public final class TypeModel {
     this.doc = doc;
     this.python = python;
     declaration = type.getRawClass();
+    byOtherName = new HashMap<>();
+    byMethod = new HashMap<>();
+    versions = List::of;
     // A container such as a dict may hold values that only another language reads.
     boolean isTried = isOfTasks || declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
     Map<String, OperationModel> byName = new LinkedHashMap<>();
@@ -76,6 +82,9 @@ public final class TypeModel {
    */
   public TypeModel(String name, String doc, Class<?> standIn, List<OperationModel> passedOn,
       OperationModel... unlisted) {
+    byOtherName = new HashMap<>();
+    byMethod = new HashMap<>();
+    versions = List::of;
     Arrays.stream(unlisted).forEach(operation -> byOtherName.put(operation.name(), operation));
     internal = Arrays.stream(unlisted).filter(OperationModel::isInternal).toList();
     this.name = name;
@@ -89,6 +98,24 @@ public final class TypeModel {
       byOtherName.put(Names.snakeCase(operation.name()), operation);
     }
     operations = Collections.unmodifiableMap(byName);
+  }
+
+  private TypeModel(TypeModel same, Supplier<List<ClassSchema>> versions) {
+    this.versions = versions;
+    name = same.name;
+    doc = same.doc;
+    python = same.python;
+    declaration = same.declaration;
+    operations = same.operations;
+    internal = same.internal;
+    storesAnnotatedRecords = same.storesAnnotatedRecords;
+    byOtherName = same.byOtherName;
+    byMethod = same.byMethod;
+  }
+
+  /** Returns a model that also finds its operations by the names that later versions of the class have given them. */
+  public TypeModel among(Supplier<List<ClassSchema>> known) {
+    return new TypeModel(this, known);
   }
 
   /**
@@ -268,6 +295,13 @@ public final class TypeModel {
 
   /** The operation with this name on the wire; null if there is none. */
   public OperationModel find(String operation) {
+    OperationModel own = findOwn(operation);
+    return own != null || versions.get().size() < 2 ? own
+        : ClassSchema.formerNames(versions.get(), operation).map(this::findOwn).filter(Objects::nonNull).findFirst()
+            .orElse(null);
+  }
+
+  private OperationModel findOwn(String operation) {
     OperationModel found = operations.get(operation);
     return found != null || byOtherName.isEmpty() ? found : byOtherName.get(operation);
   }

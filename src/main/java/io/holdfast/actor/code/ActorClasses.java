@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ClassRevision;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.TypeModel;
+import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -37,6 +38,7 @@ public final class ActorClasses implements Shareable {
   private List<TaskCode> offeredTasks = List.of(); // of those classes; guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
   private volatile Map<String, TaskCode> tasks = Map.of(); // by name
+  private final Map<ActorClass, ObjectType> types = new ConcurrentHashMap<>();
   private final KnownSchemas schemas = new KnownSchemas();
   private final Map<String, Long> storedVersions = new ConcurrentHashMap<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -104,6 +106,7 @@ public final class ActorClasses implements Shareable {
     now.forEach((name, one) -> one.schema().filter(its -> its.toValue().get("operations") != null) // else an outline
         .ifPresent(its -> schemas.note(name, its)));
     byType = now;
+    types.clear();
     Map<String, TaskCode> code = new HashMap<>();
     ofWorkers.values().forEach(type -> type.tasks().forEach(made -> {
       TaskCode known = tasks.get(made.name); // it knows which attempts run
@@ -151,6 +154,12 @@ public final class ActorClasses implements Shareable {
 
   public void storeVersion(String type, long version) {
     storedVersions.put(type, version);
+  }
+
+  /** The operations of a class, also under the names that calls have after a rollback. */
+  public ObjectType typeOf(ActorClass code) {
+    return types.computeIfAbsent(code, its -> its.type().withModel(its.type().model()
+        .among(() -> schemas.of(its.name()))));
   }
 
   /** Null if no class of the type is deployed. */

@@ -95,8 +95,8 @@ public final class TaskClass extends TaskCode {
 
   @Override
   public TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes) {
-    return Optional.ofNullable(model.find(operation)).map(found -> policies.get(found.method()))
-        .map(stored::overriddenBy).orElse(stored);
+    return Optional.ofNullable(model.among(() -> classes.schemas().of(name)).find(operation))
+        .map(found -> policies.get(found.method())).map(stored::overriddenBy).orElse(stored);
   }
 
   @Override
@@ -119,7 +119,7 @@ public final class TaskClass extends TaskCode {
     OperationModel method;
     Arguments arguments;
     try {
-      method = model.operation(run.operation());
+      method = model.among(() -> run.classes().schemas().of(name)).operation(run.operation());
       ActorClass sender = run.classes().find(ActorNames.type(run.actor()));
       arguments = method.versions().arguments(run.arguments(), true,
           strictnessFor(sender), run.classes().schemas().of(name));

@@ -1,0 +1,54 @@
+package io.holdfast.client;
+
+import io.holdfast.host.HostOperations;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.TypedReads;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** What a client knows about the classes of actors at the host, so that typed reads agree with them. Thread-safe. */
+final class RunningClasses {
+  /** A client notices a deployment after this time. */
+  private static final long FRESH_MS = 1_000;
+  private static final long TIMEOUT_MS = 5_000;
+  private static final Future<TypedReads> NONE = Future.succeededFuture(TypedReads.WITHOUT_CLASS);
+
+  private final Vertx vertx;
+  private final HostOperations host;
+  private final Map<String, Future<TypedReads>> byType = new ConcurrentHashMap<>();
+
+  RunningClasses(Vertx vertx, HostOperations host) {
+    this.vertx = vertx;
+    this.host = host;
+  }
+
+  /**
+   * Completes on any thread. It never fails: a host of version 0.4 has no schemas, and then the reader's class decides.
+   *
+   * @param actor a name, or its beginning
+   */
+  Future<TypedReads> readsOf(String actor, Class<?> as) {
+    String type = actor.split("/", 2)[0];
+    if (!TypedReads.hasFields(as)) {
+      return NONE;
+    }
+    Promise<TypedReads> asked = Promise.promise();
+    Future<TypedReads> known = byType.putIfAbsent(type, asked.future());
+    if (known != null) {
+      return known;
+    }
+    // The timer of a verticle would end with that verticle, and leave the entry for ever.
+    ((ContextInternal) vertx.getOrCreateContext()).nettyEventLoop()
+        .schedule(() -> byType.remove(type), FRESH_MS, TimeUnit.MILLISECONDS);
+    ((HostOperations) ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT.withTimeout(TIMEOUT_MS)).newProxy())
+        .actorSchemas(type).map(all -> new TypedReads(all.running().map(ClassSchema::parse).orElse(null),
+            all.remembered().stream().map(ClassSchema::parse).toList()))
+        .otherwise(TypedReads.WITHOUT_CLASS).onComplete(asked);
+    return asked.future();
+  }
+}
