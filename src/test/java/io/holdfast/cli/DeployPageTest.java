@@ -1,0 +1,43 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.ActorKit;
+import io.holdfast.actor.Actors;
+import io.holdfast.kit.LongTest;
+import io.vertx.core.Future;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Java of {@code docs/deploy.md}. */
+@LongTest
+class DeployPageTest {
+  @Test
+  void theAccountGoesToItsSecondVersionAndBack(@TempDir Path classes) throws Exception {
+    ShopExample.compile(classes, "Guide", String.join("\n", ShopExample.blocks("docs/deploy.md")) + """
+        class First extends Actor<First.State> implements Account {
+          record State(long balance) {}
+          protected State initial() { return new State(0); }
+          public Future<Long> deposit(long euros) {
+            setState(new State(state().balance() + euros));
+            return Future.succeededFuture(state().balance());
+          }
+        }
+        public class Guide {
+          public static Long run() {
+            ActorKit<Account> kit = ActorKit.of(First.class, "ann");
+            kit.actor().deposit(1);
+            kit.restart(Actors.of(AccountActor.class)).actor().deposit(20);
+            return kit.migrateTo(1).restart(Actors.of(First.class)).actor().deposit(300).await();
+          }
+        }
+        """);
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+      assertThat(loader.loadClass("shop.Guide").getMethod("run").invoke(null)).isEqualTo(321L);
+    }
+  }
+}
