@@ -19,16 +19,20 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(HostLogs.class)
 @StartsCluster
 class TicketsIT {
+  private static final String ACTORS = "tickets.OrderActor,tickets.EventActor";
   private static final int EVENTS = 6;
   private static final int SEATS = 150;
   private static final int BLOCK = 1_000;
@@ -91,19 +96,9 @@ class TicketsIT {
   void ordersSeatsAndChargesAgreeAlthoughLeadersAreKilled() throws Exception {
     Path classes = directory.resolve("classes");
     TicketsExample.compile(classes);
-    try (ClusterOfHosts cluster = new ClusterOfHosts(directory);
-        HoldfastProcess bank = HoldfastProcess.startCommand(directory, Map.of(), List.of("java",
-            "-XX:TieredStopAtLevel=1", "-cp", classes + File.pathSeparator + HostJvm.CLASS_PATH, "tickets.Bank"))) {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory); HoldfastProcess bank = startBank(classes)) {
       String url = bank.awaitLine("http://");
-      cluster.add(3, "--expect", "3", "--partitions", "6", "--classpath", classes.toString(), "--actors",
-          "tickets.OrderActor,tickets.EventActor", "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
-      cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dtickets.bank=" + url));
-      cluster.startAll();
-      objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
-      for (int first = BLOCK; first < ALL_SEATS; first += BLOCK) { // of one event, only the first block is left
-        Calls.await(objects.actor(Event.class, "e0").reserve("club", IntStream.range(first, first + BLOCK).boxed()
-            .toList()), "a block of seats");
-      }
+      start(cluster, classes, url);
       for (HostProcess host : cluster.hosts()) { // each leads some partitions
         List<Future<Void>> placed = placeOrders();
         Calls.await(placed.get(ORDERS_OF_ROUND / 2), "half of the orders");
@@ -111,11 +106,95 @@ class TicketsIT {
         Calls.await(Future.all(placed), "the orders");
         host.start().awaitReady();
       }
-      Map<String, String> ends = awaitEnds();
+      audit(url);
       assertThatThrownBy(objects.actor(Order.class, "0").reserved(1)::await).isInstanceOf(Denied.class);
-      try (InputStream books = URI.create(url + "/books").toURL().openStream()) {
-        audit(ends, new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap());
-      }
+    }
+  }
+
+  @Test
+  void theyAlsoAgreeAfterASecondVersionAndItsRollback() throws Exception {
+    Path first = directory.resolve("first");
+    Path second = directory.resolve("second");
+    TicketsExample.compile(first);
+    TicketsExample.compileSecondVersion(second);
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory); HoldfastProcess bank = startBank(first)) {
+      String url = bank.awaitLine("http://");
+      start(cluster, first, url);
+      Calls.await(Future.all(placeOrders()), "the orders");
+      preflight(cluster, second, 0);
+      deploy(cluster, second);
+      migrate(cluster, "order/");
+      migrate(cluster, "event/");
+      assertThat(preflight(cluster, first, 1)).contains("migrate event/ --to 1");
+      migrate(cluster, "event/", "--to", "1");
+      preflight(cluster, first, 0);
+      deploy(cluster, first);
+      Calls.await(Future.all(placeOrders()), "the orders");
+      audit(url);
+      assertThat(Calls.await(objects.states(Order.class, Map.class).where("note=\"\"").toList(), "a search")).isEmpty();
+    }
+  }
+
+  private HoldfastProcess startBank(Path classes) throws IOException {
+    return HoldfastProcess.startCommand(directory, Map.of(), List.of("java", "-XX:TieredStopAtLevel=1", "-cp",
+        classes + File.pathSeparator + HostJvm.CLASS_PATH, "tickets.Bank"));
+  }
+
+  private void start(ClusterOfHosts cluster, Path classes, String bank) throws Exception {
+    cluster.add(3, "--expect", "3", "--partitions", "6", "--classpath", install(classes).toString(), "--actors",
+        ACTORS, "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
+    cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dtickets.bank=" + bank));
+    cluster.startAll();
+    objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+    for (int first = BLOCK; first < ALL_SEATS; first += BLOCK) { // of one event, only the first block is left
+      Calls.await(objects.actor(Event.class, "e0").reserve("club", IntStream.range(first, first + BLOCK).boxed()
+          .toList()), "a block of seats");
+    }
+  }
+
+  /** A running host keeps the jar that it has opened, so only those that start later get the new one. */
+  private Path install(Path classes) throws IOException {
+    Path jar = directory.resolve("tickets.jar");
+    Files.deleteIfExists(jar);
+    assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf", jar.toString(), "-C",
+        classes.toString(), ".")).isZero();
+    return jar;
+  }
+
+  /** A host with an older class is not ready until all have that class. */
+  private void deploy(ClusterOfHosts cluster, Path classes) throws Exception {
+    install(classes);
+    for (HostProcess host : cluster.hosts()) {
+      List<Future<Void>> placed = placeOrders();
+      host.stop();
+      host.start().await("its verdict", line -> line.startsWith("READY") || line.contains("older"));
+      Calls.await(Future.all(placed), "the orders");
+    }
+    for (HostProcess host : cluster.hosts()) {
+      host.awaitReady();
+    }
+  }
+
+  private String preflight(ClusterOfHosts cluster, Path classes, int code) throws Exception {
+    return command(cluster, code, Stream.of("preflight", "--classpath", classes.toString(), "--actors", ACTORS,
+        "--tasks", "tickets.HttpPayments"));
+  }
+
+  private void migrate(ClusterOfHosts cluster, String... arguments) throws Exception {
+    List<Future<Void>> placed = placeOrders();
+    command(cluster, 0, Stream.concat(Stream.of("migrate"), Stream.of(arguments)));
+    Calls.await(Future.all(placed), "the orders");
+  }
+
+  private String command(ClusterOfHosts cluster, int code, Stream<String> arguments) throws Exception {
+    List<String> words = new ArrayList<>(List.of(Path.of("holdfast").toAbsolutePath().toString()));
+    arguments.forEach(words::add);
+    words.addAll(List.of("--at", cluster.placeOf(cluster.hosts().get(0)).bridge()));
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY),
+        words)) {
+      HoldfastProcess.Ended ended = run.ended();
+      assertThat(ended.code()).as("%s: %s", words, ended).isEqualTo(code);
+      return String.join("\n", ended.out());
     }
   }
 
@@ -123,7 +202,7 @@ class TicketsIT {
     List<Future<Void>> placed = new ArrayList<>();
     for (int i = 0; i < ORDERS_OF_ROUND; i++) {
       String key = String.valueOf(wishes.size());
-      int seat = random.nextInt(SEATS);
+      int seat = wishes.size() / 2 + random.nextInt(SEATS); // so that late orders find free seats, too
       Wish wish = new Wish("e" + random.nextInt(EVENTS), List.of(seat, seat + 1));
       wishes.put(key, wish);
       placed.add(objects.actor(Order.class, key).place(wish.event, wish.seats));
@@ -146,6 +225,13 @@ class TicketsIT {
     }, "empty outboxes");
     assertThat(Calls.await(objects.queue("mail", String.class).size(), "further mails")).isZero();
     return ends;
+  }
+
+  private void audit(String bank) throws Exception {
+    Map<String, String> ends = awaitEnds();
+    try (InputStream books = URI.create(bank + "/books").toURL().openStream()) {
+      audit(ends, new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap());
+    }
   }
 
   private void audit(Map<String, String> ends, Map<String, Object> books) throws InterruptedException {

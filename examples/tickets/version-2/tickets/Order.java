@@ -1,0 +1,27 @@
+package tickets;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Formerly;
+import io.holdfast.model.Internal;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import java.math.BigDecimal;
+import java.util.List;
+
+/** An order of seats. Its end comes by mail; {@code holdfast state} shows how far it is. */
+@SharedType("order")
+public interface Order {
+  enum Status { NEW, RESERVING, PAYING, CONFIRMED, CANCELLED }
+
+  Future<Void> place(String event, List<Integer> seats);
+
+  @Internal
+  Future<Void> reserved(BigDecimal price);
+
+  @Internal
+  @Formerly("charged")
+  Future<Void> paid(Payments.Receipt receipt);
+
+  @Internal
+  Future<Void> cancel(HoldfastException error);
+}
