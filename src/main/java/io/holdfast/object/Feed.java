@@ -326,7 +326,7 @@ final class Feed {
   /** The facts that give the present state; None when they are too many, or the class tells none. */
   private Value presentState() {
     stateWeight = 0;
-    if (live.object instanceof OpaqueInstance) {
+    if (live.object instanceof OpaqueInstance || live.object instanceof UserObject<?> own && own.hasFactsOnDisk()) {
       return Value.none();
     }
     List<Value> facts = new ArrayList<>();

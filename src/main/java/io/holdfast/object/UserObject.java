@@ -37,6 +37,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
   /** The error for a batch: what such code does cannot be undone. */
   protected abstract BadArguments takesNoBatch(String name);
 
+  /** Returns true if its snapshot is not whole in the heap. A new watcher then gets no present state. */
+  protected boolean hasFactsOnDisk() {
+    return false;
+  }
+
   @Override
   protected final Origin origin() {
     return origin;

@@ -177,8 +177,10 @@ class MessageCrashTest {
 
   private void settle() {
     for (int i = 0; i < 400; i++) {
-      life.keep(Integer.MAX_VALUE);
-      slow.finish();
+      while (!life.unkept.isEmpty() || !slow.isIdle()) {
+        life.keep(Integer.MAX_VALUE);
+        slow.finish();
+      }
       life.loop.advance(Duration.ofMillis(500));
     }
     assertThat(life.table.use()).allMatch(use -> use.waiting() == 0);
@@ -206,6 +208,7 @@ class MessageCrashTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
   void alsoIfEachIdleActorGoesToASlowDiskThatSometimesFails(int seed, @TempDir Path directory) {
+    slow.heapBytes = new long[] {0, 30_000, 300_000, slow.heapBytes}[seed % 4];
     disk = slow.in(directory);
     eachMessageIsTakenOrRefusedOnceAndInOrder(seed);
     assertThat(life.table.use()).anyMatch(use -> use.onDisk() > 0);

@@ -10,6 +10,8 @@ import java.util.Queue;
 public final class SlowDisk {
   public boolean isFull;
   public long dataBytes;
+  /** With little, messages are deferred and their arguments go to disk. */
+  public long heapBytes = 1L << 30;
   private final Queue<Runnable> reads = new ArrayDeque<>();
   private final Queue<Runnable> writes = new ArrayDeque<>();
   private final Queue<Runnable> later = new ArrayDeque<>();
@@ -34,7 +36,7 @@ public final class SlowDisk {
       public void countData(long moreBytes) {
         dataBytes += moreBytes;
       }
-    }, 0, 1, reads::add, writes::add, later::add);
+    }, 0, 1, reads::add, writes::add, later::add, heapBytes);
   }
 
   /** What was planned for later becomes a write. @return false if there is nothing */

@@ -86,7 +86,9 @@ public final class Effects {
 
   /** The operation has this result. Completes with it, on any thread, when the {@link #facts} can be made. */
   public <T> Future<T> settle(T result) {
-    return entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
+    Future<T> settled = entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
+    // The messages of a large outbox must not come faster than the disk takes them. If it fails, no actor may grow.
+    return !data.hasStubs() ? settled : settled.compose(known -> home.entries().room().otherwiseEmpty().map(result));
   }
 
   public void delete() {

@@ -17,6 +17,8 @@ final class Doors<T> {
     final String operation;
     final TreeSet<T> ready = new TreeSet<>(byAge);
     int underWay;
+    /** Of the messages that wait here, or behind one that does. */
+    long bytes;
 
     private Door(String operation) {
       this.operation = operation;

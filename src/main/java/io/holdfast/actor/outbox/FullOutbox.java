@@ -39,7 +39,7 @@ public final class FullOutbox {
       int times) {
     Predicate<Load> hasRoom = beside -> wanted.hasRoomInOutbox(beside, times);
     Load all = new Load(data.outbox().size(), data.outboxBytes());
-    boolean isOwn = call instanceof Attempt own && own.from == actor;
+    boolean isOwn = call instanceof Attempt own && own.from.equals(actor);
     if (hasRoom.test(all) || isOwn && holdsUpOutcomes(actor.name, data, hasRoom)
         && wanted.hasRoomInOutbox(all, FOR_CONTINUATIONS)) {
       return;

@@ -5,6 +5,8 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.BacklogIndex;
+import io.holdfast.actor.store.BacklogRows.Row;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
@@ -52,6 +54,9 @@ public final class MessageRelay {
   private static final Backoff BACKOFF = new Backoff(20, 1_000);
   /** Targets that are looked at for the operator. */
   private static final int MOST_LOOKED_AT = 10_000;
+  /** After about a second, a target that takes nothing may have to give its room to other actors of its type. */
+  private static final int PAUSES_BEFORE_DEFERRAL = 6;
+  private static final int MOST_FORMER_TROUBLES = 256;
   private static final Comparator<Lane> BY_AGE = Comparator.comparingLong(Lane::first);
 
   /** A message that is not delivered, or whose sender has not stored that yet. */
@@ -67,6 +72,13 @@ public final class MessageRelay {
       this.fact = fact;
       this.expected = expected;
       this.lane = lane;
+    }
+
+    @Override
+    void charge(BacklogLine own, long heapBytes) {
+      super.charge(own, heapBytes);
+      lane.bytes += bytes;
+      lane.firstDoor().bytes += bytes;
     }
 
     @Override
@@ -114,8 +126,8 @@ public final class MessageRelay {
 
     @Override
     void endWithdrawal(boolean isDiscarded) {
-      if (isDiscarded && !lane.messages.isEmpty()) {
-        remove(lane, () -> lane.messages.remove(this));
+      if (isDiscarded && lane.messages.contains(this)) {
+        remove(lane, List.of(this));
       }
       offer(lane);
     }
@@ -129,6 +141,8 @@ public final class MessageRelay {
     private int round = 4; // how many leave next; grows while all of them run
     private Doors<Lane>.Door door; // where it was ready last; null if it never was
     private boolean isUnderWay;
+    private long bytes; // of its messages
+    private Deferred next; // waits for room behind them; null if none is known to
 
     Lane(OutboxOwner sender, Target target) {
       this.sender = sender;
@@ -137,6 +151,10 @@ public final class MessageRelay {
 
     long first() {
       return messages.element().number;
+    }
+
+    Doors<Lane>.Door firstDoor() {
+      return target.doors.of(messages.element().call().op());
     }
 
     void unready() {
@@ -149,6 +167,7 @@ public final class MessageRelay {
   /** An object for which there are messages. */
   private static final class Target {
     private final String name;
+    private final long hash;
     private final Map<OutboxOwner, Lane> lanes = new HashMap<>(2);
     private final TreeSet<Lane> byAge = new TreeSet<>(BY_AGE);
     private final Doors<Lane> doors = new Doors<>(BY_AGE);
@@ -158,6 +177,7 @@ public final class MessageRelay {
 
     Target(String name) {
       this.name = name;
+      hash = BacklogIndex.hash(name);
     }
   }
 
@@ -167,6 +187,8 @@ public final class MessageRelay {
   private final Outboxes outboxes;
   private final Loop loop;
   private final Map<String, Target> targets = new LinkedHashMap<>();
+  private final Map<Long, Target> byHash = new HashMap<>();
+  private final Map<String, String> formerTroubles = new LinkedHashMap<>(); // of the targets that were deferred last
   private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // by other partitions
 
   MessageRelay(Outboxes outboxes) {
@@ -183,6 +205,7 @@ public final class MessageRelay {
         : loop.defect("the messages of '" + sender.name + "' are out of order");
     lane.messages.add(new Message(fact, expected, trace, lane));
     if (lane.messages.size() == 1) {
+      byHash.put(target.hash, target);
       target.byAge.add(lane);
     }
     sender.counts.waiting.incrementAndGet();
@@ -200,7 +223,7 @@ public final class MessageRelay {
   void forget(OutboxOwner sender, String target) {
     Lane lane = laneOf(sender, target);
     if (lane != null) {
-      remove(lane, lane.messages::clear);
+      remove(lane, List.copyOf(lane.messages));
     }
   }
 
@@ -210,19 +233,74 @@ public final class MessageRelay {
   }
 
   /** Removes messages of a lane, and then what has none left. */
-  private void remove(Lane lane, Runnable removal) {
+  private void remove(Lane lane, List<Message> gone) {
     Target target = lane.target;
     target.byAge.remove(lane);
     lane.unready();
-    int before = lane.messages.size();
-    removal.run();
-    int count = before - lane.messages.size();
-    lane.sender.counts.waiting.addAndGet(-count);
-    lane.sender.messages -= count;
+    lane.firstDoor().bytes -= lane.bytes;
+    for (Message message : gone) {
+      lane.messages.remove(message);
+      lane.bytes -= message.bytes;
+    }
+    lane.sender.counts.waiting.addAndGet(-gone.size());
     if (!lane.messages.isEmpty()) {
       target.byAge.add(lane);
+      lane.firstDoor().bytes += lane.bytes;
     } else if (target.lanes.remove(lane.sender, lane) && target.lanes.isEmpty()) {
       targets.remove(target.name);
+      byHash.remove(target.hash, target);
+    }
+    gone.forEach(outboxes::left);
+    if (lane.messages.isEmpty() && lane.next != null) {
+      lane.next.retry();
+    }
+  }
+
+  // ---------------------------------------------------------------- room for the backlog
+
+  /** Returns the operation at whose door this call would wait: that of the first message in its lane. */
+  String doorOf(OutboxOwner sender, ObjectCall call) {
+    Lane lane = laneOf(sender, call.object());
+    return lane == null ? call.op() : lane.firstDoor().operation;
+  }
+
+  /** Returns the heap of the messages that wait at that door. */
+  long bytesAhead(OutboxOwner sender, ObjectCall call) {
+    Target target = targets.get(call.object());
+    return target == null ? 0 : target.doors.of(doorOf(sender, call)).bytes;
+  }
+
+  /**
+   * Returns the heap for deferred messages from this row on, or -1 for none. The earliest message of a target always
+   * has room, because the target may refuse all others until it has that one.
+   */
+  long roomFor(Row row, String operation, long window) {
+    Target target = byHash.get(row.target());
+    long used = target == null ? 0 : target.doors.of(operation).bytes;
+    return used <= window / 2 ? window - used : row.number() < target.byAge.first().first() ? 0 : -1;
+  }
+
+  /** Makes the message due when those before it have left. */
+  void comesNext(Deferred message) {
+    Lane lane = laneOf(message.sender, message.call().object());
+    if (lane != null) {
+      lane.next = message;
+    }
+  }
+
+  /** Gives all messages of a target to the backlog, unless the relay knows more of one than its sender does. */
+  private void defer(Target target) {
+    if (target.byAge.stream().noneMatch(lane -> lane.isUnderWay)
+        && target.byAge.stream().flatMap(lane -> lane.messages.stream())
+            .allMatch(one -> one.isDurable && !one.isWithdrawn && one.attempt == null)) {
+      for (Lane lane : List.copyOf(target.byAge)) {
+        lane.messages.forEach(one -> one.line.defer(one, target.hash, loop.nowMs() + BACKOFF.pauseMs(target.pauses)));
+        remove(lane, List.copyOf(lane.messages));
+      }
+      formerTroubles.put(target.name, target.trouble);
+      if (formerTroubles.size() > MOST_FORMER_TROUBLES) {
+        formerTroubles.remove(formerTroubles.keySet().iterator().next());
+      }
     }
   }
 
@@ -248,7 +326,7 @@ public final class MessageRelay {
     for (Lane lane = target.doors.next(); lane != null; lane = target.doors.next()) {
       assert !lane.isUnderWay : loop.defect("two rounds of '" + lane.sender.name + "' overlap");
       List<Attempt> attempts = new ArrayList<>(Math.min(lane.round, lane.messages.size()));
-      long floor = target.byAge.first().first();
+      long floor = Math.min(target.byAge.first().first(), outboxes.backlog.lowestFor(target.name));
       PartitionLayout layout = outboxes.host.layout();
       Attempt latest = null;
       for (Message message : lane.messages) {
@@ -278,11 +356,7 @@ public final class MessageRelay {
       if (!lane.messages.isEmpty()) { // else its sender was dropped
         lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
         long last = delivered == 0 ? 0 : round.attempts.get(delivered - 1).message.number();
-        remove(lane, () -> {
-          while (!lane.messages.isEmpty() && lane.messages.element().number <= last) { // some may be discarded
-            lane.messages.remove();
-          }
-        });
+        remove(lane, lane.messages.stream().takeWhile(one -> one.number <= last).toList()); // some may be discarded
         lane.messages.stream().limit(round.attempts.size()).filter(message -> message.attempt != null
             && (message.attempt.failure() == null || !message.attempt.isFinal())) // a refusal is not asked for twice
             .forEach(message -> message.attempt = null);
@@ -291,8 +365,13 @@ public final class MessageRelay {
           noteDelivered(round.attempts.get(0));
           target.pauses = 0;
           target.trouble = null;
+          formerTroubles.remove(target.name);
         } else {
           pause(target, round.attempts.get(0));
+          Message first = lane.messages.element();
+          if (target.pauses >= PAUSES_BEFORE_DEFERRAL && first.line.needsRoomOf(first)) {
+            defer(target);
+          }
         }
       }
     }
@@ -346,7 +425,7 @@ public final class MessageRelay {
   String troubleAt(String object) {
     synchronized (outboxes) {
       Target target = targets.get(object);
-      return target == null || target.trouble == null ? "" : target.trouble;
+      return Objects.requireNonNullElse(target == null ? formerTroubles.get(object) : target.trouble, "");
     }
   }
 
@@ -359,8 +438,8 @@ public final class MessageRelay {
       if (latestDelivered.isEmpty()) {
         return Map.of();
       }
-      long earliest = targets.values().stream().mapToLong(target -> target.byAge.first().first()).min()
-          .orElse(Long.MAX_VALUE);
+      long earliest = targets.values().stream().mapToLong(target -> target.byAge.first().first())
+          .reduce(outboxes.backlog.lowest(), Math::min);
       Map<Integer, Long> floors = new TreeMap<>();
       latestDelivered.forEach((partition, latest) -> floors.put(partition, Math.min(earliest, latest + 1)));
       latestDelivered.values().removeIf(latest -> latest < earliest);
@@ -371,7 +450,7 @@ public final class MessageRelay {
   /** Whether a message for this object may still come, or come again. */
   public boolean hasMessagesFor(String object) {
     synchronized (outboxes) {
-      return targets.containsKey(object);
+      return targets.containsKey(object) || outboxes.backlog.lowestFor(object) != Long.MAX_VALUE;
     }
   }
 

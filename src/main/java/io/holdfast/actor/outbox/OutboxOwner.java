@@ -10,7 +10,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
-/** An actor as the sender of messages and tasks. It may be unloaded while they are on their way. */
+/** An actor as the sender of messages and tasks. It may go to disk while they are on their way. */
 @ApiStatus.Internal
 public abstract class OutboxOwner {
   /**
@@ -25,8 +25,8 @@ public abstract class OutboxOwner {
   public final String name;
   public final long incarnation;
   public final ActorCounts counts;
-  /** How many messages and tasks refer to this. It and the next are written under the lock of {@link Outboxes}. */
-  public volatile int messages;
+  /** How many of its messages the relays have. It and the next are written under the lock of {@link Outboxes}. */
+  volatile int messages;
   /** Of the results of its tasks that it has not stored yet. */
   volatile long resultBytes;
 
@@ -43,4 +43,15 @@ public abstract class OutboxOwner {
 
   /** Stores these in one turn, up to the first that has to wait, and gives how many are durable. Runs on its loop. */
   protected abstract Future<Integer> store(List<Delivery> deliveries);
+
+  /** An actor that comes back from disk is the same sender. */
+  @Override
+  public final boolean equals(Object other) {
+    return other instanceof OutboxOwner owner && owner.incarnation == incarnation;
+  }
+
+  @Override
+  public final int hashCode() {
+    return Long.hashCode(incarnation);
+  }
 }

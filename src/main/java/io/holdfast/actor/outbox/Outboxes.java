@@ -7,9 +7,14 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.BacklogIndex;
+import io.holdfast.actor.store.BacklogIndex.LineKey;
+import io.holdfast.actor.store.BacklogRows.Row;
+import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Journal;
 import io.holdfast.model.Call;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Loop;
@@ -21,10 +26,12 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -35,7 +42,8 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The outboxes of the actors of one table, with the rules that messages and tasks share: they leave when their turn is
  * durable, they stay until their sender has stored their end, and an operator can retry or discard them. {@link
- * MessageRelay} and {@link TaskRelay} make the attempts. Thread-safe: its lock guards both relays.
+ * MessageRelay} and {@link TaskRelay} make the attempts, and the {@link Backlog} has what they have no room for.
+ * Thread-safe: its lock guards all three.
  */
 @ApiStatus.Internal
 public final class Outboxes {
@@ -50,16 +58,21 @@ public final class Outboxes {
   final Loop loop;
   public final MessageRelay messages;
   private final TaskRelay tasks;
+  final Backlog backlog;
+  private final Map<Long, OutboxOwner> owners = new HashMap<>(); // with messages in the relays, by incarnation
   private boolean hasStarted;
   private volatile boolean closed;
 
-  public Outboxes(ActorHost host, ActorClasses classes, Journal journal, FailureLog failureLog, Loop loop) {
+  public Outboxes(ActorHost host, ActorClasses classes, Journal journal, FailureLog failureLog, Loop loop,
+      Senders senders, BacklogIndex onDisk) {
     this.host = host;
     this.classes = classes;
     this.journal = journal;
     this.loop = loop;
     messages = new MessageRelay(this);
     tasks = new TaskRelay(this, failureLog);
+    backlog = new Backlog(this, senders);
+    backlog.takeOver(onDisk);
   }
 
   /** Numbers a new message. It is noted in the same step, or a later one could tell the target too high a floor. */
@@ -72,14 +85,48 @@ public final class Outboxes {
 
   /** Notes the outbox of an actor from the journal. */
   public synchronized void restore(OutboxOwner sender, ActorData data) {
-    data.outbox().forEach(fact -> note(sender, fact, data.outcomes().of(fact.number()), data.traces().of(fact),
-        data.outcomes().failureOf(fact.number())).durable());
+    for (MessageSent fact : data.outbox()) {
+      AttemptFailed latest = data.outcomes().failureOf(fact.number());
+      Pending one = note(sender, fact, data.outcomes().of(fact.number()), data.traces().of(fact), latest);
+      if (one instanceof Deferred && latest != null) {
+        one.line.defer(one, 0, loop.nowMs() + latest.leftMs(loop.wallMs()));
+        BacklogIndex.report(one.line.key, sender.counts, sender.name, latest, loop);
+      } else {
+        one.durable();
+      }
+    }
   }
 
   private Pending note(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace,
       AttemptFailed latest) {
-    return expected != null && expected.task().isPresent() ? tasks.add(sender, fact, expected, trace, latest)
-        : messages.add(sender, fact, expected, trace);
+    BacklogLine line = backlog.line(LineKey.of(sender.counts.type, fact, LineKey.isTask(expected)));
+    long bytes = BacklogIndex.weigh(fact);
+    if (MessageBodies.isStub(fact) || !line.hasRoomFor(owners.getOrDefault(sender.incarnation, sender), fact.call())) {
+      Row row = new Row(line.key.targetOf(fact), fact.number(), sender.incarnation, ActorData.NEVER,
+          backlog.rowMs(loop.nowMs()), bytes);
+      line.put(row);
+      return new Deferred(sender, fact, line, row);
+    }
+    Pending entered = enter(sender, fact, expected, trace, latest);
+    entered.charge(line, bytes);
+    return entered;
+  }
+
+  /** Gives a whole message to its relay. The caller has to {@link Pending#charge} it. */
+  Pending enter(OutboxOwner sender, MessageSent fact, OutcomeExpected expected, TraceContext trace,
+      AttemptFailed latest) {
+    OutboxOwner owner = owners.computeIfAbsent(sender.incarnation, first -> sender);
+    owner.messages++;
+    return LineKey.isTask(expected) ? tasks.add(owner, fact, expected, trace, latest)
+        : messages.add(owner, fact, expected, trace);
+  }
+
+  /** A relay no longer has this one: it has ended, or is deferred. */
+  void left(Pending one) {
+    one.line.count(one, -1);
+    if (--one.sender.messages == 0) {
+      owners.remove(one.sender.incarnation);
+    }
   }
 
   /** All messages of the journal are known, so the floors are true. */
@@ -87,6 +134,7 @@ public final class Outboxes {
     List<Pending> earliest;
     synchronized (this) {
       hasStarted = true;
+      backlog.linesWithRows().toList().forEach(BacklogLine::wake);
       earliest = messages.earliestOfEachTarget().toList();
     }
     dispatch(earliest.iterator());
@@ -133,7 +181,10 @@ public final class Outboxes {
     List<Call> running = new ArrayList<>(0);
     synchronized (this) {
       for (MessageSent fact : outbox) {
-        if (!tasks.forget(fact.number(), running::add)) {
+        Deferred deferred = backlog.find(sender, fact);
+        if (deferred != null) {
+          deferred.remove();
+        } else if (!tasks.forget(fact.number(), running::add)) {
           messages.forget(sender, fact.call().object());
         }
       }
@@ -169,24 +220,34 @@ public final class Outboxes {
   public void close() {
     closed = true;
     tasks.close();
+    synchronized (this) {
+      backlog.linesWithRows().forEach(BacklogLine::stop);
+    }
   }
 
   // ---------------------------------------------------------------- an operator looks at them
 
   /** Those of the outbox that are not simply on their way, the earliest first. */
   public synchronized List<Pending> waiting(OutboxOwner sender, Collection<MessageSent> outbox) {
-    return Stream.concat(messages.waiting(sender, outbox), tasks.waiting(outbox))
+    Stream<Deferred> deferred = outbox.stream().map(fact -> backlog.find(sender, fact))
+        .filter(one -> one != null && one.isDurable());
+    return Stream.concat(deferred, Stream.concat(messages.waiting(sender, outbox), tasks.waiting(outbox)))
         .sorted(Comparator.comparingLong(one -> one.number)).toList();
   }
 
-  /** Tells the name of each actor that has such messages. */
+  /** Tells the name of each actor that has such messages in a relay. */
   public synchronized void sendersThatWait(Consumer<String> taker) {
     Stream.concat(messages.sendersThatWait(), tasks.sendersThatWait()).forEach(sender -> taker.accept(sender.name));
   }
 
+  /** Returns the types of the actors that have deferred messages. */
+  public synchronized Set<String> typesWithBacklog() {
+    return backlog.linesWithRows().map(line -> line.key.senderType()).collect(Collectors.toSet());
+  }
+
   /** @param latest the attempt of a task that has failed last; null for none */
-  public synchronized FailedMessage shown(Pending one, AttemptFailed latest) {
-    return new FailedMessage(one.sender.name, Long.toString(one.number), true, Optional.empty(), one.call(),
+  public synchronized FailedMessage shown(Pending one, ObjectCall call, AttemptFailed latest) {
+    return new FailedMessage(one.sender.name, Long.toString(one.number), true, Optional.empty(), call,
         loop.nowMs() - one.sinceMs, 0, one.trouble(latest), "");
   }
 
@@ -197,7 +258,8 @@ public final class Outboxes {
 
   /** The names of the tasks that wait for code which this host does not have. */
   public synchronized List<String> tasksWithoutCode() {
-    return tasks.withoutCode();
+    return Stream.concat(tasks.withoutCode().stream(), backlog.linesWithRows().filter(line -> line.key.isOfTasks())
+        .map(line -> line.key.destination()).filter(name -> classes.tasks(name) == null)).distinct().toList();
   }
 
   /** Tries these now, also those whose refusals could not be stored. */
@@ -209,13 +271,14 @@ public final class Outboxes {
    * Stops these messages, and cancels those that wait at their targets. They keep their places until {@link
    * #endWithdrawal}: the next leader sends them again, unless their end is durable.
    *
+   * @param waiting is asked under the lock, because messages move between the relays and the backlog
    * @return those that can be discarded. The others have arrived, or their targets are still at work on them
    */
-  public Future<List<Pending>> withdraw(List<Pending> waiting) {
+  public Future<List<Pending>> withdraw(Supplier<List<Pending>> waiting) {
     List<Pending> own;
     List<PromisedCall> underWay;
     synchronized (this) {
-      own = waiting.stream().filter(one -> !one.isWithdrawn).toList();
+      own = waiting.get().stream().filter(one -> !one.isWithdrawn).toList();
       own.forEach(one -> one.isWithdrawn = true);
       underWay = own.stream().map(Pending::withdraw)
           .filter(attempt -> attempt != null && !attempt.answer().isComplete()).toList();

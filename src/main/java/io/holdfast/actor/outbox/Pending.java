@@ -15,7 +15,12 @@ public abstract class Pending {
   final OutboxOwner sender;
   public final long number;
   final TraceContext trace; // null for none
-  final long sinceMs;
+  long sinceMs;
+  BacklogLine line;
+  /** The heap that it takes in a relay. */
+  long bytes;
+  /** Whether it was deferred before it came to its relay. */
+  boolean wasFetched;
   /** An operator is about to discard it, so no attempt begins. */
   boolean isWithdrawn;
 
@@ -24,7 +29,13 @@ public abstract class Pending {
     this.number = number;
     this.trace = trace;
     this.sinceMs = sinceMs;
-    sender.messages++;
+  }
+
+  /** Counts its heap, from its arrival in a relay until {@link Outboxes#left}. */
+  void charge(BacklogLine own, long heapBytes) {
+    line = own;
+    bytes = heapBytes;
+    line.count(this, 1);
   }
 
   abstract ObjectCall call();

@@ -61,10 +61,12 @@ import java.util.stream.Stream;
  *
  * A task pauses if its code declines, if an attempt has failed, or if its sender cannot store the outcome yet. That
  * outcome then goes from Ready to Storing, so code does not run again for a full disk. A new leader may begin with
- * Pausing. A task that is cancelled, discarded or dropped goes to Ended from any phase.
+ * Pausing. A task that is cancelled, discarded or dropped goes to Ended from any phase. One that pauses also ends
+ * here when the {@link Backlog} takes it.
  */
 final class TaskRelay {
   private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
+  private static final int DECLINES_BEFORE_DEFERRAL = 3;
   private static final Made MADE = new Made();
   private static final Ready READY = new Ready(null);
   private static final Ended ENDED = new Ended();
@@ -151,7 +153,7 @@ final class TaskRelay {
         kinds.remove(task.kind.name);
       }
       task.counts.open.decrementAndGet();
-      task.sender.messages--;
+      outboxes.left(task);
       assert task.sender.messages > 0 || task.sender.resultBytes == 0 : loop.defect("a result has outlived its task");
     }
   }
@@ -223,6 +225,9 @@ final class TaskRelay {
         task.counts.waits(loop.nowMs(), "The task " + task + " waits: " + why.getMessage());
       }
       move(task, new Pausing(null, loop.nowMs() + WITHOUT_CODE.pauseMs(task.waits++)));
+      if (task.waits > DECLINES_BEFORE_DEFERRAL && task.losses == 0) { // only the relay knows of losses
+        deferIfCrowded(task);
+      }
       return null;
     }
     task.trouble = null;
@@ -253,6 +258,16 @@ final class TaskRelay {
       task.waits = 0;
       task.failures = outcome.retry().failures();
       move(task, new Pausing(null, loop.nowMs() + outcome.retry().pauseMs()));
+      deferIfCrowded(task);
+    }
+  }
+
+  /** Lets a task spend its pause in the backlog, if others need its room. */
+  private void deferIfCrowded(Task task) {
+    if (!task.isWithdrawn && task.line.needsRoomOf(task)) {
+      task.line.trouble = task.trouble;
+      task.line.defer(task, 0, task.untilMs());
+      move(task, ENDED);
     }
   }
 

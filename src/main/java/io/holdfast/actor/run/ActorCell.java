@@ -1,15 +1,13 @@
 package io.holdfast.actor.run;
 
 import io.holdfast.actor.outbox.OutboxOwner;
-import io.holdfast.actor.outbox.ReportCall;
+import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorTotals.Share;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
-import io.holdfast.object.Loop;
-import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
@@ -20,7 +18,10 @@ import org.jetbrains.annotations.ApiStatus;
  * method says otherwise.
  */
 @ApiStatus.Internal
-public final class ActorCell extends OutboxOwner {
+public final class ActorCell {
+  public final String name;
+  public final long incarnation;
+  public final ActorCounts counts;
   final ActorShard shard;
   /** Null while it is loaded, and if the journal does not have it. */
   volatile Captured idle;
@@ -37,12 +38,15 @@ public final class ActorCell extends OutboxOwner {
   boolean onDisk;
   /** Its bytes in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
+  private OutboxOwner sender; // null until it is needed
   private volatile Summary summary;
   private List<Share> shares; // guarded by this; those that count it; null until it is in its table
 
   /** @param summary as the totals of the table have it */
   ActorCell(String name, long incarnation, ActorShard shard, Summary summary) {
-    super(name, incarnation, shard.table.totals.of(name));
+    this.name = name;
+    this.incarnation = incarnation;
+    counts = shard.table.totals.of(name);
     this.shard = shard;
     this.summary = summary;
   }
@@ -57,19 +61,12 @@ public final class ActorCell extends OutboxOwner {
     return summary.bytes() > 0;
   }
 
-  @Override
-  protected Loop loop() {
-    return shard.loop;
-  }
-
-  @Override
-  protected Future<Integer> store(List<Delivery> deliveries) {
-    return isRemoved ? Future.succeededFuture(0) : Settlement.store(shard.load(this), deliveries);
-  }
-
-  @Override
-  protected void call(ReportCall report) {
-    shard.call(report);
+  /** The actor as its outbox knows it. */
+  OutboxOwner sender() {
+    if (sender == null) {
+      sender = shard.table.senders.add(this);
+    }
+    return sender;
   }
 
   /** The record of its creation. */

@@ -62,6 +62,8 @@ public final class ActorShard {
   private static final long LONGEST_SLEEP_MS = 10_000;
   /** So many actors are looked at before others on the event loop get their turn. */
   private static final int AT_ONCE = 256;
+  private static final int SHED_AT_ONCE = 8;
+  private static final long SHED_EVERY_MS = 10;
   /** Actors with reminders that are soon due, when the host is short of memory. */
   private static final int MOST_DUE = 1_024;
   /** One call of so many, a power of two, is timed. */
@@ -82,6 +84,7 @@ public final class ActorShard {
   private Clock.Timer timer; // null if none is set
   private long timerMs;
   private int calls;
+  private long loadedBytes;
 
   ActorShard(ActorTable table, Loop loop) {
     this.table = table;
@@ -230,10 +233,12 @@ public final class ActorShard {
         Math.max(LEAST_LOADED, MOST_LOADED / table.host.layout().count()))) {
       unloadEldest(2, Long.MAX_VALUE);
     }
+    shed(SHED_AT_ONCE);
     LoadedActor actor = new LoadedActor(cell, table.classes.find(cell.counts.type), earlier);
     actor.usedMs = loop.nowMs();
     loaded.put(cell.name, actor);
     cell.loaded = actor;
+    weigh(actor);
     cell.counts.loaded.incrementAndGet();
     wakeIn(IDLE_MS);
     return actor;
@@ -257,8 +262,37 @@ public final class ActorShard {
 
   private void forget(ActorCell cell) {
     cell.loaded = null;
-    if (loaded.remove(cell.name) != null) {
+    LoadedActor actor = loaded.remove(cell.name);
+    if (actor != null) {
       cell.counts.loaded.decrementAndGet();
+      weigh(actor);
+    }
+  }
+
+  /** Counts the heap of an actor that was loaded, changed or unloaded. */
+  void weigh(LoadedActor actor) {
+    long more = (actor.cell.loaded == actor ? actor.data().heapBytes() : 0) - actor.bytes;
+    if (more != 0) {
+      actor.bytes += more;
+      loadedBytes += more;
+      table.loadedBytes.add(more);
+    }
+    if (more > 0 && isOverloaded()) {
+      wakeIn(SHED_EVERY_MS);
+    }
+  }
+
+  /** Whether the loaded actors take too much heap. A shard may use what the others of its table leave. */
+  boolean isOverloaded() {
+    long most = table.file.disk().loadedBytes();
+    return loaded.size() > 1 && loadedBytes > table.shareOfShard(most)
+        && table.loadedBytes.sum() > most / table.host.layout().count();
+  }
+
+  /** Looks at so many actors, and unloads the idle ones while the shard is overloaded. */
+  void shed(int most) {
+    for (int left = Math.min(most, loaded.size()); left > 0 && isOverloaded(); left--) {
+      unloadEldest(1, Long.MAX_VALUE);
     }
   }
 
@@ -306,7 +340,7 @@ public final class ActorShard {
 
   boolean mayLeave(ActorCell cell) {
     Captured idle = cell.idle;
-    return table.file.disk().exists() && idle != null && idle.facts() != null && cell.exists() && cell.messages == 0
+    return table.file.disk().exists() && idle != null && idle.facts() != null && cell.exists()
         && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
         && table.isInHeap(cell);
   }
@@ -444,6 +478,7 @@ public final class ActorShard {
     } else if (reminded.isEmpty()) {
       watch.forget();
     }
+    shed(AT_ONCE);
     if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
       wakeIn(1);
     } else if (!loaded.isEmpty()) {

@@ -5,6 +5,8 @@ import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFile;
 import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.IdleActor;
+import io.holdfast.actor.store.MessageBodies;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
@@ -13,8 +15,11 @@ import io.holdfast.model.Call;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +36,9 @@ final class ActorSpill {
   private static final int MOST_WAITING_CALLS = 65_536;
   private static final int REMOVAL_BYTES = 200;
   private static final long RETRY_MS = 1_000;
+  private static final int LONGEST_READ = 256;
+  private static final int READ_BYTES = 1 << 20;
+  private static final long LONGEST_READ_PAUSE_MS = 200;
 
   /** An actor on its way from the disk. */
   private record Arrival(List<Call> calls, Promise<Void> done) {
@@ -41,7 +49,8 @@ final class ActorSpill {
   private final ActorFile file;
   private final Map<ActorCell, Long> resting = new LinkedHashMap<>(); // with their bytes; the eldest first
   private final Map<String, Arrival> arrivals = new LinkedHashMap<>();
-  private final List<String> postponed = new ArrayList<>(); // arrivals that wait until the disk has caught up
+  private final Deque<String> unread = new ArrayDeque<>(); // of the arrivals
+  private boolean isReading;
   private long restingBytes;
   private long removalBytes;
   private int waitingCalls;
@@ -134,9 +143,7 @@ final class ActorSpill {
     } else {
       shard.loop.after(RETRY_MS, this::flush);
     }
-    List<String> names = List.copyOf(postponed);
-    postponed.clear();
-    names.forEach(this::read);
+    readNext();
   }
 
   // ---------------------------------------------------------------- and back
@@ -171,16 +178,54 @@ final class ActorSpill {
   private Arrival expect(String name) {
     Arrival arrival = new Arrival(new ArrayList<>(1), Promise.promise());
     arrivals.put(name, arrival);
-    if (writing != null && isFull() && file.trouble() == null) { // else actors could come faster than they leave
-      postponed.add(name);
-    } else {
-      read(name);
-    }
+    unread.add(name);
+    readNext();
     return arrival;
   }
 
-  private void read(String name) {
-    file.soon(() -> file.find(name)).onComplete(found -> shard.loop.run(() -> arrived(name, found)));
+  /** Reads a limited amount at a time, and not while the disk lags: actors could come faster than they leave. */
+  private void readNext() {
+    if (isReading || unread.isEmpty() || !table.isOpen() || writing != null && isFull() && file.trouble() == null) {
+      return;
+    }
+    isReading = true;
+    List<String> names = unread.stream().limit(LONGEST_READ).toList();
+    file.soon(() -> read(names)).otherwise(e -> List.of(Future.failedFuture(e))).onSuccess(all -> shard.loop.run(() -> {
+      all.forEach(found -> arrived(unread.remove(), found));
+      afterTurnsOf(names.subList(0, all.size()));
+    }));
+  }
+
+  /** Blocks. Returns the results for the first names. */
+  private List<Future<List<IdleActor>>> read(List<String> names) {
+    List<Future<List<IdleActor>>> all = new ArrayList<>();
+    for (long bytes = 0; all.size() < names.size() && bytes < READ_BYTES;) {
+      try {
+        List<IdleActor> found = file.find(names.get(all.size()));
+        bytes += found.isEmpty() ? 0 : IdleActor.weigh(found.get(0).state());
+        all.add(Future.succeededFuture(found));
+      } catch (UncheckedIOException e) {
+        all.add(Future.failedFuture(e));
+      }
+    }
+    return all;
+  }
+
+  /** An actor can be unloaded only when its turns are durable. An overloaded shard reads on after that. */
+  private void afterTurnsOf(List<String> names) {
+    Promise<Void> room = Promise.promise();
+    shard.shed(LONGEST_READ);
+    if (shard.isOverloaded()) {
+      shard.loop.after(LONGEST_READ_PAUSE_MS, room::tryComplete);
+      Future.join(names.stream().map(table::cell).filter(cell -> cell != null && cell.loaded != null)
+          .map(cell -> cell.loaded.runtime.lastKept()).toList()).onComplete(kept -> shard.loop.run(room::tryComplete));
+    } else {
+      room.complete();
+    }
+    room.future().onComplete(now -> {
+      isReading = false;
+      readNext();
+    });
   }
 
   private void arrived(String name, AsyncResult<List<IdleActor>> found) {
@@ -217,6 +262,8 @@ final class ActorSpill {
     for (IdleActor earlier : found.subList(1, found.size())) {
       file.remove(earlier.name(), earlier.incarnation());
       EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
+      MessageBodies.forget(earlier.summary(), earlier.incarnation(), file.entries());
+      table.outboxes.forget(cell.sender(), StoredActor.dataOf(earlier.state()).outbox());
       table.totals.add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }
     return cell;

@@ -56,6 +56,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -79,6 +80,9 @@ public final class ActorTable {
   final Journal journal;
   private final List<ActorShard> shards;
   public final Outboxes outboxes;
+  final TableSenders senders = new TableSenders(this);
+  /** The heap of the data of all loaded actors. */
+  final LongAdder loadedBytes = new LongAdder();
   private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
   public final ActorFile file;
   private final DiskReminders reminders;
@@ -105,11 +109,11 @@ public final class ActorTable {
     failureLog = new FailureLog(loops.get(0));
     reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
-    outboxes = new Outboxes(host, classes, journal, failureLog, loops.get(0));
+    outboxes = new Outboxes(host, classes, journal, failureLog, loops.get(0), senders, stored.backlog);
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
     for (StoredActor actor : stored.handOver()) {
       ActorCell cell = add(actor.packed(), actor.summary(), actor.onDisk);
-      actor.withOutbox(data -> outboxes.restore(cell, data));
+      actor.withOutbox(data -> outboxes.restore(cell.sender(), data));
       toLookAt.computeIfAbsent(cell.shard, first -> new ArrayList<>()).add(cell);
     }
     totals.book(true);
@@ -321,11 +325,12 @@ public final class ActorTable {
 
   /** It is only on disk now. */
   void left(ActorCell cell) {
+    senders.remove(cell);
     cells.remove(cell.name, cell);
   }
 
   void remove(ActorCell cell) {
-    cells.remove(cell.name, cell);
+    left(cell);
     unfit.note(cell.counts.type, cell.name, null);
   }
 

@@ -7,6 +7,7 @@ import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.state.StateChanges;
 import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorData.Load;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.Deleted;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
@@ -88,7 +89,9 @@ final class Commit {
     home.object().requireAllReadable(facts);
     wanted.reserveFor(StateChanges.causedBy(facts, home));
     wanted.requireRoomForFailures();
-    FullOutbox.requireRoom(home.cell, data, home.outboxes(), call, wanted, cause.outboxes);
+    if (!wanted.hasRoomInOutbox(new Load(data.outbox().size(), data.outboxBytes()), cause.outboxes)) {
+      FullOutbox.requireRoom(home.cell.sender(), data, home.outboxes(), call, wanted, cause.outboxes);
+    }
     if (cause != Cause.REFUSAL) { // a handler may exceed a quota, because it makes up for what was accepted before
       home.requireRoom(() -> wanted.grows(facts));
     }
@@ -98,7 +101,7 @@ final class Commit {
   void ofCode(List<ActorFact> facts) {
     for (ActorFact fact : facts) {
       if (fact instanceof MessageDelivered cancelled) {
-        home.outboxes().forget(home.cell, List.of(data.message(cancelled.number())));
+        home.outboxes().forget(home.cell.sender(), List.of(data.message(cancelled.number())));
       }
     }
     add(facts);
@@ -148,7 +151,7 @@ final class Commit {
       home.unreleased = new ArrayList<>(2);
       home.run(this::release); // the turn is over then
     }
-    Pending message = home.outboxes().add(home.cell, unnumbered, expected, trace);
+    Pending message = home.outboxes().add(home.cell.sender(), unnumbered, expected, trace);
     home.unreleased.add(message);
     return new MessageSent(message.number, unnumbered.call(), unnumbered.toActor());
   }

@@ -7,12 +7,14 @@ import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.outbox.OutboxOwner;
 import io.holdfast.actor.outbox.Outboxes;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
@@ -48,6 +50,8 @@ public final class LoadedActor implements ActorSite {
   final ActorCell cell;
   public final ObjectRuntime runtime;
   long usedMs;
+  /** The heap of its data, as its shard has counted it. */
+  long bytes;
   private final ActorTable table;
   private final Loop loop;
   private final ActorClass actorClass;
@@ -140,6 +144,7 @@ public final class LoadedActor implements ActorSite {
 
   void changed() {
     cell.count(object.summary());
+    cell.shard.weigh(this);
     cell.shard.planReminder(cell);
     cell.shard.reads.changed(cell.name);
     journal().skipNumbers(StateNumbers.sum(runtime, data()));
@@ -304,7 +309,9 @@ public final class LoadedActor implements ActorSite {
   @Override
   public Future<Void> drop() {
     // Until then, the next leader may send them again, so their targets have to remember them.
-    runtime.lastKept().onSuccess(durable -> table.outboxes.forget(cell, object.data().outbox()));
+    OutboxOwner sender = cell.sender();
+    runtime.lastKept().onSuccess(durable -> table.outboxes.forget(sender, object.data().outbox()));
+    MessageBodies.forget(cell.summary(), cell.incarnation, table.file.entries());
     EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file.entries());
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();

@@ -10,6 +10,7 @@ import io.holdfast.actor.store.ActorFact.MessageFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ChangesTo;
@@ -76,7 +77,8 @@ public final class StateChanges {
     ActorData data = actor.data();
     if (queueOf(actor) != null && (data.state() != null
         || Stream.concat(data.outbox().stream().map(MessageSent::call), data.failed().stream().map(MessageFailed::call))
-            .anyMatch(call -> isOne(call, actor.name(), actor.actorClass())))) {
+            .anyMatch(call -> isOne(call, actor.name(), actor.actorClass())
+                || MessageBodies.isNote(call.args()) && call.object().equals(queueOf(actor))))) {
       throw new BadArguments("'" + actor.name() + "' sends its changes to '" + queueOf(actor) + "', which would not "
           + "hear of a drop. Delete its state with 'holdfast state NAME --delete', and drop it when 'holdfast failed' "
           + "has no change of it that waits or has failed");

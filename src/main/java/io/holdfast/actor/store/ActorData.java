@@ -37,6 +37,9 @@ public final class ActorData {
   /** The time of a reminder that is not there. */
   public static final long NEVER = Long.MAX_VALUE;
   private static final long HEAVIEST_FACT = 1L << 30;
+  /** Values take between one and six times their weight of the heap. */
+  private static final int HEAP_PER_BYTE = 3;
+  private static final int HEAP_PER_MESSAGE = 400;
 
   private StateSet state; // null if none is stored
   private SortedStateSet sorted; // the same state; null unless something is sorted in it
@@ -52,6 +55,7 @@ public final class ActorData {
   private long reminderBytes;
   private long outboxBytes;
   private long failedBytes;
+  private long stubBytes; // the part of these two that is not in the heap
   private Map<String, Load> byTarget; // null unless the outbox has been full since it was last empty
 
   /** So many messages. */
@@ -76,10 +80,16 @@ public final class ActorData {
    * @param earliestMs the latest {@link ReminderSet#earliestMs}
    * @param failed how many failed messages it keeps
    * @param entriesVersion of all its entries; 0 if it has none, and {@link #MIXED} if they may differ
+   * @param waiting how many messages are in its outbox
    */
-  public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed, long entriesVersion) {
+  public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed, long entriesVersion,
+      long waiting) {
     public static final long MIXED = -1;
-    public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0, 0);
+    public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0, 0, 0);
+
+    public boolean hasMessages() {
+      return failed > 0 || waiting > 0;
+    }
 
     /** When a reminder is due: at once if its time comes from a clock that was ahead. */
     public long dueMs(long wallMs) {
@@ -89,12 +99,18 @@ public final class ActorData {
 
   /** About how many bytes the fact takes; 0 for null. */
   public static long weigh(ActorFact fact) {
-    return fact == null ? 0 : FactObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
+    return fact == null ? 0 : MessageBodies.isStub(fact) ? MessageBodies.weightOf(fact)
+        : FactObject.STORED.facts().weigh(fact, HEAVIEST_FACT);
+  }
+
+  private static long weighIfStub(ActorFact fact) {
+    return MessageBodies.isStub(fact) ? weigh(fact) : 0;
   }
 
   public void apply(ActorFact fact) {
     traces.apply(fact);
     outcomes.apply(fact);
+    stubBytes += weighIfStub(fact);
     if (fact instanceof StateSet set) {
       state = set;
       sorted = null;
@@ -122,6 +138,7 @@ public final class ActorData {
     } else if (fact instanceof MessageDelivered delivered) {
       MessageSent gone = outbox.remove(delivered.number());
       outboxBytes -= weigh(gone);
+      stubBytes -= weighIfStub(gone);
       countAtTarget(gone, -1);
     } else if (fact instanceof ReminderSet set) {
       reminderBytes += weigh(set) - weigh(reminders.put(set.name(), set));
@@ -130,6 +147,7 @@ public final class ActorData {
     } else if (fact instanceof MessageFailed failure) {
       failedBytes += weigh(failure) - weigh(failed.put(failure.number(), failure));
     } else if (fact instanceof FailureEnded ended) {
+      stubBytes -= weighIfStub(failed.get(ended.number()));
       failedBytes -= weigh(failed.remove(ended.number()));
     } else if (fact instanceof Deleted) {
       state = null;
@@ -141,6 +159,27 @@ public final class ActorData {
       reminders.clear();
       reminderBytes = 0;
     }
+  }
+
+  /** Puts a stub in the place of its whole fact. */
+  void replaceWith(ActorFact stub) {
+    stubBytes += weigh(stub);
+    if (stub instanceof MessageSent sent) {
+      outbox.put(sent.number(), sent);
+    } else if (stub instanceof MessageFailed failure) {
+      failed.put(failure.number(), failure);
+    }
+  }
+
+  /** Returns true if some of its waiting or failed messages have to be read with {@link MessageBodies#read}. */
+  public boolean hasStubs() {
+    return stubBytes > 0;
+  }
+
+  /** Estimates the heap that this takes. */
+  public long heapBytes() {
+    return HEAP_PER_BYTE * (stateBytes + reminderBytes + outboxBytes() + failedBytes() + traces.bytes() - stubBytes)
+        + (long) HEAP_PER_MESSAGE * (outbox.size() + failed.size());
   }
 
   private void countAtTarget(MessageSent message, int sign) {
@@ -173,7 +212,7 @@ public final class ActorData {
     }
     long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
     return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size(),
-        entriesVersion());
+        entriesVersion(), outbox.size());
   }
 
   /** @param runs whether an attempt of a task is running */
@@ -257,7 +296,7 @@ public final class ActorData {
     return reminders;
   }
 
-  /** The messages that are not delivered, the earliest first. Not to be changed. */
+  /** The messages that are not delivered, the earliest first. Some may be stubs. Not to be changed. */
   public Collection<MessageSent> outbox() {
     return outbox.values();
   }
@@ -284,9 +323,14 @@ public final class ActorData {
     return outcomes;
   }
 
-  /** By number. Not to be changed. */
+  /** By number. Some may be stubs. Not to be changed. */
   public Collection<MessageFailed> failed() {
     return failed.values();
+  }
+
+  /** Returns null if no failed message has this number. */
+  public MessageFailed failure(long number) {
+    return failed.get(number);
   }
 
   public long failedBytes() {

@@ -1,5 +1,6 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.journal.Journal;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.write.JournalThreads;
 import java.io.IOException;
@@ -19,19 +20,27 @@ import org.jetbrains.annotations.ApiStatus;
  * @param reader reads what a caller waits for
  * @param writer does all that takes longer, one task after the other
  * @param later gives a task to the writer after some seconds
+ * @param heapBytes of the host. Actors in use and messages on their way each get a part of it
  */
 @ApiStatus.Internal
 public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer,
-    Executor later) {
+    Executor later, long heapBytes) {
   /** Actors in use get a sixth of the heap, and each takes about 5 KB. */
   private static final int MOST_LOADED = (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 30_000);
   /** Of a host that has no directory: its actors stay in the heap. */
   public static final ActorDisk NONE = new ActorDisk(null, Long.MAX_VALUE, MOST_LOADED, Runnable::run, Runnable::run,
-      never -> { });
+      never -> { }, Long.MAX_VALUE);
   /** So that a tiny threshold unloads actors all the time, too. */
   private static final int SPILL_BYTES_FOR_EACH_LOADED = 64;
   private static final int THREAD_IDLE_SECONDS = 5;
   private static final int LATER_SECONDS = 5;
+  /** As much as a new watcher gets of a state. */
+  private static final int MOST_INLINE_BYTES = 1 << 20;
+
+  /** A journal that brings its own disk, as a simulated one does. */
+  public interface Provider {
+    ActorDisk actorDisk();
+  }
 
   /** The directory. Its methods may block. */
   public interface Space {
@@ -54,8 +63,16 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     }
   }
 
+  public ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer, Executor later) {
+    this(space, idleBytes, mostLoaded, reader, writer, later, Runtime.getRuntime().maxMemory());
+  }
+
+  public static ActorDisk of(Journal journal) {
+    return journal instanceof Provider own ? own.actorDisk() : journal.scratch().map(ActorDisk::of).orElse(NONE);
+  }
+
   /** It has threads of its own: a long write must hold up neither a call nor the queues that use the directory. */
-  public static ActorDisk of(Scratch scratch) {
+  private static ActorDisk of(Scratch scratch) {
     Space space = new Space() {
       @Override
       public Path newFile() throws IOException {
@@ -91,6 +108,21 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
   private static Executor thread(String name) {
     return new ThreadPoolExecutor(0, 1, THREAD_IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         JournalThreads.named(name));
+  }
+
+  /** The heap for the data of actors in use. With more, those that were used longest ago are unloaded sooner. */
+  public long loadedBytes() {
+    return heapBytes / 5;
+  }
+
+  /** The heap for messages and tasks on their way. */
+  public long relayBytes() {
+    return heapBytes / 8;
+  }
+
+  /** See {@link EntryStore#inlineBytes}. */
+  long inlineBytes() {
+    return exists() ? Math.min(MOST_INLINE_BYTES, heapBytes / 32) : Long.MAX_VALUE;
   }
 
   public boolean exists() {

@@ -1,5 +1,6 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.CompactFile.Aim;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
@@ -234,11 +236,17 @@ public final class ActorFile {
   private Void write(ActorMaps open, List<Change> batch, EntryStore.Flush ofEntries) {
     Map<Long, Change> actors = new TreeMap<>();
     Map<String, Long> names = new TreeMap<>();
+    Map<String, Long> senders = new TreeMap<>();
     Map<String, Long> reminders = new TreeMap<>();
     batch.forEach(change -> actors.put(change.incarnation, change));
     actors.forEach((key, change) -> {
       byte[] before = change.after == null ? open.actors.remove(key) : open.actors.put(key, change.after.encode());
-      long remindedMs = before == null ? ActorData.NEVER : IdleActor.summary(ByteBuffer.wrap(before)).reminderMs();
+      Summary former = before == null ? Summary.NOTHING : IdleActor.summary(ByteBuffer.wrap(before));
+      boolean hasMessages = change.after != null && change.after.summary().hasMessages();
+      if (hasMessages != former.hasMessages() || trouble != null) {
+        senders.put(nameKey(change), hasMessages ? key : null);
+      }
+      long remindedMs = former.reminderMs();
       if (remindedMs != ActorData.NEVER) {
         endedReminders.add(reminderKey(change, remindedMs));
       }
@@ -252,6 +260,7 @@ public final class ActorFile {
     });
     endedReminders.forEach(key -> reminders.putIfAbsent(key, null));
     names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
+    senders.forEach((key, incarnation) -> set(open, open.senders, key, incarnation));
     reminders.forEach((key, earliestMs) -> set(open, open.reminders, key, earliestMs));
     ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
     open.commit(this::takeRoom);
@@ -491,6 +500,27 @@ public final class ActorFile {
       }
       return found;
     });
+  }
+
+  /** Returns the first wanted names, from this one on, of the actors with waiting or failed messages. */
+  public List<String> senders(String from, int most, Predicate<String> isWanted) {
+    return !isUsed ? List.of() : read(open -> {
+      List<String> found = new ArrayList<>();
+      for (Cursor<String, Long> keys = open.senders.cursor(from); found.size() < most && keys.hasNext();) {
+        String key = keys.next();
+        String name = key.substring(0, key.lastIndexOf(END));
+        if (!removed.contains(keys.getValue()) && isWanted.test(name)) {
+          found.add(name);
+        }
+      }
+      return found;
+    });
+  }
+
+  /** Returns null if the file does not have the actor. */
+  public String nameOf(long incarnation) {
+    byte[] bytes = !isUsed ? null : read(open -> open.actors.get(incarnation));
+    return bytes == null ? null : IdleActor.decodeHead(bytes, incarnation).name();
   }
 
   /** The next reminders after this key, the earliest first; empty if there are no more. */

@@ -23,6 +23,8 @@ public final class ActorMaps {
   final MVMap<Long, byte[]> actors;
   /** The incarnations, in the order of the names. */
   final MVMap<String, Long> names;
+  /** The same for those that have waiting or failed messages. */
+  final MVMap<String, Long> senders;
   /** {@link ActorData.Summary#earliestMs}, in the order of the next reminders. */
   final MVMap<String, Long> reminders;
   /** As {@link EntryStore} writes them. */
@@ -93,6 +95,7 @@ public final class ActorMaps {
       store.setVersionsToKeep(2); // with fewer, a failed write could damage what the latest commit refers to
       actors = open("actors", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE);
       names = open("names", StringDataType.INSTANCE, LongDataType.INSTANCE);
+      senders = open("senders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       reminders = open("reminders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       entries = open("entries", new SortedBytes(), ByteArrayDataType.INSTANCE);
     } catch (IOException | RuntimeException | Error e) {

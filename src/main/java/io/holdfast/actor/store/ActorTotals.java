@@ -5,9 +5,7 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.object.QuotaAccount;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
@@ -52,8 +50,6 @@ public final class ActorTotals {
   }
 
   public final Map<String, ActorCounts> byType = new ConcurrentHashMap<>();
-  /** How many failed messages each actor keeps that has any. So nobody has to search the disk for them. */
-  public final NavigableMap<String, Long> failed = new ConcurrentSkipListMap<>();
   private final AtomicInteger size = new AtomicInteger();
   private volatile List<Share> shares = List.of(); // written under the lock
   private boolean areBooked; // guarded by this
@@ -86,7 +82,6 @@ public final class ActorTotals {
       size.addAndGet(more(before, now));
     }
     if (now.failed() != before.failed()) {
-      failed.merge(name, now.failed() - before.failed(), (had, more) -> had + more == 0 ? null : had + more);
       type.keeps(now.failed() - before.failed());
     }
     type.versions.add(name, before, now);

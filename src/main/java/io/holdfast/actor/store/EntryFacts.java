@@ -84,8 +84,9 @@ public final class EntryFacts {
   }
 
   /** The packed actor as a snapshot or an export has it. */
-  public static Captured withEntries(Captured packed, EntryStore store) {
-    List<EntriesCounted> all = countsIn(packed);
+  public static Captured withEntries(Captured actor, EntryStore store) {
+    List<EntriesCounted> all = countsIn(actor);
+    Captured packed = MessageBodies.whole(actor, store);
     if (all.isEmpty()) {
       return packed;
     }

@@ -79,6 +79,7 @@ public final class EntryStore {
 
   private final ActorFile file;
   private final IntSupplier partitions;
+  private volatile boolean takesAllMessages;
   private Map<Space, Changes> fresh = new HashMap<>(); // this and the rest: guarded by this
   private Map<Space, Changes> writing = Map.of(); // never changed; stays until a flush has succeeded
   private final Deque<Space> forgotten = new ArrayDeque<>(); // that the file may still have
@@ -107,6 +108,16 @@ public final class EntryStore {
   /** The file is that of a checkpoint, or will be rebuilt from the journal. */
   synchronized void takeOver(boolean hasEntries) {
     isOnDisk = hasEntries;
+  }
+
+  /** A rebuilt file serves the actors of a running table, and cannot know which of their messages are stubs. */
+  void takeAllMessages() {
+    takesAllMessages = true;
+  }
+
+  /** An actor with more bytes of messages keeps them here. See {@link MessageBodies}. */
+  long inlineBytes() {
+    return takesAllMessages ? Math.min(MessageBodies.SMALLEST, file.disk().inlineBytes()) : file.disk().inlineBytes();
   }
 
   /** Whether the heap has no changes. */
@@ -346,6 +357,13 @@ public final class EntryStore {
       return keys.stream().allMatch(key -> layers.get(key) != null) ? Future.succeededFuture(lookUp.apply(null))
           : file.soon(() -> file.read(lookUp));
     });
+  }
+
+  /** Blocks. Returns null if there is no such key. */
+  byte[] findNow(Space space, byte[] key) {
+    byte[] known = layers(space).get(key);
+    return known == null ? file.read(open -> open.entries.get(EntryBytes.join(space.prefix(), key)))
+        : known == EntryBytes.REMOVED ? null : known;
   }
 
   /** Completes on any thread. @param above changes that the store does not have, all within the range */

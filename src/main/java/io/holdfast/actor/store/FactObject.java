@@ -40,7 +40,16 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
   @Override
   protected void apply(ActorFact fact) {
     EntryFacts.apply(fact, data, incarnation, store);
-    data.apply(fact);
+    if (store == null) {
+      data.apply(fact);
+    } else {
+      MessageBodies.apply(fact, data, incarnation, store);
+    }
+  }
+
+  @Override
+  protected boolean hasFactsOnDisk() {
+    return data.hasStubs();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.holdfast.value.ValueJson;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An actor as an {@link ActorFile} has it. No other process reads these bytes, so their form may change freely. */
@@ -20,8 +21,12 @@ public record IdleActor(Captured state, Summary summary) {
   private static final int AROUND_PART = 64;
   private static final int SUMMARY_BYTES = 6 * Long.BYTES;
 
-  /** What a start has to know of an actor that stays on disk. */
-  record Head(String name, long incarnation, long factNumber, Summary summary) {
+  /**
+   * What a start has to know of an actor that stays on disk.
+   *
+   * @param facts decodes them, for an actor with an outbox
+   */
+  record Head(String name, long incarnation, long factNumber, Summary summary, Supplier<Captured> facts) {
   }
 
   public String name() {
@@ -57,8 +62,8 @@ public record IdleActor(Captured state, Summary summary) {
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
         .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
-        .putLong(summary.entriesVersion())
-        .putInt(kept.length).put(kept).putLong(state.factNumber()).putInt(state.facts().length);
+        .putLong(summary.entriesVersion()).putLong(summary.waiting()).putInt(kept.length).put(kept)
+        .putLong(state.factNumber()).putInt(state.facts().length);
     for (Object fact : state.facts()) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
     }
@@ -81,8 +86,9 @@ public record IdleActor(Captured state, Summary summary) {
 
   static Head decodeHead(byte[] bytes, long incarnation) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    return new Head(RecordCodec.objectOfKept(bytes, SUMMARY_BYTES + Integer.BYTES), incarnation,
-        in.getLong(SUMMARY_BYTES + Integer.BYTES + in.getInt(SUMMARY_BYTES)), summary(in));
+    String name = RecordCodec.objectOfKept(bytes, SUMMARY_BYTES + Integer.BYTES);
+    return new Head(name, incarnation, in.getLong(SUMMARY_BYTES + Integer.BYTES + in.getInt(SUMMARY_BYTES)),
+        summary(in), () -> decodeFacts(bytes, name, incarnation));
   }
 
   /** Without its sessions and answers, which take longer to decode than a small state. */

@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFile.Named;
+import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.Replica;
@@ -52,6 +53,8 @@ public final class ReplayedActors {
 
   public final ActorFile file;
   public final ActorTotals totals = new ActorTotals();
+  /** The outboxes of the actors that are only on disk. */
+  public final BacklogIndex backlog = new BacklogIndex();
   /** Of all states. The journal's numbers have not skipped it if version 0.3 has written them. */
   public volatile long highestNumber;
   private final BiPredicate<String, Long> lives;
@@ -61,6 +64,7 @@ public final class ReplayedActors {
   private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
   private long restingBytes;
+  private long unpackedBytes;
   private boolean isOfCheckpoint;
   private boolean isOnlyForFile;
   private volatile long size;
@@ -96,6 +100,9 @@ public final class ReplayedActors {
       ActorCounts type = totals.of(actor.name());
       totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
       type.onDisk.incrementAndGet();
+      if (actor.summary().waiting() > 0) {
+        backlog.add(actor.name(), actor.incarnation(), StoredActor.dataOf(actor.facts().get()));
+      }
       size++;
       highestNumber = Math.max(highestNumber, StateNumbers.bound(actor.incarnation(), actor.factNumber()));
     });
@@ -122,7 +129,12 @@ public final class ReplayedActors {
       withdraw(actor);
       unpacked.add(actor);
     }
+    unpackedBytes -= actor.unpackedBytes();
     actor.replay(record, file.entries());
+    unpackedBytes += actor.unpackedBytes();
+    while (unpackedBytes > file.disk().loadedBytes() / layout.get().count() && unpacked.size() > 1) {
+      packAllBut(unpacked.size() - 1);
+    }
     file.entries().awaitRoom();
     long facts = record instanceof Kept kept ? kept.factNumber()
         : record instanceof StoredRecord.Turn turn ? turn.firstNumber() + turn.facts().size() : 0;
@@ -149,10 +161,11 @@ public final class ReplayedActors {
     if (actor != null) {
       withdraw(actor);
       unpacked.remove(actor);
+      unpackedBytes -= actor.unpackedBytes();
       inHeap.remove(incarnation);
       totals.add(actor.name(), actor.summary(), Summary.NOTHING);
       size--;
-      EntryFacts.forget(actor.entries(), incarnation, file.entries());
+      actor.forgetIn(file.entries());
       if (actor.onDisk) {
         file.remove(actor.name(), incarnation);
         restingBytes += REMOVAL_BYTES;
@@ -168,6 +181,7 @@ public final class ReplayedActors {
       actor = new StoredActor(idle);
       inHeap.put(incarnation, actor);
       totals.of(actor.name()).onDisk.decrementAndGet();
+      actor.withOutbox(data -> backlog.remove(idle.name(), data));
     }
     return actor;
   }
@@ -186,6 +200,7 @@ public final class ReplayedActors {
       StoredActor actor = eldest.next();
       eldest.remove();
       Summary before = actor.summary();
+      unpackedBytes -= actor.unpackedBytes();
       actor.pack(lives);
       totals.add(actor.name(), before, actor.summary());
       if (file.disk().exists() && (isOnlyForFile ? actor.packed().facts() != null : actor.mayLeave())) {
@@ -230,6 +245,9 @@ public final class ReplayedActors {
     for (StoredActor actor : unwritten) {
       inHeap.remove(actor.incarnation());
       totals.of(actor.name()).onDisk.incrementAndGet();
+      if (!isOnlyForFile) {
+        actor.withOutbox(data -> backlog.add(actor.name(), actor.incarnation(), data));
+      }
     }
     unwritten.clear();
   }
@@ -237,6 +255,7 @@ public final class ReplayedActors {
   /** Runs a replay whose only result is the file, which gets all actors and entries. */
   public synchronized void fillFile(Runnable replay) {
     isOnlyForFile = true;
+    file.entries().takeAllMessages();
     replay.run();
     packAllBut(0);
     write();
@@ -312,11 +331,16 @@ public final class ReplayedActors {
     });
   }
 
-  /** Tells the number and the sender of each message that is not delivered. Such actors are never on disk. */
+  /** Tells the number and the sender of each message that is not delivered. Tasks are left out. */
   public synchronized void messages(BiConsumer<Long, String> taker) {
     packAllBut(0);
-    inHeap.values().forEach(actor -> actor.withOutbox(data ->
-        data.outbox().forEach(message -> taker.accept(message.number(), actor.name()))));
+    Consumer<StoredActor> tell = actor -> actor.withOutbox(data -> data.outbox().stream()
+        .filter(message -> !LineKey.isTask(data.outcomes().of(message.number())))
+        .forEach(message -> taker.accept(message.number(), actor.name())));
+    inHeap.values().forEach(tell);
+    if (!backlog.isEmpty()) {
+      file.forEach(inHeap.keySet(), actor -> tell.accept(new StoredActor(actor)));
+    }
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
-import io.holdfast.actor.store.ActorFact.EntriesCounted;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -13,7 +12,6 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,8 +35,7 @@ public final class StoredActor {
   public boolean onDisk;
   private final Made made;
   private Captured packed; // null before its first record, and while it has a runtime
-  private Summary summary = Summary.NOTHING; // this and the next: as of its packing
-  private boolean hasMessages;
+  private Summary summary = Summary.NOTHING; // as of its packing
   private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
   private FactObject object;
@@ -80,21 +77,33 @@ public final class StoredActor {
     return summary;
   }
 
-  Collection<EntriesCounted> entries() {
-    return object != null ? object.data().entries().values() : EntryFacts.countsIn(packed);
+  /** Frees what the store has of an actor that was dropped. */
+  void forgetIn(EntryStore store) {
+    EntryFacts.forget(object != null ? object.data().entries().values() : EntryFacts.countsIn(packed), incarnation(),
+        store);
+    MessageBodies.forget(object != null ? object.summary() : summary, incarnation(), store);
   }
 
   /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
   public void withOutbox(Consumer<ActorData> taker) {
-    if (hasMessages) {
-      ActorData data = new ActorData();
-      for (Object fact : packed.facts()) {
-        if (FactObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
-          data.apply(own);
-        }
-      }
-      taker.accept(data);
+    if (summary.waiting() > 0) {
+      taker.accept(dataOf(packed));
     }
+  }
+
+  public static ActorData dataOf(Captured packed) {
+    ActorData data = new ActorData();
+    for (Object fact : packed.facts()) {
+      if (FactObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
+        data.apply(own);
+      }
+    }
+    return data;
+  }
+
+  /** Estimates the heap of its data while it has a runtime, and is 0 otherwise. */
+  long unpackedBytes() {
+    return object == null ? 0 : object.data().heapBytes();
   }
 
   /** Applies its next record. It has a runtime from now on, unless it is broken. */
@@ -126,7 +135,6 @@ public final class StoredActor {
       whyBroken = runtime.whyEnded();
       packed = whyBroken != null ? Captured.asItWasKept(made) : withSessions(pack(made, runtime.capture()), lives);
       summary = whyBroken != null ? OF_BROKEN : object.summary();
-      hasMessages = whyBroken == null && !object.data().outbox().isEmpty();
       runtime = null;
       object = null;
     }
@@ -148,7 +156,7 @@ public final class StoredActor {
 
   /** Whether the packed actor may go to disk: a new leader need not do anything about it at once. */
   boolean mayLeave() {
-    return whyBroken == null && summary.bytes() > 0 && !hasMessages && !mayReferToAnonymous(packed);
+    return whyBroken == null && summary.bytes() > 0 && !mayReferToAnonymous(packed);
   }
 
   // ---------------------------------------------------------------- the packed form
@@ -183,7 +191,11 @@ public final class StoredActor {
   /** Whether a text in its facts begins as the names of anonymous objects do. Cheaper than to decode them. */
   public static boolean mayReferToAnonymous(Captured packed) {
     return packed != null && packed.facts() != null && Arrays.stream(packed.facts())
-        .anyMatch(fact -> new String((byte[]) fact, StandardCharsets.ISO_8859_1).contains("\"~"));
+        .anyMatch(fact -> mayReferToAnonymous((byte[]) fact));
+  }
+
+  static boolean mayReferToAnonymous(byte[] fact) {
+    return new String(fact, StandardCharsets.ISO_8859_1).contains("\"~");
   }
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */

@@ -76,8 +76,7 @@ public final class ReplayedState {
    */
   ReplayedState(KnownTypes types, ObjectServices services, StandIns standIns, PartitionLayout layout,
       Map<QuotaAccount, Predicate<String>> quotas) {
-    actors = new ReplayedActors(sessions::mayRepeat, this::layout,
-        services.journal().scratch().map(ActorDisk::of).orElse(ActorDisk.NONE), quotas);
+    actors = new ReplayedActors(sessions::mayRepeat, this::layout, ActorDisk.of(services.journal()), quotas);
     this.layout = layout;
     this.types = types;
     this.services = services;
