@@ -1,16 +1,19 @@
 package io.holdfast.bench;
 
+import io.holdfast.actor.Hoard;
 import io.holdfast.bench.journal.Tally;
 import io.holdfast.bench.journal.TallyActor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.HostProcess;
 import io.holdfast.cluster.NumberedJobs;
+import io.holdfast.overview.TaskUse;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,9 +22,9 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hosts with a heap of 256 MB hold so many jobs of 1 KB in one queue, or so many actors.
+ * Hosts with a heap of 256 MB hold so many jobs of 1 KB in one queue, or so many actors, or half as many tasks.
  *
- * <pre>java … io.holdfast.bench.Backlog all|single|cluster|actors COUNT DIRECTORY</pre>
+ * <pre>java … io.holdfast.bench.Backlog all|single|cluster|actors|tasks COUNT DIRECTORY</pre>
  */
 public final class Backlog {
   private static final int JOB_BYTES = 1_000;
@@ -48,7 +51,7 @@ public final class Backlog {
 
   public static void main(String[] arguments) throws Exception {
     System.setProperty(HostProcess.START_SECONDS, "900");
-    for (String row : List.of("actors", "cluster", "single")) {
+    for (String row : List.of("actors", "cluster", "single", "tasks")) {
       if (arguments[0].equals("all") || arguments[0].equals(row)) {
         System.out.println("-- " + row);
         new Backlog(Integer.parseInt(arguments[1]), Files.createDirectories(Path.of(arguments[2], row))).run(row);
@@ -61,6 +64,7 @@ public final class Backlog {
       switch (row) {
         case "single" -> single();
         case "cluster" -> cluster();
+        case "tasks" -> tasks();
         default -> actors();
       }
     } catch (Exception | AssertionError e) {
@@ -173,6 +177,41 @@ public final class Backlog {
     Arrays.sort(seconds);
     print("%s: p50 %.2f ms, p99 %.2f ms", what, 1e3 * seconds[seconds.length / 2],
         1e3 * seconds[seconds.length * 99 / 100]);
+  }
+
+  // ---------------------------------------------------------------- waiting tasks
+
+  private void tasks() throws Exception {
+    int all = count / 2;
+    Path settings = Files.writeString(directory.resolve("settings.json"), "{\"limits\": {\"objects\": 10000000}}");
+    List<String> arguments = new ArrayList<>(Hoard.deployment());
+    arguments.addAll(List.of("--config", settings.toString(), "--bridge", "127.0.0.1:0", "--python", "off"));
+    HostProcess host = new HostProcess(directory, arguments).byLauncher(JAVA_OPTIONS + " -D" + Hoard.MAIL + "=hangs");
+    hosts.add(host);
+    connect(host.start());
+    for (int first : new int[] {0, all / 2}) {
+      double took = seconds(() -> NumberedJobs.call(all / 2, 256,
+          key -> client.actor(Hoard.class, "" + (first + key)).pile(Hoard.Input.TASK, 1, JOB_BYTES)));
+      print("up to %,d actors with a waiting task: %,.0f made a second; heap after a collection: %,d MB",
+          first + all / 2, all / 2 / took, usedHeap(host) / 1_000_000);
+    }
+    restart(host.byLauncher(JAVA_OPTIONS + " -D" + Hoard.MAIL + "=up"));
+    for (int quarter = 1; quarter <= 4; quarter++) {
+      long left = all - (long) all * quarter / 4;
+      Duration before = host.processorTime();
+      print("quarter %d of the tasks and their continuations: %.1f s, with %d s of processor time", quarter,
+          seconds(() -> awaitOutboxes(left)), host.processorTime().minus(before).toSeconds());
+    }
+    Random random = new Random(1);
+    NumberedJobs.call(FIRST_CALLS, 256,
+        i -> client.actor(Hoard.class, "" + random.nextInt(all)).mails().expecting(mails -> mails == 1));
+  }
+
+  private void awaitOutboxes(long most) throws Exception {
+    while (await(client.host().overview()).actors().stream()
+        .mapToLong(use -> use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum()).sum() > most) {
+      Thread.sleep(250);
+    }
   }
 
   // ---------------------------------------------------------------- hosts

@@ -4,13 +4,19 @@ import static io.holdfast.cluster.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.Hoard;
+import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.Events;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.TaskUse;
 import io.holdfast.types.Delivery;
 import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -20,14 +26,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
 @ReleaseTest
@@ -35,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestartHeapIT {
   private static final String SMALL = "-XX:+UseG1GC -Xmx128m -Dholdfast.test.electionTimeoutMs=3000";
   private static final String LARGE = "-Xmx512m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final String MAIL_IS_UP = " -D" + Hoard.MAIL + "=up";
   private static final int AT_ONCE = 200;
   private static final long HOUR_MS = 3_600_000;
 
@@ -125,6 +139,130 @@ class RestartHeapIT {
     await(queue.put(job, Wait.none(), 2_000), "a put");
     assertThat(await(queue.get(Wait.forever()), "the job").equals(job)).isTrue();
   }
+
+  // ---------------------------------------------------------------- actors
+
+  private HostProcess withActors() throws Exception {
+    hosts.add(new HostProcess(directory,
+        Stream.concat(Stream.of("--bridge", "127.0.0.1:0", "--python", "off"), Hoard.deployment().stream()).toList()));
+    return hosts.get(0);
+  }
+
+  private static void pile(SharedObjects client, Input input, int actors, int each, int bytes) throws Exception {
+    NumberedJobs.call(actors, each == 1 ? 16 : 2, key -> client.actor(Hoard.class, "" + key).pile(input, each, bytes));
+  }
+
+  private static ActorUse use(SharedObjects client, String type) {
+    return client.host().overview().await().actors().stream().filter(use -> use.type().equals(type))
+        .findAny().orElseThrow();
+  }
+
+  private static long pending(SharedObjects client) {
+    ActorUse use = use(client, "hoard");
+    return use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum();
+  }
+
+  private SharedObjects restart(HostProcess host, SharedObjects client, String javaOptions) throws Exception {
+    await(queue(client).put("unrelated"), "a put");
+    await(client.close(), "the end of the session");
+    host.kill();
+    SharedObjects next = start(host, javaOptions);
+    await(queue(next).put("unrelated"), "a put");
+    return next;
+  }
+
+  private void assertEachMailIsCountedOnce(SharedObjects client, int actors, int each) throws Exception {
+    for (int key = 0; key < actors; key++) {
+      Hoard actor = client.actor(Hoard.class, "" + key);
+      Events.until(() -> actor.mails().await() >= each, "the mails of actor " + key);
+    }
+    Events.until(() -> pending(client) == 0, "empty outboxes");
+    NumberedJobs.call(actors, 16, key -> client.actor(Hoard.class, "" + key).mails().expecting(all -> all == each));
+    hosts.forEach(host -> assertThat(host.log()).doesNotContain("OutOfMemory"));
+  }
+
+  /** Each input takes more than the heap. */
+  @ParameterizedTest
+  @EnumSource
+  void aHostStartsAgainWithTheHeapThatItRanWith(Input input) throws Exception {
+    HostProcess host = withActors();
+    SharedObjects first = start(host, SMALL);
+    pile(first, input, 3_000, 1, 50_000);
+    SharedObjects client = restart(host, first, SMALL);
+
+    int waiting = input == Input.TASK ? 3_000 : input == Input.MESSAGE || input == Input.REQUEST ? 2_900 : 0;
+    Events.until(() -> pending(client) == waiting, waiting + " calls that wait");
+    assertThat(use(client, "hoard").kept()).isEqualTo(input == Input.FAILED ? 3_000 : 0);
+    assertThat(use(client, "hoard").actors()).isBetween(2_900L, 3_000L);
+    assertThat(host.log()).doesNotContain("OutOfMemory");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 9000, 1000"})
+  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes) throws Exception {
+    HostProcess host = withActors();
+    SharedObjects first = start(host, SMALL);
+    for (int part = 0; part < each; part += 3_000) {
+      pile(first, Input.TASK, actors, Math.min(each, 3_000), bytes);
+    }
+
+    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), actors, each);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3_600})
+  void changesWaitForAFullQueueAndArriveInOrder(int baskets) throws Exception {
+    HostProcess host = withActors();
+    SharedObjects first = start(host, SMALL);
+    NumberedJobs.call(3_600, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
+    SharedObjects client = restart(host, first, SMALL);
+
+    Map<Value, Integer> seen = new HashMap<>();
+    for (int i = 0; i < 3_600; i++) {
+      DictValue change = (DictValue) await(client.queue("full", Value.class).get(Wait.forever()), "change " + i);
+      assertThat(change.get("state").equals(DictValue.of("changes", seen.merge(change.get("actor"), 1, Integer::sum),
+          "text", "x".repeat(50_000)))).as("change %d is whole, and the next of its actor", i).isTrue();
+    }
+    Events.until(() -> use(client, "basket").waiting() == 0, "empty outboxes");
+    assertThat(host.log()).doesNotContain("OutOfMemory");
+  }
+
+  @Test
+  void aBacklogThatVersion04CouldNotFitIntoTheHeapIsDelivered() throws Exception {
+    HostProcess host = withActors();
+    host.replaceClassPath(Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath() + File.pathSeparator
+        + Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(path -> path.endsWith(".jar"))
+            .collect(Collectors.joining(File.pathSeparator)));
+    SharedObjects first = await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"),
+        HostProcess.KEY), "a connection");
+    pile(first, Input.TASK, 1_400, 1, 50_000);
+
+    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), 1_400, 1);
+  }
+
+  @Test
+  @StartsCluster
+  void aFollowerTakesOverMoreTasksThanItsHeapHolds() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      cluster.add(3, Stream.concat(Stream.of("--expect", "3"), Hoard.deployment().stream()).toArray(String[]::new))
+          .forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
+      cluster.startAll();
+      HostProcess leader = cluster.owner();
+      List<HostProcess> followers = cluster.others();
+      for (HostProcess follower : followers) { // only they can reach the mail server
+        follower.kill();
+        follower.byLauncher(SMALL + MAIL_IS_UP).start().awaitReady();
+      }
+      SharedObjects client = cluster.connect(vertx, followers.get(0));
+      pile(client, Input.TASK, 3_000, 1, 50_000);
+      assertThat(pending(client)).isEqualTo(3_000);
+      leader.kill();
+
+      assertEachMailIsCountedOnce(client, 3_000, 1);
+    }
+  }
+
+  // ---------------------------------------------------------------- what cannot go to disk
 
   private static void fillDicts(SharedObjects client, int entries) throws Exception {
     String text = "x".repeat(20_000);

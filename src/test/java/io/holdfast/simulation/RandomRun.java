@@ -17,6 +17,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -91,7 +92,18 @@ public final class RandomRun {
 
   /** The same with requests and tasks. Odd seeds have partitions. */
   public static List<String> withOrders(long seed) {
-    return SimulatedCluster.run(seed, seed % 2 == 0 ? 1 : PARTITIONS, Customer.DEPLOYMENT, cluster -> {
+    return withOrders(seed, null);
+  }
+
+  /** Couriers or orders, with so little heap that their messages are deferred and go to disk. */
+  static List<String> withBacklog(long seed, Path directory) {
+    SimulatedDisk disk = new SimulatedDisk(directory.resolve("seed" + seed), seed % 3 == 0 ? 40_000 : 0);
+    return seed % 4 < 2 ? withOrders(seed, disk) : SimulatedCluster.run(seed, seed % 2 == 0 ? 1 : PARTITIONS,
+        SimulatedHost.Deployment.USUAL, disk, cluster -> new RandomRun(cluster).run());
+  }
+
+  private static List<String> withOrders(long seed, SimulatedDisk disk) {
+    return SimulatedCluster.run(seed, seed % 2 == 0 ? 1 : PARTITIONS, Customer.DEPLOYMENT, disk, cluster -> {
       RandomRun run = new RandomRun(cluster);
       run.hasOrders = true;
       run.run();

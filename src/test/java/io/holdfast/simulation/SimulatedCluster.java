@@ -37,6 +37,8 @@ final class SimulatedCluster {
   final Consensus consensus; // of partition 0
   /** The name of the ledger. */
   final String ledger;
+  /** Null if actors stay in the heap. */
+  SimulatedDisk actorDisk;
   private final int partitions;
   private final int expected;
   private final List<Consensus> logs = new ArrayList<>();
@@ -88,7 +90,14 @@ final class SimulatedCluster {
   /** The same with other classes on all hosts. */
   static List<String> run(long seed, int partitions, SimulatedHost.Deployment classes,
       Consumer<SimulatedCluster> script) {
+    return run(seed, partitions, classes, null, script);
+  }
+
+  /** The same with a disk for actors. */
+  static List<String> run(long seed, int partitions, SimulatedHost.Deployment classes, SimulatedDisk disk,
+      Consumer<SimulatedCluster> script) {
     return run(seed, new SimulatedCluster(seed, partitions, 0), cluster -> {
+      cluster.actorDisk = disk;
       cluster.usual = classes;
       cluster.begin();
       script.accept(cluster);

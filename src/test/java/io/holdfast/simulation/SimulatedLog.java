@@ -1,5 +1,6 @@
 package io.holdfast.simulation;
 
+import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  * The log of one simulated voter. It tells its host what {@code VoterLog} does, in the same order and on threads of its
  * own. A leader writes through the real {@link LeaderTerm}, with its queue and its lease.
  */
-final class SimulatedLog implements ReplicatedLog {
+final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
   private static final String FOLLOWS = "this host does not lead now";
   private static final int USUAL_CATCH_UP_US = 100_000;
   private static final long MOST_WAITING_BYTES = 1 << 20;
@@ -217,6 +218,11 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   // ---------------------------------------------------------------- Journal
+
+  @Override
+  public ActorDisk actorDisk() {
+    return cluster.actorDisk == null ? ActorDisk.NONE : cluster.actorDisk.of(host);
+  }
 
   @Override
   public Journal current() {

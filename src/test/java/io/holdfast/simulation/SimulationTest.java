@@ -6,10 +6,12 @@ import io.holdfast.host.session.Session;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random faults break no promise. System properties: {@code holdfast.simulation.seed} for the first seed, and
@@ -34,6 +36,11 @@ class SimulationTest {
   @Test
   void exactlyOneContinuationOfEachRequestAndTaskTakesEffect() {
     assertNoFindings((SEEDS + 4) / 5, RandomRun::withOrders);
+  }
+
+  @Test
+  void noSeedBreaksAPromiseWithOutboxesOnDisk(@TempDir Path directory) {
+    assertNoFindings((SEEDS + 9) / 10, seed -> RandomRun.withBacklog(seed, directory));
   }
 
   @Test

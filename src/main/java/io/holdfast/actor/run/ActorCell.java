@@ -36,7 +36,7 @@ public final class ActorCell {
   Map<String, ReminderCall.Retry> retries = Map.of();
   /** Whether the file was ever given it. */
   boolean onDisk;
-  /** Its bytes in the file, from its arrival until it is idle again; else null. */
+  /** Its fingerprint in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
   private OutboxOwner sender; // null until it is needed
   private volatile Summary summary;

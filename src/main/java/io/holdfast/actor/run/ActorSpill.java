@@ -71,7 +71,7 @@ final class ActorSpill {
     }
     byte[] read = cell.asRead;
     cell.asRead = null;
-    if (read != null && Arrays.equals(read, new IdleActor(cell.idle, cell.summary()).encode())) {
+    if (read != null && Arrays.equals(read, new IdleActor(cell.idle, cell.summary()).fingerprint())) {
       shard.leave(cell);
     } else {
       long bytes = IdleActor.weigh(cell.idle);
@@ -255,7 +255,7 @@ final class ActorSpill {
 
   private ActorCell enter(List<IdleActor> found) {
     IdleActor actor = found.get(0);
-    byte[] read = actor.encode();
+    byte[] read = actor.fingerprint();
     ActorCell cell = table.add(actor.state(), actor.summary(), true);
     cell.asRead = read;
     cell.counts.onDisk.addAndGet(-found.size());

@@ -7,10 +7,21 @@ import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An actor as an {@link ActorFile} has it. No other process reads these bytes, so their form may change freely. */
@@ -20,6 +31,11 @@ public record IdleActor(Captured state, Summary summary) {
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
   private static final int SUMMARY_BYTES = 6 * Long.BYTES;
+  /**
+   * More facts are compressed. Those of a full outbox are nearly alike and take megabytes, and MVStore needs several
+   * times the size of a value to write it.
+   */
+  private static final int MOST_PLAIN_FACTS = 256;
 
   /**
    * What a start has to know of an actor that stays on disk.
@@ -53,18 +69,26 @@ public record IdleActor(Captured state, Summary summary) {
     return result == null ? 0 : ValueJson.toBytes(result).length;
   }
 
+  /** Is equal for two versions of one actor if nothing has changed in between. */
+  public byte[] fingerprint() {
+    // Each change of the facts raises their number.
+    return new IdleActor(new Captured(state.made(), state.factNumber(), state.sessions(), state.latest(),
+        state.answers(), new Object[0], null), summary).encode();
+  }
+
   public byte[] encode() {
     byte[] kept = RecordCodec.encode(new Kept(state.made(), state.factNumber(), state.sessions(), state.latest(),
         state.answers()));
     int length = SUMMARY_BYTES + Long.BYTES + 2 * Integer.BYTES + kept.length;
-    for (Object fact : state.facts()) {
+    Object[] parts = state.facts().length > MOST_PLAIN_FACTS ? new Object[] {deflate(state.facts())} : state.facts();
+    for (Object fact : parts) {
       length += Integer.BYTES + ((byte[]) fact).length;
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
         .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
         .putLong(summary.entriesVersion()).putLong(summary.waiting()).putInt(kept.length).put(kept)
         .putLong(state.factNumber()).putInt(state.facts().length);
-    for (Object fact : state.facts()) {
+    for (Object fact : parts) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
     }
     return out.array();
@@ -101,8 +125,39 @@ public record IdleActor(Captured state, Summary summary) {
 
   private static Object[] facts(ByteBuffer in) {
     Object[] facts = new Object[in.getInt()];
-    Arrays.setAll(facts, place -> next(in));
+    if (facts.length > MOST_PLAIN_FACTS) {
+      inflate(next(in), facts);
+    } else {
+      Arrays.setAll(facts, place -> next(in));
+    }
     return facts;
+  }
+
+  private static byte[] deflate(Object[] facts) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Deflater fast = new Deflater(Deflater.BEST_SPEED);
+    try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes, fast)))) {
+      for (Object fact : facts) {
+        out.writeInt(((byte[]) fact).length);
+        out.write((byte[]) fact);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      fast.end();
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void inflate(byte[] bytes, Object[] facts) {
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(bytes))))) {
+      for (int i = 0; i < facts.length; i++) {
+        facts[i] = in.readNBytes(in.readInt());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static byte[] next(ByteBuffer in) {

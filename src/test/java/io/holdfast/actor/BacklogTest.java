@@ -1,0 +1,335 @@
+package io.holdfast.actor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Hoard.Input;
+import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.run.ActorRepair;
+import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.Replica;
+import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.Seeds;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
+import io.holdfast.model.CallTarget;
+import io.holdfast.model.Caller;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.PromisedCall;
+import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.MessagePage;
+import io.holdfast.overview.TaskUse;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Outboxes are far larger than the heap that the relays may take. */
+@LongTest
+class BacklogTest {
+  private static final String FILLING = "x".repeat(1_000);
+  private static final int COUNT = 120;
+
+  @TempDir
+  private Path directory;
+  private final SlowDisk disk = new SlowDisk();
+  private final List<StoredRecord> log = new ArrayList<>();
+  private final AtomicLong numbers = new AtomicLong();
+  private final ActorClasses classes = new ActorClasses();
+  private final Map<String, Function<Scripted, Future<?>>> steps = new HashMap<>();
+  private final List<String> arrived = new ArrayList<>();
+  private final List<Call> hanging = new ArrayList<>(); // the calls of 'get'
+  private RuntimeException outage = new Unavailable("the service is down");
+  private Life life;
+
+  /** The ways in which an actor hands a text to a service. */
+  private enum Way { MESSAGE, TO_ACTORS, TASK }
+
+  @BeforeEach
+  void begin() {
+    disk.heapBytes = 500_000;
+    deploy(true);
+    lead(new ReplayedActors(disk.in(directory)));
+  }
+
+  @AfterEach
+  void end() {
+    done(life.table.close(new Unavailable("the test is over")));
+  }
+
+  private void deploy(boolean withTasks) {
+    Actors actors = Actors.of(Scripted.class, () -> new Scripted(steps)).and(Hoard.HoardActor.class)
+        .withTasks(Hoard.Mail.class, this::serve);
+    classes.add(this, actors.read(), withTasks ? actors.readTasks(new ActorDeployment((Vertx) null)) : List.of());
+  }
+
+  private Future<Void> serve(String text) {
+    if (outage != null && !text.startsWith("sound")) {
+      throw outage;
+    }
+    arrived.add(text.endsWith(FILLING) ? text.replace(FILLING, "") : "cut short");
+    return Future.succeededFuture();
+  }
+
+  private void lead(ReplayedActors actors) {
+    life = new Life(log, numbers);
+    KitHost kit = life.host;
+    Stream.of("jobs", "sound").forEach(name ->
+        kit.stub(name, call -> serve(((StringValue) ((ListValue) call.args()).items().get(0)).value()).succeeded()));
+    ActorHost host = (ActorHost) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ActorHost.class},
+        (proxy, method, given) -> method.getName().equals("deliver") && ((Call) given[0]).operation().equals("get")
+            ? hanging.add((Call) given[0]) : method.invoke(kit, given));
+    life.loop.run(() -> life.table = new ActorTable(host, classes, List.of(life.loop), actors));
+  }
+
+  private void restartFromSnapshot() throws IOException {
+    ReplayedActors actors = new ReplayedActors(disk.in(directory));
+    Replica.Capture capture = life.table.capture();
+    for (Optional<Captured> next = done(capture.next()); next.isPresent(); next = done(capture.next())) {
+      Captured one = next.get();
+      actors.replay(new Kept(one.made(), one.factNumber(), one.sessions(), one.latest(), one.answers()));
+      one.encodeTo(fact -> actors.replay(new KeptFacts(one.made().incarnation(), List.of(fact))));
+    }
+    end();
+    lead(actors);
+  }
+
+  private <T> T done(Future<T> future) {
+    while (!life.unkept.isEmpty() || !disk.isIdle()) {
+      life.keep(Integer.MAX_VALUE);
+      disk.finish();
+    }
+    assertThat(future.succeeded()).as("%s", future).isTrue();
+    return future.result();
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < 4 * seconds; i++) {
+      life.loop.advance(Duration.ofMillis(250));
+      done(Future.succeededFuture());
+    }
+  }
+
+  private Value call(String actor, String operation, Object... arguments) {
+    PromisedCall call = new PromisedCall(CallTarget.of(actor), operation,
+        Arguments.of(ObjectCall.of(actor, operation, arguments).args()), Caller.anonymous());
+    life.table.call(call);
+    return done(call.answer());
+  }
+
+  private void let(Object key, Consumer<Scripted> step) {
+    steps.put("step", actor -> {
+      step.accept(actor);
+      return Future.succeededFuture();
+    });
+    call("script/" + key, "run", "step");
+  }
+
+  private void send(Way way, Object sender, String id, int attempts) {
+    String text = id + FILLING;
+    steps.put(text, target -> serve(text).compose(served -> target.note(id)));
+    let(sender, actor -> {
+      switch (way) {
+        case MESSAGE -> actor.send(ObjectCall.of(id.equals("sound") ? id : "jobs", "put", text));
+        case TO_ACTORS -> actor.send(Script.class, "to" + id, Steps.step(text));
+        default -> actor.task(Hoard.Mail.class, mail -> mail.post(text)).attempts(attempts).named(id)
+            .pauses(Duration.ofSeconds(40), Duration.ofSeconds(40));
+      }
+    });
+  }
+
+  private List<String> sendAll(Way way, int senders, int attempts) {
+    IntStream.range(0, COUNT).forEach(id -> send(way, id % senders, "" + id, attempts));
+    pass(7);
+    return IntStream.range(0, COUNT).mapToObj(String::valueOf).toList();
+  }
+
+  private ActorUse use() {
+    return life.table.use().stream().filter(use -> use.type().equals("script")).findAny().orElseThrow();
+  }
+
+  private long waiting() {
+    return use().waiting() + use().tasks().stream().mapToLong(TaskUse::open).sum();
+  }
+
+  private List<FailedMessage> listed() {
+    List<FailedMessage> all = new ArrayList<>();
+    for (Optional<String> after = Optional.of(""); after.isPresent();) {
+      MessagePage page = done(new ActorRepair(life.table).list("script/", after.get(), 50));
+      all.addAll(page.messages());
+      after = page.next();
+    }
+    assertThat(all).allMatch(one -> Weight.inHeap(one.call().args()) > FILLING.length());
+    return all;
+  }
+
+  static Stream<Object[]> shapes() {
+    return Stream.of(Way.values()).flatMap(way -> Stream.of(1, COUNT).map(senders -> new Object[] {way, senders}));
+  }
+
+  @ParameterizedTest
+  @MethodSource("shapes")
+  void whatWaitsIsCountedAndListedHoldsUpNothingElseAndArrivesOnce(Way way, int senders) throws IOException {
+    List<String> ids = sendAll(way, senders, 10);
+    assertThat(use().onDisk()).isGreaterThanOrEqualTo(senders * 3 / 4);
+    assertThat(waiting()).isEqualTo(COUNT);
+    restartFromSnapshot();
+    assertThat(waiting()).isEqualTo(COUNT);
+    pass(2);
+    assertThat(listed()).hasSize(COUNT);
+
+    send(way, 0, "sound", 1);
+    pass(way == Way.TO_ACTORS && senders == 1 ? 30 : 0); // it may have to take turns with the actors that are down
+    assertThat(arrived).containsExactly("sound");
+    arrived.clear();
+    outage = null;
+    pass(45);
+
+    assertThat(arrived).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(waiting()).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shapes")
+  void whatHasFailedIsListedAndRetried(Way way, int senders) throws IOException {
+    outage = new IllegalStateException("no");
+    List<String> ids = sendAll(way, senders, 1);
+    restartFromSnapshot();
+    assertThat(listed()).hasSize(COUNT).allMatch(one -> !one.waits() && one.error().contains("no"));
+
+    outage = null;
+    IntStream.range(0, senders).forEach(key ->
+        assertThat(done(new ActorRepair(life.table).retry("script/" + key, ""))).isEqualTo(COUNT / senders));
+
+    assertThat(arrived).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(listed()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void whatIsDiscardedOrDroppedNeverArrivesAndLeavesNothingInTheFile(Way way) {
+    sendAll(way, 2, 10);
+    assertThat(storedMessages()).isEqualTo(COUNT);
+
+    assertThat(done(new ActorRepair(life.table).discard("script/0", "", true))).isEqualTo(COUNT / 2);
+    call("script/1", "drop");
+    outage = null;
+    pass(45);
+
+    assertThat(arrived).isEmpty();
+    assertThat(waiting()).isZero();
+    assertThat(storedMessages()).isZero();
+  }
+
+  private int storedMessages() {
+    return life.table.file.read(open -> open.entries.size());
+  }
+
+  @Test
+  void aDeferredTaskKeepsItsPauseUnlessItIsRetriedAndCanBeCancelled() throws IOException {
+    sendAll(Way.TASK, 3, 10);
+    restartFromSnapshot();
+    outage = null;
+    pass(20);
+    assertThat(use().tasks().get(0).retrying()).isEqualTo(COUNT);
+    assertThat(use().tasks().get(0).lastError().orElseThrow().text()).contains("the service is down");
+
+    let(0, actor -> actor.cancelTask("99"));
+    done(new ActorRepair(life.table).retry("script/0", ""));
+
+    assertThat(arrived).hasSize(COUNT / 3 - 1).doesNotContain("99");
+  }
+
+  @Test
+  void tasksWithoutCodeWaitOnDiskForIt() {
+    deploy(false);
+    outage = null;
+    List<String> ids = sendAll(Way.TASK, COUNT, 1);
+    assertThat(use().onDisk()).isEqualTo(COUNT);
+    assertThat(listed()).hasSize(COUNT).allMatch(one -> one.error().contains("has no code"));
+
+    deploy(true);
+    pass(1);
+
+    assertThat(arrived).containsExactlyInAnyOrderElementsOf(ids);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 100_000, 500_000})
+  void callsOfSeveralOperationsKeepTheirOrderWithoutPauses(long heapBytes) throws IOException {
+    disk.heapBytes = heapBytes;
+    restartFromSnapshot();
+    Random random = Seeds.random(heapBytes);
+    IntStream.range(0, COUNT).forEach(id -> let(id % 3,
+        actor -> actor.send(ObjectCall.of("jobs", "put" + random.nextInt(3), id + FILLING))));
+    outage = null;
+    pass(3);
+
+    assertThat(arrived).hasSize(COUNT).doesNotHaveDuplicates();
+    IntStream.range(0, 3).forEach(key ->
+        assertThat(arrived.stream().map(Integer::valueOf).filter(id -> id % 3 == key).toList()).isSorted());
+  }
+
+  @Test
+  void callsThatWaitAtAQueueDoNotKeepOutThePutThatTheyWaitFor() {
+    IntStream.range(0, COUNT).forEach(key -> let(key, actor -> {
+      actor.send(ObjectCall.of("jobs", "get"));
+      actor.send(ObjectCall.of("jobs", "put", "later" + FILLING));
+    }));
+    assertThat(hanging).hasSizeBetween(1, COUNT / 4);
+
+    let("producer", actor -> actor.send(ObjectCall.of("jobs", "put", "sound" + FILLING)));
+
+    assertThat(arrived).containsExactly("sound");
+  }
+
+  /** {@code RestartHeapIT} runs each input with a small heap. A new fact needs an input that piles it up. */
+  @Test
+  void theInputsForRestartsMakeEveryFact() {
+    Stream.of(Input.values()).forEach(input -> call("hoard/" + input, "pile", input, 1, 10));
+    call("hoard/STATE", "pile", Input.MESSAGE, 1, 10);
+    Set<Class<?>> made = new HashSet<>(List.of(ActorFact.ReminderEnded.class, ActorFact.FailureEnded.class,
+        ActorFact.Deleted.class, ActorFact.Traced.class)); // three only remove, and a trace is small beside its message
+    log.stream().filter(StoredRecord.Turn.class::isInstance).map(StoredRecord.Turn.class::cast)
+        .forEach(turn -> turn.facts().forEach(fact -> made.add(FactObject.STORED.facts().decode(fact).getClass())));
+
+    assertThat(made).contains(ActorFact.class.getPermittedSubclasses());
+  }
+}
