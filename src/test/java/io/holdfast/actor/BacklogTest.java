@@ -6,8 +6,10 @@ import io.holdfast.actor.Hoard.Input;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.run.StoredCallSearch;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.ReplayedActors;
@@ -29,6 +31,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.TaskUse;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -37,6 +40,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,6 +262,39 @@ class BacklogTest {
     assertThat(storedMessages()).isZero();
   }
 
+  @Test
+  void aSearchOfStoredCallsShowsTheArgumentsOnDisk() {
+    sendAll(Way.TASK, 1, 10);
+
+    assertThat(done(StoredCallSearch.page(life.table, new StoredCallSearch.CallQuery(Set.of("script"), "", 1_000)))
+        .calls()).hasSize(COUNT).allMatch(one -> Weight.inHeap(one.call().args()) > FILLING.length());
+  }
+
+  @Test
+  void aRebuiltFileHasTheMessagesOfActorsInTheHeapAndOnDisk() throws IOException {
+    List<String> ids = sendAll(Way.MESSAGE, 2, 1);
+    call("script/0", "notes");
+    try (Stream<Path> files = Files.list(directory)) {
+      Path file = files.findAny().orElseThrow();
+      Files.write(file, new byte[(int) Files.size(file)]);
+    }
+    life.table.file.verify(bytes -> { });
+    assertThat(life.table.file.isLost()).isTrue();
+
+    ActorFileRepair.rebuild(life.table, log::forEach);
+    outage = null;
+    pass(3);
+
+    assertThat(arrived).containsExactlyInAnyOrderElementsOf(ids);
+  }
+
+  @Test
+  void aNewWatcherNeverSeesAStub() {
+    sendAll(Way.MESSAGE, 1, 1);
+
+    assertThat(((DictValue) ((DictValue) call("script/0", "changes")).get("gap")).get("state")).isEqualTo(Value.none());
+  }
+
   private int storedMessages() {
     return life.table.file.read(open -> open.entries.size());
   }
@@ -324,7 +361,7 @@ class BacklogTest {
   @Test
   void theInputsForRestartsMakeEveryFact() {
     Stream.of(Input.values()).forEach(input -> call("hoard/" + input, "pile", input, 1, 10));
-    call("hoard/STATE", "pile", Input.MESSAGE, 1, 10);
+    call("hoard/STATE", "pile", Input.MESSAGE, 1, 10); // a state that outlasts other facts holds its number
     Set<Class<?>> made = new HashSet<>(List.of(ActorFact.ReminderEnded.class, ActorFact.FailureEnded.class,
         ActorFact.Deleted.class, ActorFact.Traced.class)); // three only remove, and a trace is small beside its message
     log.stream().filter(StoredRecord.Turn.class::isInstance).map(StoredRecord.Turn.class::cast)

@@ -198,19 +198,20 @@ class RestartHeapIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"15, 9000, 1000"})
-  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes) throws Exception {
+  @CsvSource({"3000, 1, 50000, 128", "15, 9000, 1000, 256"})
+  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, int megabytes) throws Exception {
     HostProcess host = withActors();
-    SharedObjects first = start(host, SMALL);
+    String heap = SMALL + " -Xmx" + megabytes + "m";
+    SharedObjects first = start(host, heap);
     for (int part = 0; part < each; part += 3_000) {
       pile(first, Input.TASK, actors, Math.min(each, 3_000), bytes);
     }
 
-    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), actors, each);
+    assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), actors, each);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3_600})
+  @ValueSource(ints = {12, 3_600})
   void changesWaitForAFullQueueAndArriveInOrder(int baskets) throws Exception {
     HostProcess host = withActors();
     SharedObjects first = start(host, SMALL);

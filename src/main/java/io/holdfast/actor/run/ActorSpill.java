@@ -35,6 +35,7 @@ final class ActorSpill {
   private static final int LONGEST_BATCH = 32_768;
   private static final int MOST_WAITING_CALLS = 65_536;
   private static final int REMOVAL_BYTES = 200;
+  private static final int SENDER_WEIGHT = 3;
   private static final long RETRY_MS = 1_000;
   private static final int LONGEST_READ = 256;
   private static final int READ_BYTES = 1 << 20;
@@ -74,7 +75,8 @@ final class ActorSpill {
     if (read != null && Arrays.equals(read, new IdleActor(cell.idle, cell.summary()).fingerprint())) {
       shard.leave(cell);
     } else {
-      long bytes = IdleActor.weigh(cell.idle);
+      // While there is a backlog, the relays need their part of the heap, too.
+      long bytes = IdleActor.weigh(cell.idle) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1);
       resting.put(cell, bytes);
       restingBytes += bytes;
       writeIfDue();
@@ -263,7 +265,7 @@ final class ActorSpill {
       file.remove(earlier.name(), earlier.incarnation());
       EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
       MessageBodies.forget(earlier.summary(), earlier.incarnation(), file.entries());
-      table.outboxes.forget(cell.sender(), StoredActor.dataOf(earlier.state()).outbox());
+      table.outboxes.forget(cell.sender(), StoredActor.withoutState(earlier.state()).outbox());
       table.totals.add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }
     return cell;

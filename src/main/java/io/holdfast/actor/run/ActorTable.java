@@ -511,11 +511,10 @@ public final class ActorTable {
 
   /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
   public Replica.Capture capture() {
-    List<ActorCell> inHeap = List.copyOf(cells.values());
-    Iterator<ActorCell> all = inHeap.iterator();
+    Deque<ActorCell> all = new ArrayDeque<>(cells.values());
     boolean hasFile = file.isUsed(); // afterwards: one that leaves the heap is on disk before
     Supplier<List<IdleActor>> pages = file.pages(!hasFile ? Set.of()
-        : inHeap.stream().map(cell -> cell.incarnation).collect(Collectors.toSet()));
+        : all.stream().map(cell -> cell.incarnation).collect(Collectors.toSet()));
     Deque<IdleActor> page = new ArrayDeque<>();
     Supplier<Future<Optional<Captured>>> onDisk = () -> (!page.isEmpty() || !hasFile ? Future.succeededFuture()
         : file.inBackground(() -> page.addAll(pages.get())))
@@ -531,7 +530,7 @@ public final class ActorTable {
 
   /** The same for a checkpoint, without sessions. */
   public Replica.InHeap inHeap() {
-    Iterator<ActorCell> all = List.copyOf(cells.values()).iterator();
+    Deque<ActorCell> all = new ArrayDeque<>(cells.values());
     return new Replica.InHeap(List.of(), () -> next(all).map(actor -> {
       requireOpen();
       return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
@@ -541,9 +540,10 @@ public final class ActorTable {
     });
   }
 
-  private Future<Optional<Captured>> next(Iterator<ActorCell> all) {
-    while (all.hasNext()) {
-      ActorCell cell = all.next();
+  /** Takes the cells out, so that a long snapshot does not keep those in the heap that have gone to disk. */
+  private Future<Optional<Captured>> next(Deque<ActorCell> all) {
+    while (!all.isEmpty()) {
+      ActorCell cell = all.remove();
       Captured idle = cell.idle; // what changes from now on is in the log behind the snapshot
       if (idle != null) {
         return Future.succeededFuture(Optional.of(idle));

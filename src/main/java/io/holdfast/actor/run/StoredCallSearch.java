@@ -9,6 +9,7 @@ import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.Continuation;
 import io.holdfast.actor.store.IdleActor;
+import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -205,8 +206,12 @@ public final class StoredCallSearch {
   }
 
   private List<StoredCall> wantedOf(Candidate one) {
-    ObjectCall call = one.fact instanceof ReminderSet set ? new ObjectCall(one.actor, set.op(), set.args())
-        : one.fact instanceof MessageFailed failed ? failed.call() : ((MessageSent) one.fact).call();
+    ActorFact whole = MessageBodies.readNow(table.file.entries(), one.incarnation, one.fact);
+    if (whole == null) {
+      return List.of();
+    }
+    ObjectCall call = whole instanceof ReminderSet set ? new ObjectCall(one.actor, set.op(), set.args())
+        : whole instanceof MessageFailed failed ? failed.call() : ((MessageSent) whole).call();
     OutcomeExpected expected = one.expected;
     boolean isOwn = query.types.contains(ActorNames.type(one.actor));
     boolean isTask = expected != null && expected.task().isPresent();

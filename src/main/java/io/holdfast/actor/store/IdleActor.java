@@ -30,7 +30,7 @@ public record IdleActor(Captured state, Summary summary) {
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
-  private static final int SUMMARY_BYTES = 6 * Long.BYTES;
+  private static final int SUMMARY_BYTES = 7 * Long.BYTES;
   /**
    * More facts are compressed. Those of a full outbox are nearly alike and take megabytes, and MVStore needs several
    * times the size of a value to write it.
@@ -105,7 +105,8 @@ public record IdleActor(Captured state, Summary summary) {
   }
 
   static Summary summary(ByteBuffer in) {
-    return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(),
+        in.getLong());
   }
 
   static Head decodeHead(byte[] bytes, long incarnation) {

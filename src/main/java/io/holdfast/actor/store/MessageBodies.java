@@ -160,6 +160,15 @@ public final class MessageBodies {
     });
   }
 
+  /** Blocks. Returns the whole fact, or null if its message has ended. */
+  public static ActorFact readNow(EntryStore store, long incarnation, ActorFact fact) {
+    if (!isStub(fact)) {
+      return fact;
+    }
+    byte[] whole = store.findNow(new Space(incarnation, SPACE), keyOf(fact));
+    return whole == null ? null : (ActorFact) FactObject.STORED.facts().decode(whole);
+  }
+
   /**
    * Returns the packed actor without stubs, for a snapshot or an export. A message may end before it is read. It is
    * then written without arguments, which does no harm, because the log behind the snapshot has its end.

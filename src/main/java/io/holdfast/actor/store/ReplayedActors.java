@@ -101,7 +101,7 @@ public final class ReplayedActors {
       totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
       type.onDisk.incrementAndGet();
       if (actor.summary().waiting() > 0) {
-        backlog.add(actor.name(), actor.incarnation(), StoredActor.dataOf(actor.facts().get()));
+        backlog.add(actor.name(), actor.incarnation(), StoredActor.withoutState(actor.facts().get()));
       }
       size++;
       highestNumber = Math.max(highestNumber, StateNumbers.bound(actor.incarnation(), actor.factNumber()));

@@ -29,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class StoredActor {
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost(Optional.empty());
   /** A broken actor is listed, too. */
-  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0, 0);
+  private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0, 0, 0);
 
   /** Whether the file was ever given it. */
   public boolean onDisk;
@@ -87,18 +87,8 @@ public final class StoredActor {
   /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
   public void withOutbox(Consumer<ActorData> taker) {
     if (summary.waiting() > 0) {
-      taker.accept(dataOf(packed));
+      taker.accept(withoutState(packed));
     }
-  }
-
-  public static ActorData dataOf(Captured packed) {
-    ActorData data = new ActorData();
-    for (Object fact : packed.facts()) {
-      if (FactObject.STORED.facts().decode((byte[]) fact) instanceof ActorFact own) {
-        data.apply(own);
-      }
-    }
-    return data;
   }
 
   /** Estimates the heap of its data while it has a runtime, and is 0 otherwise. */

@@ -67,7 +67,7 @@ class ActorFileSizeTest {
 
   private static IdleActor actor(long incarnation, byte[] state) {
     return new IdleActor(new Captured(StoredActor.made("sum/" + incarnation, incarnation), 1, List.of(), List.of(),
-        List.of(), new Object[] {state}, null), new Summary(state.length, 1, ActorData.NEVER, 0, 0, 0));
+        List.of(), new Object[] {state}, null), new Summary(state.length, 1, ActorData.NEVER, 0, 0, 0, 0));
   }
 
   /** Returns the largest size of the file. */
