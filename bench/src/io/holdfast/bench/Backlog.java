@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -208,10 +209,15 @@ public final class Backlog {
   }
 
   private void awaitOutboxes(long most) throws Exception {
-    while (await(client.host().overview()).actors().stream()
-        .mapToLong(use -> use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum()).sum() > most) {
-      Thread.sleep(250);
-    }
+    CompletableFuture<Void> reached = new CompletableFuture<>();
+    long poll = vertx.setPeriodic(250, id -> client.host().overview().onSuccess(now -> {
+      if (now.actors().stream().mapToLong(use -> use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum())
+          .sum() <= most) {
+        reached.complete(null);
+      }
+    }));
+    reached.get(30, TimeUnit.MINUTES);
+    vertx.cancelTimer(poll);
   }
 
   // ---------------------------------------------------------------- hosts

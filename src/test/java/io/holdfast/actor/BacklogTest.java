@@ -292,7 +292,7 @@ class BacklogTest {
   void aNewWatcherNeverSeesAStub() {
     sendAll(Way.MESSAGE, 1, 1);
 
-    assertThat(((DictValue) ((DictValue) call("script/0", "changes")).get("gap")).get("state")).isEqualTo(Value.none());
+    assertThat(((DictValue) ((DictValue) call("script/0", "facts")).get("gap")).get("state")).isEqualTo(Value.none());
   }
 
   private int storedMessages() {
@@ -362,8 +362,9 @@ class BacklogTest {
   void theInputsForRestartsMakeEveryFact() {
     Stream.of(Input.values()).forEach(input -> call("hoard/" + input, "pile", input, 1, 10));
     call("hoard/STATE", "pile", Input.MESSAGE, 1, 10); // a state that outlasts other facts holds its number
+    // The first three only remove data. The others are a few bytes beside a message or a count of entries.
     Set<Class<?>> made = new HashSet<>(List.of(ActorFact.ReminderEnded.class, ActorFact.FailureEnded.class,
-        ActorFact.Deleted.class, ActorFact.Traced.class)); // three only remove, and a trace is small beside its message
+        ActorFact.Deleted.class, ActorFact.Traced.class, ActorFact.EntriesMixed.class));
     log.stream().filter(StoredRecord.Turn.class::isInstance).map(StoredRecord.Turn.class::cast)
         .forEach(turn -> turn.facts().forEach(fact -> made.add(FactObject.STORED.facts().decode(fact).getClass())));
 

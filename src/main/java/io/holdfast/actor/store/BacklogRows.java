@@ -144,7 +144,8 @@ public final class BacklogRows {
     cells[at + NUMBER] = row.number;
     cells[at + SENDER] = row.sender;
     cells[at + DUE] = row.dueMs;
-    cells[at + AGE_AND_SIZE] = row.sinceMs << SIZE_BITS | Math.min(row.bytes, LARGEST);
+    long size = Math.min(row.bytes, LARGEST);
+    cells[at + AGE_AND_SIZE] = row.sinceMs << SIZE_BITS | size;
   }
 
   private void keep(long[] cells) {
