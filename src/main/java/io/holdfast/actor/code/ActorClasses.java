@@ -34,7 +34,8 @@ public final class ActorClasses implements Shareable {
 
   private final Map<Object, List<ActorClass>> deployments = new LinkedHashMap<>(); // guarded by this
   private final Map<Object, List<TaskCode>> deployedTasks = new LinkedHashMap<>(); // guarded by this
-  private Map<Map.Entry<Value, Value>, ActorClass> ofWorkers = Map.of(); // guarded by this
+  private Map<Value, ActorClass> ofWorkers = Map.of(); // by type; guarded by this
+  private DictValue offers = DictValue.of(); // of which those were made; guarded by this
   private List<TaskCode> offeredTasks = List.of(); // of those classes; guarded by this
   private volatile Map<String, ActorClass> byType = Map.of();
   private volatile Map<String, TaskCode> tasks = Map.of(); // by name
@@ -75,22 +76,34 @@ public final class ActorClasses implements Shareable {
    */
   public synchronized void offered(DictValue types, int most, BiFunction<Value, Value, ActorClass> reader,
       BiConsumer<Value, String> ignored) {
-    Map<Map.Entry<Value, Value>, ActorClass> now = new HashMap<>();
-    types.entries().entrySet().stream().limit(most).map(Map.Entry::copyOf).forEach(each -> {
-      try { // another instance would have all its actors loaded anew
-        now.put(each, ofWorkers.containsKey(each) ? ofWorkers.get(each) : reader.apply(each.getKey(), each.getValue()));
+    Map<Value, ActorClass> now = new HashMap<>();
+    types.entries().entrySet().stream().limit(most).forEach(each -> {
+      try {
+        now.put(each.getKey(), classOf(each.getKey(), each.getValue(), reader));
       } catch (RuntimeException e) {
         ignored.accept(each.getKey(), e.getMessage());
       }
     });
     ofWorkers = now;
+    offers = types;
     changed();
+  }
+
+  /** Keeps the class of an offer that has not changed: another instance would have all its actors loaded anew. */
+  private ActorClass classOf(Value type, Value offer, BiFunction<Value, Value, ActorClass> reader) {
+    ActorClass known = ofWorkers.get(type);
+    Value before = known == null ? null : offers.entries().get(type);
+    if (offer == before) {
+      return known;
+    }
+    ActorClass made = reader.apply(type, offer);
+    // Equal dicts may differ in their order, which counts for parameters.
+    return offer.equals(before) && made.schema().equals(known.schema()) ? known : made;
   }
 
   /** How many types of workers there would be with these. */
   public synchronized long countWith(DictValue types) {
-    return Stream.concat(ofWorkers.keySet().stream().map(Map.Entry::getKey), types.entries().keySet().stream())
-        .distinct().count();
+    return Stream.concat(ofWorkers.keySet().stream(), types.entries().keySet().stream()).distinct().count();
   }
 
   /** Whether callers cannot use this operation of a type. */

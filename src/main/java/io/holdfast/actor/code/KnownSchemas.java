@@ -23,7 +23,7 @@ public final class KnownSchemas {
 
   /** A schema that is known keeps its place, so a rollback does not make an added field look like a removed one. */
   public void note(String name, ClassSchema schema) {
-    if (!ClassSchema.isTooLarge(schema.toValue()) && add(name, schema)) {
+    if ((of(name).contains(schema) || !ClassSchema.isTooLarge(schema.toValue())) && add(name, schema)) {
       listener.run();
     }
   }
