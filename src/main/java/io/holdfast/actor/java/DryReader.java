@@ -80,7 +80,7 @@ public final class DryReader {
   }
 
   private void read(TypeModel model, String name, Value args, Strictness strictness) {
-    OperationModel operation = model.operation(name);
+    OperationModel operation = model.among(() -> known.of(model.name())).operation(name);
     operation.checkAllBut(UNKNOWN,
         operation.versions().arguments(Arguments.of(args), true, strictness, known.of(model.name())));
   }

@@ -125,7 +125,8 @@ public final class Preflight {
     ActorSchemas known = schemasOf(type.name());
     List<Value> all = new ArrayList<>(known == null ? List.of() : known.remembered());
     Optional<Value> running = known == null ? Optional.empty() : known.running();
-    running.ifPresent(all::add);
+    running.filter(each -> !ClassSchema.parse(each).operations().isEmpty() || !type.hasActors()) // else an outline
+        .ifPresent(all::add);
     // While no worker runs, its callers most likely have the latest class. Tasks may share their name with a type.
     Optional<ClassSchema> old = all.stream().map(ClassSchema::parse)
         .filter(each -> each.operations().isEmpty() != type.hasActors()).reduce((earlier, later) -> later);
