@@ -5,7 +5,6 @@ import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.Strict;
 import io.holdfast.model.StateVersion;
-import io.holdfast.overview.Overview.Event;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,6 +1,5 @@
 package tickets;
 
-import io.holdfast.actor.Buyer.Receipt;
 import io.holdfast.actor.DoNotRetry;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -5,7 +5,6 @@ import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.overview.Overview.Event;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
