@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -54,12 +55,26 @@ public final class CallVersions {
     if (needsNoReading(given, written)) {
       return given;
     }
+    SchemaReader reader = new SchemaReader(hasWaited ? ReadFor.WAITING_CALL : ReadFor.CALL, strictness,
+        SchemaReader.among(known, this::parametersIn));
+    if (written != null && !strictness.isStrict() && isOfAnotherInterface(written, reader, known)) {
+      strictness.warn("The arguments of a message to " + operation.name() + " were matched by position, because no "
+          + "version of the class has had their names. Give the parameters the same names in the sender's interface");
+      written = null;
+    }
     try {
-      return new SchemaReader(hasWaited ? ReadFor.WAITING_CALL : ReadFor.CALL, strictness,
-          SchemaReader.among(known, this::parametersIn)).read(given, written, parameters);
+      return reader.read(given, written, parameters);
     } catch (IllegalArgumentException unfit) {
       throw new BadArguments(operation.name() + " cannot read its arguments: " + unfit.getMessage());
     }
+  }
+
+  /** A sender may have its own copy of an actor's interface, whose names meant nothing in version 0.4. */
+  private boolean isOfAnotherInterface(List<Value> written, SchemaReader reader, List<ClassSchema> known) {
+    return written.size() <= names.size()
+        && !IntStream.range(0, written.size()).allMatch(i -> written.get(i).equals(parameters.positional.get(i).name()))
+        && known.stream().anyMatch(each -> each.operations().containsKey(operation.name()))
+        && !reader.versions().haveOrder(written);
   }
 
   private boolean needsNoReading(Arguments given, List<Value> written) {

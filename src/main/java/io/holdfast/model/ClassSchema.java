@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
@@ -88,6 +89,11 @@ public final class ClassSchema {
 
   public Map<String, Schema> entries() {
     return entries;
+  }
+
+  /** Whether it is known that these entries have no upgrade. */
+  boolean readsAsStored(String name) {
+    return document.get("entries_as_stored") instanceof ListValue names && names.items().contains(Value.of(name));
   }
 
   public Map<String, CallSchema> operations() {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.SetValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.buffer.Buffer;
@@ -91,9 +90,9 @@ public final class JavaSchemas {
     return DictValue.of("anyOf", Value.list(schema, DictValue.of("type", "null")));
   }
 
-  /** Null and an empty list add nothing. */
+  /** Null, false and an empty list add nothing. */
   private static DictValue with(DictValue schema, String keyword, Object value) {
-    if (value == null || List.of().equals(value)) {
+    if (value == null || Boolean.FALSE.equals(value) || List.of().equals(value)) {
       return schema;
     }
     Map<Value, Value> all = new LinkedHashMap<>(schema.entries());
@@ -115,13 +114,14 @@ public final class JavaSchemas {
     return Schema.parse(document(parameters(operation)));
   }
 
-  /** Describes a class of actors, with the classes of the values of its entries. */
-  public ClassSchema ofActor(TypeModel type, StateModel state, Map<String, Class<?>> entries) {
+  /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
+  public ClassSchema ofActor(TypeModel type, StateModel state, Map<String, Class<?>> entries, List<String> asStored) {
     Map<Value, Value> described = new LinkedHashMap<>();
     DictValue head = DictValue.of("version", state.version(), "strict", state.strictness().isStrict(),
         "state", describeState(state.record()), "operations", calls(type));
     new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
-    return ClassSchema.parse(document(with(head, "entries", new DictValue(described))));
+    return ClassSchema.parse(document(with(with(head, "entries", new DictValue(described)), "entries_as_stored",
+        asStored)));
   }
 
   public ClassSchema ofTasks(TypeModel type) {
@@ -190,7 +190,7 @@ public final class JavaSchemas {
           "additionalProperties", describe(type.getContentType()));
     }
     return !type.isContainerType() ? ANY : with(DictValue.of("type", "array", "items", describe(type.getContentType())),
-        "uniqueItems", type.isTypeOrSubTypeOf(Set.class) ? true : null);
+        "uniqueItems", type.isTypeOrSubTypeOf(Set.class));
   }
 
   private DictValue reference(JavaType type, boolean hasTag) {
@@ -270,15 +270,16 @@ public final class JavaSchemas {
       if (field.formerly() != null && fields.isOfJackson()) {
         Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);
       }
-      properties.put(field.name(), with(with(with(describe(field.type()), "default", absent), "x-formerly", former),
-          "x-omitted", field.mayBeOmitted() ? true : null));
+      DictValue property = with(with(describe(field.type()), "default", absent), "x-formerly", former);
+      properties.put(field.name(),
+          with(with(property, "x-omitted", field.mayBeOmitted()), "x-other-names", field.otherNames()));
       if (absent == null && !field.mayBeOmitted() && !fields.isBean()) {
         required.add(field.name());
       }
     }
     DictValue schema = DictValue.of("type", "object", "properties", new DictValue(properties));
-    return with(with(with(schema, "required", required), "x-other-names", fields.otherNames()),
-        "x-bean", fields.isBean() ? true : null);
+    schema = with(with(schema, "required", required), "x-other-names", fields.otherNames());
+    return with(with(schema, "x-bean", fields.isBean()), "x-open", fields.isOpen());
   }
 
   // ---------------------------------------------------------------- marks
@@ -323,8 +324,8 @@ public final class JavaSchemas {
     if (field.mayBeOmitted() || ScalarConversions.of(type.getRawClass()) != null && type.isContainerType()) {
       return null;
     } else if (type.isContainerType()) {
-      return type.isMapLikeType() ? DictValue.of()
-          : type.isTypeOrSubTypeOf(Set.class) ? new SetValue(Set.of(), false) : Value.list();
+      return type.isMapLikeType() ? ImpliedDefaults.MAP
+          : type.isTypeOrSubTypeOf(Set.class) ? ImpliedDefaults.SET : ImpliedDefaults.LIST;
     }
     return Conversions.TAKE_NONE.contains(type.getRawClass()) ? Value.none() : null;
   }

@@ -37,6 +37,15 @@ record OtherVersions(List<Schema> schemas) {
     return properties(name).findAny().isPresent();
   }
 
+  /** Two fields that one version has side by side are no rename of each other. */
+  boolean haveBoth(Value one, Value other) {
+    return schemas.stream().anyMatch(each -> each.properties().keySet().containsAll(List.of(one, other)));
+  }
+
+  boolean haveOrder(List<Value> names) {
+    return beginnings(names.size(), size -> size >= names.size()).contains(names);
+  }
+
   /** Whether the field came later than the earliest version. Otherwise the reader may have removed it on purpose. */
   boolean haveAdded(Value name) {
     return have(name) && !schemas.get(0).properties().containsKey(name);

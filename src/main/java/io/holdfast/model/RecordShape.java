@@ -132,9 +132,14 @@ public final class RecordShape implements Conversion {
     Object[] arguments = new Object[names.length];
     if (value instanceof DictValue given) {
       DictValue dict = state == null ? given : TypedReads.inChange(given, state);
+      boolean lacksCollection = false;
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
         arguments[i] = part(i, part == null ? Value.none() : part);
+        lacksCollection |= ImpliedDefaults.isOne(part);
+      }
+      if (lacksCollection) {
+        leaveToConstructor(dict, arguments);
       }
     } else if (value instanceof TupleValue tuple && tuple.items().size() == names.length) {
       for (int i = 0; i < names.length; i++) {
@@ -144,6 +149,21 @@ public final class RecordShape implements Conversion {
       throw Conversion.not(value);
     }
     return construct(arguments);
+  }
+
+  /** Passes null for each missing collection for which the constructor has a default. */
+  private void leaveToConstructor(DictValue dict, Object[] arguments) {
+    for (int i = 0; i < names.length; i++) {
+      if (ImpliedDefaults.isOne(dict.entries().get(names[i]))) {
+        Object empty = arguments[i];
+        arguments[i] = null;
+        try {
+          arguments[i] = part(construct(arguments), i) == null ? empty : null;
+        } catch (RuntimeException refusesNull) {
+          arguments[i] = empty;
+        }
+      }
+    }
   }
 
   /** Returns a copy of the record with other values for the components at these indexes. */

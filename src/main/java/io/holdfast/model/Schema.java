@@ -25,9 +25,18 @@ public final class Schema {
    *
    * @param absent its default; null if it has none, or one that varies
    * @param mayBeOmitted whether its own class leaves it out of some values
+   * @param otherNames empty, or its name in the plain {@link RecordForm} and then its aliases
    */
   public record Property(Value name, Schema schema, Value absent, boolean isRequired, boolean mayBeOmitted,
-      List<Value> formerly) {
+      List<Value> formerly, List<Value> otherNames) {
+    /** Whether the record has it, under any name that its class reads itself. */
+    public boolean isIn(Map<Value, Value> record) {
+      return record.containsKey(name) || otherNames.stream().anyMatch(record::containsKey);
+    }
+
+    Value plainName() {
+      return otherNames.isEmpty() ? name : otherNames.get(0);
+    }
   }
 
   String type = "";
@@ -35,6 +44,7 @@ public final class Schema {
   boolean isForeign;
   boolean isSet;
   boolean isBean;
+  boolean isOpen; // arguments may have further fields on purpose
   Map<Value, Property> properties; // null unless it is a record
   List<Property> positional = List.of(); // the properties without the tag
   Property tag; // null unless it is a record with a constant property
@@ -108,11 +118,6 @@ public final class Schema {
       return values != null ? values : items;
     }
     return constants.isEmpty() && (type.isEmpty() || type.equals("object") || type.equals("array")) ? ANY : null;
-  }
-
-  /** Whether the record has a name that its class reads itself. Then no property can be said to be missing. */
-  public boolean isInOtherForm(DictValue record) {
-    return !Collections.disjoint(record.entries().keySet(), otherNames);
   }
 
   /** Whether no {@link SchemaReader} would change this value. */

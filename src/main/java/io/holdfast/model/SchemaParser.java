@@ -60,6 +60,7 @@ final class SchemaParser {
     schema.isForeign = isSet(given, "x-foreign");
     schema.isSet = isSet(given, "uniqueItems");
     schema.isBean = isSet(given, "x-bean");
+    schema.isOpen = isSet(given, "x-open");
     schema.constant = given.get("const");
     schema.keys = orNull(given.get("propertyNames"));
     schema.values = orNull(given.get("additionalProperties"));
@@ -83,7 +84,7 @@ final class SchemaParser {
     dict(given.get("properties")).entries().forEach((name, described) -> {
       DictValue its = described instanceof BoolValue ? DictValue.of() : dict(described);
       Property property = new Property(Value.of(text(name)), parse(its), its.get("default"), required.contains(name),
-          isSet(its, "x-omitted"), list(its.get("x-formerly")));
+          isSet(its, "x-omitted"), list(its.get("x-formerly")), names(its.get("x-other-names")));
       schema.properties.put(name, property);
       if (isSet(its, "x-keyword-only")) {
         schema.keywordOnly.add(name);

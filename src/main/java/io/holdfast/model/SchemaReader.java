@@ -1,6 +1,5 @@
 package io.holdfast.model;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Schema.Property;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -9,6 +8,7 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -70,6 +70,10 @@ public final class SchemaReader {
     this.purpose = purpose;
     this.strictness = strictness;
     this.versions = versions;
+  }
+
+  OtherVersions versions() {
+    return others(null);
   }
 
   /** Selects one place from the schemas of a class, only when a reader asks for it. The place may be null. */
@@ -223,34 +227,49 @@ public final class SchemaReader {
     private final Schema schema;
     private final OtherVersions others;
     private final Trail at;
+    private final Property successor; // null unless an unknown field may have been renamed to it
 
     Fields(DictValue stored, Schema schema, Trail at) {
       this.schema = schema;
       this.at = at;
       others = others(at).of(stored);
+      // One annotated name would make the conversion take the whole record for the annotated form.
+      Function<Property, Value> nameOf = schema.positional.stream().anyMatch(each -> stored.entries()
+          .containsKey(each.plainName()) && !schema.properties.containsKey(each.plainName()))
+          ? Property::plainName : Property::name;
       stored.entries().forEach((name, value) -> {
-        Property property = schema.properties.containsKey(name) ? schema.properties.get(name) : renamed(name, stored);
+        Property own = schema.properties.get(name);
+        Property property = own != null ? own : renamed(name, stored);
         if (property != null) {
-          read.put(property.name(), field(stored, name, property, schema, at));
+          read.put(own != null ? name : nameOf.apply(property), field(stored, name, property, schema, at));
+        } else if (schema.part(name) != null) {
+          read.put(name, schema.positional.stream().filter(each -> each.otherNames().contains(name)).findFirst()
+              .map(each -> field(stored, name, each, schema, at)).orElse(value));
         } else {
           read.put(name, value);
-          if (schema.part(name) == null && !others.isDefault(name, value)) {
+          if (!others.isDefault(name, value) && (isStored() || !schema.isOpen || others.have(name))) {
             unknown.add(name);
           }
         }
       });
-      if (!schema.isInOtherForm(stored)) {
-        schema.positional.stream().filter(each -> !read.containsKey(each.name()) && !each.mayBeOmitted())
-            .forEach(missing::add);
+      List<Property> absent = schema.positional.stream().filter(each -> !each.isIn(read)).toList();
+      absent.stream().filter(each -> !each.mayBeOmitted()).forEach(missing::add);
+      successor = (isStored() ? absent : missing).stream()
+          .filter(each -> unknown.stream().anyMatch(name -> !others.haveBoth(name, each.name())))
+          .max(Comparator.comparing(Property::isRequired)).orElse(null);
+      if (purpose != ReadFor.SEARCH || successor == null) {
+        missing.stream().filter(each -> each.absent() != null)
+            .forEach(each -> read.put(nameOf.apply(each), each.absent()));
       }
-      if (purpose != ReadFor.SEARCH || unknown.isEmpty()) {
-        missing.stream().filter(each -> each.absent() != null).forEach(each -> read.put(each.name(), each.absent()));
-      }
+    }
+
+    private boolean isStored() {
+      return purpose == ReadFor.STATE || purpose == ReadFor.STORAGE;
     }
 
     private Property renamed(Value name, DictValue stored) {
       for (Property each : schema.positional) {
-        if (!stored.entries().containsKey(each.name()) && !read.containsKey(each.name())
+        if (!each.isIn(stored.entries()) && !each.isIn(read)
             && (each.formerly().contains(name) || others.formerNames(name).anyMatch(each.name()::equals))) {
           return each;
         }
@@ -263,28 +282,27 @@ public final class SchemaReader {
         return;
       }
       Property required = missing.stream().filter(Property::isRequired).findFirst().orElse(null);
-      boolean isStored = purpose == ReadFor.STATE || purpose == ReadFor.STORAGE;
       boolean isLost = !schema.isBean
-          && (isStored || !purpose.onlyLooks() && unknown.stream().anyMatch(others::haveAdded));
-      if (!unknown.isEmpty() && !missing.isEmpty()) {
+          && (isStored() || !purpose.onlyLooks() && unknown.stream().anyMatch(others::haveAdded));
+      if (successor != null) {
         decline(isLost || required != null && (purpose == ReadFor.WAITING_CALL || purpose == ReadFor.TYPED_READ),
-            hasUnknown() + ", and the value lacks " + (required != null ? required : missing.get(0)).name() + ". "
-            + IF_RENAMED + otherwise(isStored));
+            hasUnknown() + ", and the value lacks " + successor.name() + ". " + IF_RENAMED + otherwise());
       } else if (!unknown.isEmpty() && !purpose.onlyLooks() && (purpose != ReadFor.STATE || at != null)) {
-        decline(isLost, hasUnknown() + ", which would be lost. " + IF_RENAMED + otherwise(isStored));
+        decline(isLost, hasUnknown() + ", which would be lost. " + IF_RENAMED + otherwise());
       } else if (required != null && (purpose != ReadFor.CALL || strictness.isStrict())) {
         decline(false, "the value lacks the component " + required.name() + where(at) + ", which has no default. "
-            + "Make it an Optional, or mark it @Default" + otherwise(isStored));
+            + "Make it an Optional, or mark it @Default" + otherwise());
       }
     }
 
     private String hasUnknown() {
-      return "the class does not have the component " + HoldfastException.shortened(unknown.get(0).toString())
-          + where(at);
+      String name = unknown.get(0).toString(); // this goes to the log, and a caller may have data as its keys
+      return "the class does not have " + (name.matches("'[\\p{L}_][\\p{L}\\d_-]{0,60}'") ? "the component " + name
+          : "one of the components") + where(at);
     }
 
-    private String otherwise(boolean isStored) {
-      return isStored ? "; or run the class that has stored it; or raise @StateVersion, and convert it"
+    private String otherwise() {
+      return isStored() ? "; or run the class that has stored it; or raise @StateVersion, and convert it"
           : "; or run the version of the class that has written it";
     }
   }

@@ -494,7 +494,7 @@ public final class StateModel {
     } else if (keptVersion == version) {
       return sorted.toJava(value -> shape.toJava(reader.read(value, schema)), parts, Map.of(), strictness);
     }
-    Object state = UpgradeParts.apply(parts, map -> upgrade.convert(keptVersion, (Map<String, Object>) map));
+    Object state = UpgradeParts.apply(parts, reader, map -> upgrade.convert(keptVersion, (Map<String, Object>) map));
     if (state == null) {
       throw new IllegalStateException("upgrade() returned null; return the converted state");
     }

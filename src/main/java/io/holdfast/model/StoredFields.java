@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
@@ -24,27 +25,30 @@ import java.util.stream.Stream;
  *
  * @param otherNames the further names that the class reads: aliases, and those of the plain {@link RecordForm}
  * @param isBean whether it is no record. Then its constructor has the defaults
+ * @param isOpen whether a subclass may add fields, or its annotations allow unknown ones
  */
-record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJackson, boolean isBean) {
+record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJackson, boolean isBean,
+    boolean isOpen) {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 
   /** Either mark may be null. The type is {@code Object} if annotations give the field a form of its own. */
   record StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
-      boolean isParameter) {
+      boolean isParameter, List<Value> otherNames) {
   }
 
   static StoredFields of(OperationModel operation) {
     return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
-        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true)).toList(),
-        List.of(), false, false);
+        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of())).toList(),
+        List.of(), false, false, false);
   }
 
   static StoredFields plain(JavaType record) {
     return new StoredFields(Arrays.stream(record.getRawClass().getRecordComponents()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), TYPES.resolveMemberType(each.getGenericType(), record.getBindings()),
         each.getAnnotation(Default.class), each.getAnnotation(Formerly.class),
-        each.isAnnotationPresent(AbsentIfEmpty.class), false)).toList(), List.of(), false, false);
+        each.isAnnotationPresent(AbsentIfEmpty.class), false, List.of())).toList(), List.of(), false, false,
+        isOpen(record));
   }
 
   /** Returns null if annotations may write any fields. */
@@ -68,6 +72,21 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     }
   }
 
+  private static boolean isOpen(JavaType type) {
+    JsonIgnoreProperties mark = type.getRawClass().getAnnotation(JsonIgnoreProperties.class);
+    return !type.isRecordType() || mark != null && mark.ignoreUnknown();
+  }
+
+  private static boolean isLeftOut(AnnotatedMember member, BeanDescription owner) {
+    JsonInclude mark = member.hasAnnotation(JsonInclude.class) ? member.getAnnotation(JsonInclude.class)
+        : owner.getClassInfo().getAnnotation(JsonInclude.class);
+    return mark != null && switch (mark.value()) {
+      case ALWAYS -> false;
+      case NON_NULL, NON_ABSENT, NON_EMPTY -> !member.getRawType().isPrimitive();
+      default -> true;
+    };
+  }
+
   static boolean hasMarks(Class<?> type) {
     return Stream.<AnnotatedElement>of(type.isRecord() ? type.getRecordComponents() : type.getDeclaredFields())
         .anyMatch(each -> each.isAnnotationPresent(Formerly.class) || each.isAnnotationPresent(Default.class));
@@ -76,12 +95,13 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
   /** The components come first and in their order, because that is also the order in a key. */
   private static StoredFields byJackson(JavaType type, ObjectMapper mapper, Map<Value, StoredField> components) {
     BeanDescription written = mapper.getSerializationConfig().introspect(type);
-    if (AnnotatedRecord.isFreeForm(written)) {
+    if (AnnotatedRecord.isFreeForm(written) || written.getObjectIdInfo() != null) {
       return null;
     }
     Map<Value, StoredField> fields = new LinkedHashMap<>();
     components.forEach((name, each) ->
-        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true, false)));
+        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true, false, List.of())));
+    List<BeanPropertyDefinition> read = mapper.getDeserializationConfig().introspect(type).findProperties();
     Set<String> stored = ClassFields.writtenBy(mapper, type);
     for (BeanPropertyDefinition property : written.findProperties().stream().filter(each -> each.getAccessor() != null)
         .sorted(Comparator.comparing(BeanPropertyDefinition::getName)).toList()) {
@@ -89,19 +109,24 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
       Value own = Value.of(Names.snakeCase(property.getInternalName()));
       StoredField component = components.get(own);
       boolean mayBeOmitted = type.isRecordType() && component == null || !stored.contains(property.getInternalName())
-          || member.hasAnnotation(JsonInclude.class) || written.getClassInfo().hasAnnotation(JsonInclude.class);
+          || isLeftOut(member, written);
+      List<Value> names = Stream.concat(Stream.of(component == null ? Value.of(property.getName()) : own),
+          read.stream().filter(each -> each.getName().equals(property.getName()))
+              .flatMap(each -> each.findAliases().stream()).map(alias -> Value.of(alias.getSimpleName()))).toList();
       fields.put(own, new StoredField(Value.of(property.getName()),
           BeanProperties.isOurs(member) && !RecordMapper.isLeftToJackson(member) ? member.getType()
               : TypeFactory.unknownType(), component == null ? null : component.absent,
-          component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false));
+          component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false,
+          names.equals(List.of(Value.of(property.getName()))) ? List.of() : names));
     }
     Set<Value> others = new TreeSet<>(Ordering.NATURAL);
     others.addAll(components.keySet());
-    for (BeanPropertyDefinition property : mapper.getDeserializationConfig().introspect(type).findProperties()) {
+    for (BeanPropertyDefinition property : read) {
       others.add(Value.of(property.getName()));
       property.findAliases().forEach(alias -> others.add(Value.of(alias.getSimpleName())));
     }
     fields.values().forEach(each -> others.remove(each.name));
-    return new StoredFields(List.copyOf(fields.values()), List.copyOf(others), true, !type.isRecordType());
+    return new StoredFields(List.copyOf(fields.values()), List.copyOf(others), true, !type.isRecordType(),
+        isOpen(type));
   }
 }

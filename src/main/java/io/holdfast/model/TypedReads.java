@@ -36,7 +36,8 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
   }
 
   public <V> V entry(String name, long version, Value stored, Class<V> type) {
-    Value read = read(version, stored, type, each -> each.entries().get(name));
+    Value read = read(running != null && running.readsAsStored(name) ? running.version() : version, stored, type,
+        each -> each.entries().get(name));
     return EntryModel.FORM.apply(() -> JavaValues.toJava(read, type));
   }
 
@@ -56,6 +57,11 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     return new DictValue(all);
   }
 
+  private static boolean asksForOldForm(Value stored, Schema own, Schema ofClass) {
+    return stored instanceof DictValue dict
+        && own.positional.stream().anyMatch(each -> each.isIn(dict.entries()) && ofClass.part(each.name()) == null);
+  }
+
   private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Schema> place) {
     if (!hasFields(type)) {
       return stored;
@@ -67,12 +73,12 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
         : Strictness.of(Objects.requireNonNullElse(type.getDeclaringClass(), type));
     Value seen = stored;
     if (ofClass != null && version == running.version()) {
-      seen = new SchemaReader(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
-    } else if (ofClass != null && version < running.version()
-        && ofClass.properties().keySet().containsAll(own.properties().keySet())) { // else it asks for the old form
+      seen = ofClass.properties().keySet().equals(own.properties().keySet()) ? stored
+          : new SchemaReader(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
+    } else if (ofClass != null && version < running.version() && !asksForOldForm(stored, own, ofClass)) {
       String why = "its class has version " + running.version() + ", and has not upgraded it yet";
-      if (stored instanceof DictValue dict && !own.isInOtherForm(dict) && own.positional.stream()
-          .anyMatch(each -> !each.mayBeOmitted() && !dict.entries().containsKey(each.name()))) {
+      if (stored instanceof DictValue dict && own.positional.stream().filter(each -> !each.mayBeOmitted())
+          .anyMatch(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)) {
         throw new IllegalArgumentException(why);
       }
       strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why

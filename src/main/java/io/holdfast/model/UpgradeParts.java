@@ -1,11 +1,15 @@
 package io.holdfast.model;
 
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -18,32 +22,36 @@ public final class UpgradeParts extends LinkedHashMap<Object, Object> {
 
   private final AtomicBoolean runs;
 
-  private UpgradeParts(Map<?, ?> parts, AtomicBoolean runs) {
-    super(parts);
+  private UpgradeParts(AtomicBoolean runs) {
     this.runs = runs;
   }
 
-  /** Calls the upgrade with the Java object that is nearest to the value. */
-  public static <T> T apply(Value stored, Function<Object, T> upgrade) {
+  /** Calls the upgrade with the Java object that is nearest to the value. The reader knows where records are. */
+  public static <T> T apply(Value stored, SchemaReader reader, Function<Object, T> upgrade) {
     AtomicBoolean runs = new AtomicBoolean(true);
     try {
-      return upgrade.apply(wrap(JavaValues.toJava(stored), runs));
+      return upgrade.apply(toJava(stored, reader.versions(), true, runs));
     } finally {
       runs.set(false); // the upgrade may have put one of the maps into the state
     }
   }
 
-  @SuppressWarnings("unchecked") // JavaValues has made them for any object
-  private static Object wrap(Object part, AtomicBoolean runs) {
-    if (part instanceof List<?> list) {
-      ((List<Object>) list).replaceAll(item -> wrap(item, runs));
-    } else if (part instanceof Map<?, ?> map) {
-      ((Map<Object, Object>) map).replaceAll((key, item) -> wrap(item, runs));
-      if (map.keySet().stream().anyMatch(key -> key instanceof String name && name.contains("_"))) {
-        return new UpgradeParts(map, runs);
-      }
+  /** The keys of a map are data, so only what a schema calls a record answers to other names. */
+  private static Object toJava(Value part, OtherVersions versions, boolean isTop, AtomicBoolean runs) {
+    if (part instanceof ListValue list) {
+      OtherVersions ofItems = versions.in(list, Value.of(0));
+      return list.items().stream().map(item -> toJava(item, ofItems, false, runs))
+          .collect(Collectors.toCollection(ArrayList::new));
     }
-    return part;
+    if (!(part instanceof DictValue dict)) {
+      return JavaValues.toJava(part);
+    }
+    List<Schema> schemas = versions.of(dict).schemas();
+    Map<Object, Object> map = (isTop || !schemas.isEmpty()) && schemas.stream().allMatch(Schema::isRecord)
+        ? new UpgradeParts(runs) : new LinkedHashMap<>();
+    dict.entries().forEach((key, item) -> map.put(JavaValues.toJava(key), item instanceof DictValue
+        || item instanceof ListValue ? toJava(item, versions.in(dict, key), false, runs) : JavaValues.toJava(item)));
+    return map;
   }
 
   private Object stored(Object key) {

@@ -112,7 +112,7 @@ class StateSearchTest {
   void aFloatEqualsTheNumberThatWasWrittenForIt() {
     assertThat(StateCondition.of(List.of(Value.of("rate=0.1"), Value.of("rate<=0.1"), Value.of("rate>0.09")),
         new ClassView("rated", new JavaSchemas().ofActor(TypeModel.of(AnyActor.class),
-            StateModel.ofActor(Rated.class, Rated.class), Map.of()), List.of(), new Warnings())))
+            StateModel.ofActor(Rated.class, Rated.class), Map.of(), List.of()), List.of(), new Warnings())))
         .allMatch(each -> each.holdsFor(new StateSet(1, DictValue.of("rate", (double) 0.1f))));
   }
 

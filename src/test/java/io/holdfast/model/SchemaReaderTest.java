@@ -3,6 +3,7 @@ package io.holdfast.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -11,6 +12,7 @@ import io.holdfast.types.SharedQueue;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,12 @@ class SchemaReaderTest {
   record WideSeats(Set<WideSeat> free, Map<WideSeat, String> sold) { }
 
   private static <T> T read(Object written, Class<T> type) {
-    return JavaValues.toJava(new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS,
-        () -> List.of(JavaSchemas.of(written.getClass()), JavaSchemas.of(type)))
-        .read(JavaValues.toValue(written), JavaSchemas.of(type)), type);
+    return JavaValues.toJava(readerAmong(written.getClass(), type).read(JavaValues.toValue(written),
+        JavaSchemas.of(type)), type);
+  }
+
+  private static SchemaReader readerAmong(Class<?>... versions) {
+    return new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS, () -> Stream.of(versions).map(JavaSchemas::of).toList());
   }
 
   @Test
@@ -61,6 +66,57 @@ class SchemaReaderTest {
   }
 
   @Test
+  void anAliasOrThePlainFormExcusesOnlyItsOwnComponent() {
+    record Aliased(@JsonAlias("row") int line, @Default("\"a\"") String block) { }
+    record Capitals(@JsonProperty("Row") int row, @JsonProperty("Block") @Default("\"a\"") String block) { }
+    assertThat(read(new Seat(4), Aliased.class)).isEqualTo(new Aliased(4, "a"));
+    assertThat(read(new Seat(4), Capitals.class)).isEqualTo(new Capitals(4, "a"));
+  }
+
+  @Test
+  void aComponentThatMayBeLeftOutDoesNotHideARename() {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Sparse(Long line) { }
+    assertThatThrownBy(() -> StateModel.ofActor(Sparse.class, Sparse.class)
+        .read(1, DictValue.of("row", 4), SortedParts.NONE, List.of(), null, state -> { }))
+        .hasMessageContaining("@Formerly");
+  }
+
+  @Test
+  void aConstructorKeepsItsOwnDefaultForACollection() {
+    record Member(int row, List<String> roles, List<String> tags, Set<String> notes) {
+      Member {
+        roles = roles == null ? List.of("guest") : roles;
+        tags = List.copyOf(tags);
+      }
+    }
+    assertThat(read(new Seat(1), Member.class)).isEqualTo(new Member(1, List.of("guest"), List.of(), Set.of()));
+  }
+
+  @Test
+  void anUpgradeFindsJavasNamesInRecordsButNotInMaps() {
+    record Look(int darkMode) { }
+    record Both(Look look, Map<String, Integer> map) { }
+    List<Boolean> found = UpgradeParts.apply(JavaValues.toValue(new Both(new Look(1), Map.of("dark_mode", 1))),
+        readerAmong(Both.class), parts -> ((Map<?, ?>) parts).values().stream()
+            .map(part -> ((Map<?, ?>) part).containsKey("darkMode")).toList());
+    assertThat(found).containsExactly(true, false);
+  }
+
+  @Test
+  void theNamesOfASendersOwnInterfaceDoNotSwapItsArguments() {
+    interface Mover {
+      Future<Void> move(String name, String key);
+    }
+    TypeModel type = TypeModel.of(Mover.class);
+    ClassSchema own = new JavaSchemas().ofActor(type, StateModel.ofActor(Seat.class, Seat.class), Map.of(), List.of());
+    Arguments sent = Arguments.of(ParameterNames.attach(Value.from(List.of("a", "b")), List.of("key", "name")));
+    OperationModel move = type.operation("move");
+    assertThat(move.bind(move.versions().arguments(sent, true, Strictness.of(Mover.class), List.of(own))))
+        .containsExactly("a", "b");
+  }
+
+  @Test
   void aSortedMapStaysSortedWhenItsValuesGetDefaults() {
     record Before(Map<String, Seat> byName) { }
     record After(List<String> notes, Map<String, WideSeat> byName) { }
@@ -75,7 +131,7 @@ class SchemaReaderTest {
   void anUpgradeMayKeepAMapThatItWasGiven() {
     record Counts(Object byName) { }
     StateModel form = StateModel.ofActor(Counts.class, Counts.class, Strictness.ALWAYS);
-    Counts kept = UpgradeParts.apply(DictValue.of("green_tea", 1), Counts::new);
+    Counts kept = UpgradeParts.apply(DictValue.of("green_tea", 1), readerAmong(), Counts::new);
     assertThat(((Map<?, ?>) kept.byName()).get("greenTea")).isNull();
     assertThat(form.requireStorable(form.write(() -> kept, form.write(() -> new Counts(null)))).parts())
         .isEqualTo(DictValue.of("by_name", DictValue.of("green_tea", 1)));

@@ -60,14 +60,15 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
    * @param known the schemas that the type has had
    */
   public Object read(long its, Value stored, long version, Strictness strictness, List<ClassSchema> known) {
+    SchemaReader reader = new SchemaReader(ReadFor.STORAGE, strictness,
+        SchemaReader.among(known, each -> each.entries().get(name)));
     if (its > version) {
       throw new IllegalStateException("it has version " + its + ", so this class is too old");
     } else if (its < version && upgrade != null) {
-      return Objects.requireNonNull(UpgradeParts.apply(stored, value -> upgrade.apply(its, value)),
+      return Objects.requireNonNull(UpgradeParts.apply(stored, reader, value -> upgrade.apply(its, value)),
           "the function of upgradeWith() has returned null");
     }
-    return values.toJava(stored,
-        new SchemaReader(ReadFor.STORAGE, strictness, SchemaReader.among(known, each -> each.entries().get(name))));
+    return values.toJava(stored, reader);
   }
 
   /** Returns the value as an earlier version stores it. Throws what the user's functions throw. */

@@ -114,7 +114,8 @@ public final class JavaActorClass implements ActorClass {
     Downgrader.requireComplete(state, entries.values());
     JavaSchemas schemas = new JavaSchemas();
     ClassSchema described = schemas.ofActor(type.model(), state,
-        entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())));
+        entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())),
+        entries.values().stream().filter(each -> each.upgrade() == null).map(EntryForm::name).sorted().toList());
     if (reports) {
       Stream.of(schemas.ignoredMarks(), VersionMarks.ofMethods(state.type(), type.model()),
           VersionMarks.ofState(state, type.model().declaration(), entries.values()))

@@ -160,9 +160,9 @@ final class StatePath {
     for (int i = 0; i < steps.size() && part != null && its != null; i++) {
       its = its.memberFor(part);
       Value next = child(part, steps.get(i));
-      if (next == null && part instanceof DictValue dict && !its.isInOtherForm(dict)) {
-        return steps.get(i).stream().map(its.properties()::get).filter(own -> own != null && !own.mayBeOmitted())
-            .findFirst().orElse(null);
+      if (next == null && part instanceof DictValue dict) {
+        return steps.get(i).stream().map(its.properties()::get)
+            .filter(own -> own != null && !own.mayBeOmitted() && !own.isIn(dict.entries())).findFirst().orElse(null);
       }
       part = next;
       its = inner(its, steps.get(i));
