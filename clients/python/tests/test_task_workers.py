@@ -70,10 +70,14 @@ class TaskWorkersTest(unittest.TestCase):
         self.addCleanup(self.m.shutdown)
         self.shop = self.m.actor("shop", 1)
 
-    def start(self, *options: str) -> Attached:
+    def launch(self, *options: str) -> Attached:
         worker = attached(self.m._host, SHOP, *(options or ("--processes", "1")))
         command = worker.__enter__()
         self.addCleanup(worker.__exit__, None, None, None)
+        return command
+
+    def start(self, *options: str) -> Attached:
+        command = self.launch(*options)
         for _ in range(1 if "--dev" in options else 2):
             command.until("READY")
         return command
@@ -114,8 +118,7 @@ class TaskWorkersTest(unittest.TestCase):
             command.process.terminate()
             command.process.wait()
             self.assertIn("tasks", self.shop.describe())
-            command = self.start()
-            self.m.host.retry_messages("shop/1")
+            command = self.launch()  # "begun" may come before READY
         self.assertEqual([], self.shop.seen())
 
     def test_blocking_code_reports_and_sees_that_it_is_cancelled(self) -> None:

@@ -196,6 +196,7 @@ public final class ActorRepair {
       } else {
         new Settlement(actor, null, null).retry(chosen.failed);
       }
+      new Settlement(actor, null, null).endPauses(chosen.messages);
       table.outboxes.retry(chosen.messages);
       chosen.endPauses(actor.cell);
       return chosen.size() - later.size();

@@ -6,10 +6,12 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.state.StateChanges;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.FailureEnded;
 import io.holdfast.actor.store.ActorFact.MessageDelivered;
 import io.holdfast.actor.store.ActorFact.MessageFailed;
@@ -246,6 +248,17 @@ final class Settlement {
     discard(failed, List.of(), List.of());
     if (!again.isEmpty()) {
       commit.add(again);
+    }
+  }
+
+  /** Stores that these tasks no longer pause, or a restart would bring the rest of their pauses back. */
+  void endPauses(List<Pending> waiting) {
+    List<ActorFact> ended = waiting.stream().map(one -> data.outcomes().failureOf(one.number))
+        .filter(latest -> latest != null && latest.leftMs(home.clock().wallMs()) > 0)
+        .<ActorFact>map(latest -> new AttemptFailed(latest.number(), latest.failures(), latest.atMs(), 0,
+            latest.error())).toList();
+    if (!ended.isEmpty()) {
+      commit.add(ended);
     }
   }
 
