@@ -800,6 +800,16 @@ class PoolObjectTest {
   }
 
   @Test
+  void reportsInAnotherPoolThanThatOfTheHostReachNoActor() {
+    attach("w1");
+    offerOrder("w1", List.of(), List.of(), Map.of("charge", 1)).result();
+    KitCall call = attempt("charge");
+    assertThat(kit.call("w1", "", "task_reports", id("w1"), number(task(takeAttempt("w1"))), 0,
+        List.of(List.of("add", List.of()))).result()).isEqualTo(Value.none());
+    assertThat(call.isAnswered()).isFalse();
+  }
+
+  @Test
   void attemptsLeaveHalfOfThePoolToOtherCalls() {
     kit = ObjectKit.of(TYPE, "calls", 4);
     attach("w1");
