@@ -14,7 +14,10 @@ from holdfast.actors.pickles import opened
 from holdfast.actors.values import from_call
 from holdfast.values import Opener
 
+from .attached import attached
+from .deployments import DeployingCase
 from .holders import HolderCase, holder
+from .host import starts_hosts
 
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
@@ -97,3 +100,73 @@ class PydanticTest(HolderCase):
 
     def test_a_default_may_be_its_field(self) -> None:
         self.assertEqual([], holdfast.ActorKit(holder(list[Line], Field(default_factory=list)), 1).actor.kept())
+
+
+MODEL = "from pydantic import BaseModel, Field\nclass Line(BaseModel):"
+BOOK = """
+class Book(holdfast.Actor, type="book", strict=STRICT):
+    lines: holdfast.Entries[int, Line]
+
+    def add(self, number: int, line: Line) -> bool:
+        self.lines[number] = line
+        return "cents" in Line.model_fields
+
+    def shown(self, number: int) -> str:
+        return repr(self.lines[number])
+"""
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class StrictVersionsTest(DeployingCase):
+    def test_pickles_follow_the_rule(self) -> None:
+        self.assert_pickles_follow_the_rule(MODEL)
+
+    def test_a_pickle_still_knows_which_fields_were_set(self) -> None:
+        old = MODEL + "\n    sku: str = ''\n    note: str = ''\n"
+        new = old.replace("sku: str", "code: Annotated[str, holdfast.Formerly('sku')]") + "    cents: int = 0"
+        self.assertEqual({"code"}, self.through_pickle(old, "Line(sku='a')", new, False).model_fields_set)
+        self.assertEqual({"sku"}, self.through_pickle(new, "Line(code='a')", old, True).model_fields_set)
+
+    def test_nested_models_with_aliases_in_a_union_follow_the_rule(self) -> None:
+        models = """
+            from pydantic import BaseModel, Field
+            class Cash(BaseModel):
+                kind: Literal["cash"] = "cash"
+            class Card(BaseModel):
+                kind: Literal["card"] = "card"
+                %s
+            class Line(BaseModel):
+                paid: dict[int, Annotated[Union[Cash, Card], Field(discriminator="kind")]]
+            """
+        new = self.load(models % "fee_cents: int = Field(0, alias='feeCents')", BOOK)
+        kit = holdfast.ActorKit(new.Book, 1)
+        for fee in 0, 5:
+            kit.actor.add(fee, new.Line(paid={1: new.Card(feeCents=fee)}))
+        kit.restart(self.load(models % "", BOOK).Book)
+        self.assertEqual("Line(paid={1: Card(kind='card')})", kit.actor.shown(0))
+        self.assertRaisesRegex(holdfast.Unavailable, r"'feeCents' at 'paid\.\*'", kit.actor.shown, 5)
+        kit.restart(self.load(models % "fee_cents: str = Field('', alias='feeCents')", BOOK).Book)
+        self.assertRaisesRegex(holdfast.Unavailable, "feeCents: Input should be a valid string", kit.actor.shown, 5)
+
+    @starts_hosts
+    def test_an_old_worker_leaves_a_new_field_to_a_new_worker(self) -> None:
+        old = MODEL + "\n    sku: str\n"
+        new = old + "    cents: int = 0\n"
+        with holdfast.Manager() as private, attached(private._host, self.source(old, BOOK), "--processes", "1") as one:
+            one.until("book")
+            with attached(private._host, self.source(new, BOOK), "--processes", "1") as other, holdfast.Manager(
+                    private._host.bridge, private._host.key) as m:
+                other.until("book")
+                module = self.load(new, BOOK)
+                book = m.actor(module.Book, 1)
+                for is_new in True, False:  # both workers take the calls that leave the field at its default
+                    self.assertIn(is_new, (book.add(0, module.Line(sku="tea")) for _ in range(2_000)))
+                for cents in range(1, 21):
+                    line = module.Line(sku="tea", cents=cents)
+                    book.add(cents, line if cents > 10 else line.model_dump())
+                self.assertEqual(["Line(sku='tea', cents=%d)" % cents for cents in range(1, 21)],
+                                 [book.shown(cents) for cents in range(1, 21)])
+
+
+class NotStrictVersionsTest(StrictVersionsTest):
+    strict = False

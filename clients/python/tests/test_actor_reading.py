@@ -1,0 +1,279 @@
+"""One version of a class reads what another has written."""
+import contextlib
+import secrets
+from typing import Any
+
+import holdfast
+from holdfast import ActorKit, ActorState, Unavailable
+from holdfast.actors.turns import described
+
+from .deployments import DeployingCase
+from .host import starts_hosts
+from .programs import LATEST_S
+
+SHOP = """
+class Shop(holdfast.Actor, type="deployed", strict=STRICT, changes_to="changes"%s):
+    def run(self, code: str):
+        exec(code)
+"""
+CALLS = """
+@holdfast.task(pauses=(0.02, 0.02), attempts=10_000)
+def mail(to: str, text: str) -> str:
+    raise OSError("not yet")
+
+class Shop(holdfast.Actor, type=TYPE, strict=STRICT):
+    def begin(self):
+        self.send(Shop, "other").note("message", "hi")
+        self.remind("now", 0).note("reminder", "hi")
+        self.task(mail, then=partial(self.note, "outcome"))("ann", "hi")
+        self.task(mail, or_else=partial(self.failed, "error", "hi"))("nobody", text="hi")
+
+    @holdfast.internal
+    def note(self, what: str, text: str):
+        raise holdfast.Unavailable("not yet")
+
+    def failed(self, what: str, text: str, error: Exception): ...
+"""
+CHANGED_CALLS = """
+@holdfast.Formerly("mail")
+@holdfast.task
+def post(text: str, cc: Optional[str] = None, recipient: Annotated[str, holdfast.Formerly("to")] = "") -> str:
+    if recipient == "nobody":
+        raise holdfast.DoNotRetry()
+    return "%s %s %s" % (text, recipient, cc)
+
+class Shop(holdfast.Actor, type=TYPE, strict=STRICT):
+    @holdfast.internal
+    @holdfast.Formerly("note")
+    def noted(self, text: str, what: str):
+        self.send(TYPE).put("%s: %s" % (what, text))
+
+    def failed(self, error: Exception, text: str, what: str):
+        self.noted(text, what)
+"""
+NOTED = ["error: hi", "message: hi", "outcome: hi ann None", "reminder: hi"]
+
+
+def shop(*members: str, options: str = "") -> str:
+    return SHOP % options + "".join("    %s\n" % each for each in members)
+
+
+class StrictTest(DeployingCase):
+    def kit(self, *parts: str) -> Any:
+        return ActorKit(self.load(*parts).Shop, 1)
+
+    def test_old_code_reads_and_keeps_a_new_attribute(self) -> None:
+        old, new = self.load(shop("text: str = ''")).Shop, self.load(shop("text: str = ''", "pinned: bool = False")).Shop
+        kit: Any = ActorKit(new, 1)
+        kit.actor.run("self.pinned = True")
+        kit.restart(old).actor.run("self.text = 'a'")
+        kit.mend(lambda state: setattr(state, "text", state.text + "b"))
+        self.assertEqual({"text": "ab"}, vars(ActorState.of(old, kit.sent[-1].args[0]).state))
+        self.assertEqual({"text": "ab", "pinned": True}, vars(kit.restart(new).state))
+        kit.restart(old).actor.run("self.delete(); self.text = 'c'")
+        self.assertEqual({"text": "c", "pinned": False}, vars(kit.restart(new).state))
+
+    def test_a_renamed_attribute_needs_its_mark_and_can_be_rolled_back(self) -> None:
+        old = self.load(shop("balance: int = 0")).Shop
+        kit: Any = ActorKit(old, 1)
+        kit.actor.run("self.balance = 5")
+        kit.restart(self.load(shop("funds: int = 0")).Shop)
+        self.assertRaisesRegex(Unavailable, "'balance'.*'funds'.*Formerly", kit.actor.run, "")
+        kit.restart(self.load(shop("funds: Annotated[int, holdfast.Formerly('balance')] = 0")).Shop)
+        kit.actor.run("self.funds += 1")
+        self.assertRaisesRegex(TypeError, "migrate", lambda: ActorState.of(old, kit.sent[-1].args[0]).state.balance)
+        self.assertEqual(6, kit.restart(old).state.balance)
+
+    def test_a_newer_entry_is_never_a_dict(self) -> None:
+        line, entries = "class Line(NamedTuple):\n    sku: str\n", shop("lines: holdfast.Entries[int, Line]")
+        kit = self.kit(line + "    cents: int = 0", entries)
+        kit.actor.run("self.lines.update({1: Line('a'), 2: Line('b', 5)})")
+        kit.restart(self.load(line, entries).Shop).actor.run("assert self.lines[1] == Line('a')")
+        self.assertRaisesRegex(Unavailable, "did not run.*lose the attribute 'cents'", kit.actor.run, "self.lines[2]")
+        self.assertEqual("b", kit.state.lines[2].sku)
+        with self.refused_or_warned(kit, Unavailable, "entr"):
+            kit.actor.run("try: self.lines[2]\nexcept Exception: pass")
+
+    def test_waiting_calls_follow_renames_and_new_parameters(self) -> None:
+        kit = self.kit("TYPE = 'deployed'", CALLS)
+        kit.actor.begin()
+        new = self.load("TYPE = 'deployed'", CHANGED_CALLS)
+        kit.restart(new.Shop).advance(1).stub(new.post, new.post)
+        self.assertEqual(NOTED, sorted(each.args[0] for each in kit.sent if each.op == "put"))
+
+    def test_old_code_takes_a_new_parameter_only_with_its_default(self) -> None:
+        kit = self.kit(shop("@holdfast.Formerly('add')", "def put(self, sku: str, gift: int = 0, count: int = 1): ..."))
+        kit.actor.run("self.remind('a', 1).put('tea', 0, 2); self.remind('b', 1).put('tea', 7)")
+        kit.restart(self.load(shop("count: int = 0", "def add(self, sku: str, count: int = 1): self.count += count"))
+                    .Shop).advance(1)
+        self.assertEqual((2, ["b"]), (kit.state.count, [each.reminder for each in kit.failed]))
+        self.assertIn("would lose the argument 'gift'", str(kit.failed[0].error))
+
+    def test_a_parameter_that_is_renamed_without_a_mark(self) -> None:
+        kit = self.kit(shop("def add(self, n: int): ..."))
+        kit.actor.run("self.remind('a', 1).add(2)")
+        kit.restart(self.load(shop("count: int = 0", "def add(self, more: int): self.count += more")).Shop).advance(1)
+        self.assertEqual((0, 1, 0) if self.strict else (2, 0, 1),
+                         (kit.state.count, len(kit.failed), len(kit.warnings())))
+
+    def test_pickles_follow_the_rule(self) -> None:
+        self.assert_pickles_follow_the_rule("@dataclass\nclass Line:")
+        if self.strict:
+            self.assert_pickles_follow_the_rule("class Line(NamedTuple):")
+
+    def test_pickled_constants_and_members_can_be_renamed(self) -> None:
+        union = "@dataclass\nclass {0}: n: int\n@dataclass\nclass Lost: n: int\nLine = Union[{0}, Lost]"
+        for old, was, new, now in (
+                ("class Line(enum.Enum): PAID = 'p'", "Line.PAID",
+                 "@holdfast.Formerly(DONE='p')\nclass Line(enum.Enum): DONE = 'd'", "Line.DONE"),
+                (union.format("Paid"), "Paid(n=1)", "@holdfast.Formerly('Paid')\n" + union.format("Done"), "Done(n=1)")):
+            self.assertEqual(now, str(self.through_pickle(old, was, new, False)))
+            self.assertEqual(was, str(self.through_pickle(new, now, old, True)))
+
+    def test_an_argument_may_contain_itself(self) -> None:
+        line = "@dataclass\nclass Line:\n    next: 'list[Line]'\nring = Line([])\nring.next.append(ring)"
+        ring = self.through_pickle(line, "ring", line, False)
+        self.assertIs(ring, ring.next[0])
+
+    @contextlib.contextmanager
+    def refused_or_warned(self, kit: Any, error: type, why: str) -> Any:
+        with self.assertRaisesRegex(error, why) if self.strict else contextlib.nullcontext():
+            yield
+        if not self.strict:
+            self.assertRegex(kit.warnings()[-1], why)
+
+    def test_a_retyped_plain_value(self) -> None:
+        kit = self.kit(shop("counts: dict[str, str] = {}"))
+        kit.actor.run("self.counts['secret'] = '5'")
+        kit.restart(self.load(shop("counts: dict[str, int] = {}")).Shop)
+        with self.refused_or_warned(kit, Unavailable, r"'counts\.\*' must be of the type int, not str"):
+            kit.actor.run("")
+
+    def test_nothing_is_stored_that_would_be_declined(self) -> None:
+        for code in ("self.n = '5'", "self.all[1] = '5'", "self.send(Shop, 2).add('5')", "self.task(count)('5')",
+                     "self.remind('a', 0).add('5')", "self.task(count, then=partial(self.add, '5'))(5)"):
+            module = self.load("@holdfast.task\ndef count(n: int): ...",
+                               shop("n: int = 0", "all: holdfast.Entries[int, int]", "def add(self, n: int): ..."))
+            kit: Any = ActorKit(module.Shop, 1)
+            kit.stub(module.count, module.count)
+            with self.subTest(code), self.refused_or_warned(kit, TypeError, "must be of the type int, not str"):
+                kit.actor.run(code)
+                kit.advance(0).actor.run("self.all.get(1)")
+
+    def test_a_misplaced_formerly_is_refused(self) -> None:
+        for members in (["n: Optional[Annotated[int, OLD]] = 0"], ["n: int = OLD"], ["_n: Annotated[int, OLD] = 0"],
+                        ["n: Annotated[int, OLD] = 0", "old: int = 0"], ["n: Annotated[int, holdfast.Formerly] = 0"],
+                        ["n: Annotated[int, OLD] = 0", "m: Annotated[int, OLD] = 0"], ["@OLD", "def _add(self): ..."],
+                        ["n: Annotated[holdfast.Entries[int, int], OLD]"], ["@OLD", "@property", "def n(self): ..."],
+                        ["@OLD", "def add(self): ...", "def old(self): ..."],
+                        ["@holdfast.Formerly", "def add(self): ..."], ["def add(self) -> Annotated[int, OLD]: ..."],
+                        ["def add(self, n: Annotated[int, OLD], old): ..."], ["def add(self, n=OLD): ..."],
+                        ["@holdfast.Formerly(A=2)", "class E(enum.Enum): A, B = 1, 2"],
+                        ["@holdfast.Formerly(C=3)", "class E(enum.Enum): A, B = 1, 2"]):
+            with self.subTest(members), self.assertRaisesRegex(TypeError, "Formerly"):
+                self.kit("OLD = holdfast.Formerly('old')", shop(*members))
+
+    def test_an_upgrade_without_a_version_is_reported(self) -> None:
+        for members in (["@classmethod", "def upgrade(cls, version, state): ..."],
+                        ["all: holdfast.Entries[int, int] = holdfast.Entries.upgrade_with(max)"]):
+            kit = self.kit(shop(*members, options=", version=2"))
+            with self.refused_or_warned(kit, TypeError, "upgrade.* has no effect, because the class has version 1"):
+                kit.restart(self.load(shop(*members)).Shop)
+
+
+class NotStrictTest(StrictTest):
+    strict = False
+
+
+class SchemaTest(DeployingCase):
+    def test_it_has_the_stored_forms_and_only_constant_defaults(self) -> None:
+        rules = described(self.load("""
+            @dataclass
+            class Line:
+                price: Annotated[Decimal, holdfast.Formerly("cost")]
+                day: date = field(default_factory=date.today)
+                parts: "list[Line]" = field(default_factory=lambda: [])
+            """, shop("line: Optional[Line] = None", "pinned: bool = False")).Shop)["rules"]
+        line = {"$ref": "#/$defs/Line"}
+        self.assertEqual({"line": {"anyOf": [line, {"type": "null"}], "default": None},
+                          "pinned": {"type": "boolean", "default": False}}, rules["schema"]["state"]["properties"])
+        self.assertEqual({"Line": {"type": "object", "required": ["price"], "properties": {
+            "price": {"type": "string", "format": "decimal", "x-formerly": ["cost"]},
+            "day": {"type": "string", "format": "date"},
+            "parts": {"type": "array", "items": line, "default": []}}}}, rules["schema"]["$defs"])
+        self.assertEqual({"line": {"price": "text", "day": "text", "parts": {"*": None}}, "pinned": None},
+                         rules["state"]["components"])
+
+    def test_a_class_whose_schema_is_too_large_runs_without_one(self) -> None:
+        for member in "text: str = 'a' * 300_000", "deep: list = " + "[" * 30 + "]" * 30:
+            kind = self.load(shop(member)).Shop
+            self.assertNotIn("schema", described(kind)["rules"])
+            self.assertIn("its schema has more than", ActorKit(kind, 1).warnings()[0])
+
+
+@starts_hosts
+class OnAHostTest(DeployingCase):
+    @classmethod
+    def setUpClass(cls) -> None:
+        private = holdfast.Manager()
+        cls.addClassCleanup(private.shutdown)
+        cls.host = private._host
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.type, self.m = "shop_" + secrets.token_hex(4), self.connect()
+
+    def connect(self) -> Any:
+        m = holdfast.Manager(self.host.bridge, self.host.key)
+        self.addCleanup(m.shutdown)
+        return m
+
+    def deploy(self, *parts: str) -> Any:
+        """@return the class, and the manager that is its worker"""
+        kind = self.load("TYPE = %r" % self.type, *(each.replace('"deployed"', "TYPE") for each in parts)).Shop
+        worker = self.connect()
+        worker.run_actors(kind)
+        return kind, worker
+
+    def test_waiting_calls_follow_renames_and_new_parameters(self) -> None:
+        noted = self.m.named(self.type).Queue()
+        _, old = self.deploy(CALLS)
+        self.m.actor(self.type, 1).begin()
+        old.shutdown()
+        self.deploy(CHANGED_CALLS)
+        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
+        self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
+
+    def test_renamed_calls_survive_a_rollback(self) -> None:
+        noted = self.m.named(self.type).Queue()
+        _, new = self.deploy(CALLS.replace("def mail", "@holdfast.Formerly('post')\ndef mail")
+                             .replace("def note", "@holdfast.Formerly('noted')\n    def note"))
+        self.m.actor(self.type, 1).begin()
+        new.shutdown()
+        self.deploy(CHANGED_CALLS.replace("@holdfast.Formerly", "# "))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
+        self.assertRaises(holdfast.HoldfastError, self.m.actor(self.type, 1).note, "a", "b")
+
+    def test_refused_gets_no_names_and_data_cannot_pose_as_names(self) -> None:
+        noted = self.m.named(self.type).Queue()
+        self.deploy(shop("def fail(self, n: int): raise ValueError",
+                         "def refused(self, message, error): self.send(TYPE).put(message.args)"))
+        actor = self.m.actor(self.type, 1)
+        actor.run("self.send(Shop, 2).fail(5)")
+        self.assertEqual([5], noted.get(timeout=LATEST_S))
+        self.assertRaisesRegex(holdfast.BadArguments, "reserves", actor.run,
+                               "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
+
+    def test_an_old_front_end_reads_and_edits_newer_states(self) -> None:
+        line = "@dataclass\nclass Line:\n    %s: %s = ''"
+        old, worker = self.deploy(line % ("sku", "str"), shop("balance: int = 0", "all: holdfast.Entries[int, Line]"))
+        worker.shutdown()
+        new, _ = self.deploy(line % ("code", "Annotated[str, holdfast.Formerly('sku')]"), shop(
+            "funds: Annotated[int, holdfast.Formerly('balance')] = 0", "pinned: bool = False",
+            "all: holdfast.Entries[int, Line]"))
+        self.m.actor(new, 1).run("self.funds, self.pinned, self.all[1] = 5, True, Line('a')")
+        self.assertEqual({"balance": 5}, vars(self.m.state(old, 1)))
+        self.assertEqual([5], [each.balance for _, each in self.m.states(old)])
+        self.assertEqual(["a"], [each.sku for _, each in self.m.entries(old, 1, "all")])
+        self.m.mend(old, 1, lambda state: setattr(state, "balance", 6))
+        self.assertEqual({"funds": 6, "pinned": True}, self.m.state(self.type, 1))
