@@ -27,6 +27,7 @@ class Form(NamedTuple):
     is_shared: bool = False  # every client opens the class itself, so calls need no conversion
     is_lenient: bool = False  # it takes subclasses
     load: Optional[Step] = None  # reads a state. If there is one, `read` is for calls, and gets their instances, too
+    load_own: Optional[Callable[[Any], Any]] = None  # a faster `load`, which raises unless `write` gives the same data
 
 
 def registered_form(kind: Any, to_data: Callable[[Any], Any], from_data: Callable[[Any], Any]) -> Form:

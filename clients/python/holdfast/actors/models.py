@@ -1,6 +1,7 @@
 """The plain data of pydantic's classes, which is their JSON. Only a program that has such a class imports pydantic."""
 import importlib
 import inspect
+import marshal
 from typing import Any, Optional
 
 from ..outages import tell
@@ -20,7 +21,7 @@ def model_form(kind: Any) -> Optional[Form]:
     except ImportError as missing:  # such as EmailStr without its optional package, whose values are plain text
         tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
         return None
-    return Form(kind, model.write, model.read, is_lenient=True, load=model.load)
+    return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own)
 
 
 class _Model:
@@ -56,6 +57,12 @@ class _Model:
         part = lost(data, self.write(value, _))
         if part and lost(data, self._dumped(value, False)):
             raise TypeError("%s would lose or change %s" % (self._kind.__name__, part))
+        return value
+
+    def load_own(self, data: Any) -> Any:
+        value = self._validated(data)
+        if data is None or marshal.dumps(self._dumped(value, True), 2) != marshal.dumps(data, 2):
+            raise ValueError
         return value
 
     def _dumped(self, value: Any, by_alias: bool) -> Any:

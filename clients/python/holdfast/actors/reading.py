@@ -6,6 +6,7 @@ a loss. Then `values` converts the result. Any other difference is a Misfit.
 Version 0.4 let much data pass that does not fit. So a class that is not strict declines only what 0.4 declined, and
 what the schema of another version shows to be that version's data. It warns of the rest."""
 import collections
+import contextlib
 import copy
 import enum
 from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
@@ -14,13 +15,15 @@ from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
 from .instances import class_name, comparable, is_set_later, parts_of, update
+from .own_data import load_own
 from .pickles import StandIn
 from .places import FIELD, ITEM, KEY, MEMBER, STATE, VALUE, OtherSchemas, Place, Schema
 from .places import nodes_at, path_of, properties_named, tags_of
 from .rules import rules_of
 from .shapes import ANYTHING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_model, is_named_tuple, is_typed_dict, shape_of, state_shape
-from .values import COLLECTIONS, TAG, Convert, collected, from_call, from_state, is_data, is_tagged, member_of, must_fit
+from .values import COLLECTIONS, TAG, Convert, collected, converts, from_call, from_state
+from .values import is_data, is_tagged, member_of, must_fit
 
 Evidence = Callable[[Schema], bool]  # whether a version with this node in its schema writes such data
 _JSON_TYPES = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string", dict: "object",
@@ -58,8 +61,13 @@ class Reader:
     def read(self, data: Any, hint: Any, place: Place, convert: Convert = from_state) -> Any:
         """@param convert: from_state for stored data, and from_call for an argument or a result
         @raises Misfit: if this version of the class has to decline the value"""
-        shape = place[2].shape if place[1] == FIELD else shape_of(hint)
         if type(data) is hint and hint in PLAIN:
+            return data
+        if convert is from_state:
+            with contextlib.suppress(Exception):
+                return load_own(data, hint)
+        shape = place[2].shape if place[1] == FIELD else shape_of(hint)
+        if convert is from_call and not converts(hint) and (shape is ANYTHING or type(data) in shape.accepts):
             return data
         fitting = _Fitting(self, convert is from_call, self.rules.is_strict)
         try:

@@ -92,7 +92,7 @@ class Choice(Shape):
 
     def __init__(self, hints: Tuple[Any, ...], in_model: bool) -> None:
         super().__init__(object, in_model)
-        others = [each for each in hints if each is not _NONE]
+        others = self.hints = [each for each in hints if each is not _NONE]
         self.is_nullable = len(others) < len(hints)
         self.members = [shape_of(each, in_model) for each in others]
         self.name = " | ".join(each.name for each in self.members)
@@ -126,7 +126,7 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
         default = MISSING if default.is_required() or factory else default.default
     shape = shape_of(hint, in_model)
     if default is None and _NONE not in shape.accepts:  # as in `note: str = None`
-        shape = Choice((hint, _NONE), in_model)
+        shape = Choice((*(shape.hints if isinstance(shape, Choice) else [hint]), _NONE), in_model)
     return Field(name, name, hint, shape, names_in(annotated, default, "'%s' of %s" % (name, owner)),
                  default is MISSING and factory is None, default, factory)
 

@@ -51,7 +51,7 @@ def register_conversion(kind: Type[T], to_data: Callable[[T], Any], from_data: C
         raise TypeError("register_conversion takes a class that is not plain data, and two functions; not %r"
                         % ((kind, to_data, from_data),))
     registered[kind] = registered_form(kind, to_data, from_data)
-    for each in _meaning, converts, _ignored, _plain_attributes, *dependent_caches:
+    for each in meaning, converts, _ignored, _plain_attributes, *dependent_caches:
         each.cache_clear()  # type: ignore[union-attr]
 
 
@@ -89,7 +89,7 @@ def aliased(alias: Any) -> Any:
 def is_shared(hint: Any) -> bool:
     if type(hint) is list:  # the parameters of a Callable
         return True
-    form, outer, inner = _meaning(hint)
+    form, outer, inner = meaning(hint)
     return not converts(hint) or (all(map(is_shared, inner)) if form is None else form.is_shared)
 
 
@@ -110,20 +110,20 @@ def _bound(form: Form, arguments: Dict[Any, Any]) -> Form:
 
 
 @cached
-def _meaning(hint: Any) -> Tuple[Optional[Form], Any, Tuple[Any, ...]]:
+def meaning(hint: Any) -> Tuple[Optional[Form], Any, Tuple[Any, ...]]:
     """The form, if the class needs a conversion; the class without its parameters; and the annotations of the items."""
     inner = tuple(each for each in typing.get_args(hint) if each is not Ellipsis)
     outer = typing.get_origin(hint) or hint
     if hasattr(outer, "__supertype__"):  # a NewType
-        return _meaning(outer.__supertype__)
+        return meaning(outer.__supertype__)
     if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in QUALIFIERS):
-        return _meaning(inner[0])
+        return meaning(inner[0])
     if outer is typing.Literal and len(set(map(type, inner))) == 1 and isinstance(inner[0], enum.Enum):
-        return _meaning(type(inner[0]))
+        return meaning(type(inner[0]))
     if outer in UNIONS:
         others = [each for each in inner if each is not type(None)]
         if len(others) == 1 or not any(map(converts, others)):
-            return _meaning(others[0] if len(others) == 1 else Any)
+            return meaning(others[0] if len(others) == 1 else Any)
         union = _Union(others)
         return Form(None, union.write, union.read, load=union.load), outer, (Any,)
     form, variables = _form_of(outer, inner or (Any,)), getattr(outer, "__parameters__", ())
@@ -135,7 +135,7 @@ def _meaning(hint: Any) -> Tuple[Optional[Form], Any, Tuple[Any, ...]]:
 @cached
 def converts(hint: Any) -> bool:
     """Whether a value with this annotation may differ from its data in a call."""
-    form, outer, inner = _meaning(hint)
+    form, outer, inner = meaning(hint)
     return form is not None or outer in (tuple, set, frozenset) or (
         isinstance(outer, type) and any(converts(each) for each in inner if each is not Any and type(each) is not list))
 
@@ -151,7 +151,7 @@ def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
         if len(others) == 1:
             return _ignored(others[0])
         inner = ()
-    form, outer, _ = _meaning(hint)
+    form, outer, _ = meaning(hint)
     must_fit = outer is (origin or hint) if form is None else form.kind in registered or not origin and (
         hint in _SCALARS or isinstance(hint, enum.EnumMeta) or dataclasses.is_dataclass(hint))
     return None if must_fit or not converts(hint) else inner or (Any,)
@@ -179,7 +179,7 @@ def attributes(kind: Any) -> Dict[str, Any]:
 @cached
 def _plain_attributes(kind: Any) -> Set[str]:
     """Those under which a plain value needs no conversion. Most are, so skipping them makes loading much faster."""
-    return {name for name, hint in attributes(kind).items() if _meaning(hint)[1] in PLAIN}
+    return {name for name, hint in attributes(kind).items() if meaning(hint)[1] in PLAIN}
 
 
 def is_entries(hint: Any) -> bool:
@@ -208,7 +208,7 @@ class Writer:
                 raise error from None
 
     def _written(self, value: Any, hint: Any) -> Any:
-        form, outer, inner = _meaning(hint)
+        form, outer, inner = meaning(hint)
         if self._depth > DEEPEST:
             raise TypeError("it contains itself, or is nested more than %d deep; flatten it" % DEEPEST)
         if value is None or form is None and type(value) in PLAIN:
@@ -311,7 +311,7 @@ class _Union:
         if is_tagged(data):
             return as_member(data["value"], self._named(data[TAG]))
         if not is_data(data) and not isinstance(data, StandIn):
-            return read(data, next((each for _, each in self._members if _meaning(each)[1] is type(data)), Any))
+            return read(data, next((each for _, each in self._members if meaning(each)[1] is type(data)), Any))
         if any(not converts(each) and _is_of(data, each) for _, each in self._members):
             return read(data, Any)
         fits = {name: value for name, member in self._members for value in _attempt(data, member, as_member)}
@@ -326,7 +326,7 @@ class _Union:
 
 
 def tag_of(member: Any) -> str:
-    return getattr(_meaning(member)[1], "__name__", "")
+    return getattr(meaning(member)[1], "__name__", "")
 
 
 def is_tagged(data: Any) -> bool:
@@ -335,7 +335,7 @@ def is_tagged(data: Any) -> bool:
 
 def _is_of(value: Any, member: Any) -> bool:
     """Whether the value may be of this member of a union, whatever its items are."""
-    form, kind, inner = _meaning(member)
+    form, kind, inner = meaning(member)
     if kind is typing.Literal:
         return type(value) in PLAIN and value in inner
     if kind is Any or form is not None and form.kind is None or kind is float and type(value) is int:
@@ -381,7 +381,7 @@ def from_state(data: Any, hint: Any, is_exact: bool = False) -> Any:
 
 
 def _loaded(data: Any, hint: Any, is_exact: bool) -> Any:
-    form, outer, inner = _meaning(hint)
+    form, outer, inner = meaning(hint)
     if data is None or form is None and (type(data) in PLAIN or not is_data(data)):
         return data
     # 0.3 converted the items of the standard library's collections, too
@@ -433,7 +433,7 @@ def from_call(data: Any, hint: Any) -> Any:
 def _received(data: Any, hint: Any) -> Any:
     if data is None or not converts(hint):
         return data
-    form, outer, inner = _meaning(hint)
+    form, outer, inner = meaning(hint)
     if form is not None and form.load is not None:
         return form.read(data, from_call)
     if form is not None and isinstance(data, StandIn):
