@@ -1,13 +1,15 @@
 """The same as `states`, for asyncio."""
 import asyncio
+from functools import partial
 from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .aio_namesakes import states_or_namesake
 from .errors import HoldfastError
 from .namesakes import chosen_by
+from .remembered_schemas import OtherSchemas, with_schemas
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
-                          mending, typed)
+                          found_in, mending, typed)
 from .times import Time
 
 A = TypeVar("A")
@@ -40,6 +42,9 @@ class States:
             await asyncio.to_thread(start)
         return self.host
 
+    async def _converted(self: Any, kind: Any, read: Callable[[OtherSchemas], A]) -> A:
+        return await with_schemas(self.host, kind, read)
+
     async def _read_states(self, ask: Callable[[Any], Awaitable[Data]]) -> Data:
         host = await self._host_of_states()
         return await _read(Reading(host, self._line.settings.patience), lambda: ask(host))
@@ -54,7 +59,8 @@ class States:
     async def state(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The last committed state of an actor; None if it has none."""
         name = actor_at(type, key).name
-        return typed(type, await self._read_states(lambda host: host.actor_state(name)))
+        stored = await self._read_states(lambda host: host.actor_state(name))
+        return await self._converted(type, partial(typed, type, stored))
 
     @overload
     def states(self, type: Type[A], where: Where = None, *, prefix: str = "") -> AsyncIterator[ActorState[A]]: ...
@@ -70,8 +76,9 @@ class States:
         page: Data = {"next": ""}
         while page["next"] is not None:
             page = await self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
-            for each in page["states"]:
-                yield ActorState.of(type, each)
+            for each in await self._converted(type, lambda known: [found_in(type, one, known)
+                                                                   for one in page["states"]]):
+                yield each
 
     @chosen_by(states_or_namesake)
     async def entries(self, type: Union[str, Type[Any]], key: Key, name: str, *, from_: Bound = None,
@@ -82,8 +89,8 @@ class States:
         page: Data = {"next": None}
         while True:
             page = await self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
-            for each in page["entries"]:
-                yield read(each)
+            for each in await self._converted(type, lambda known: [read(one, known) for one in page["entries"]]):
+                yield each
             if page["next"] is None:
                 return
 
@@ -97,7 +104,8 @@ class States:
     async def mend(self, type: Union[str, Type[A]], key: Key, change: Change[Any]) -> None:
         """Changes a state without an operation."""
         name = actor_at(type, key).name
-        if arguments := mending(type, await self._read_states(lambda host: host.actor_state(name)), change):
+        stored = await self._read_states(lambda host: host.actor_state(name))
+        if arguments := await self._converted(type, partial(mending, type, stored, change)):
             await (await self._host_of_states()).mend_state(**arguments)
 
     @overload
@@ -111,7 +119,7 @@ class States:
         """The state now, and the latest one after each change: `async for state in m.follow(Order, "42")`."""
         following = Following(await self._host_of_states(), type, key, None)
         while True:
-            yield ActorState.of(type, await _next(following)).state
+            yield (await self._converted(type, partial(found_in, type, await _next(following)))).state
 
     @overload
     async def until(self, type: Type[A], key: Key, condition: Callable[[A], object],
@@ -127,5 +135,6 @@ class States:
         """Waits until the actor has a state that meets the condition, and returns it."""
         following = Following(await self._host_of_states(), type, key, timeout)
         while True:
-            if (state := typed(type, await _next(following))) is not None and condition(state):
+            state = await self._converted(type, partial(typed, type, await _next(following)))
+            if state is not None and condition(state):
                 return state

@@ -8,6 +8,7 @@ from .actor_names import Key, actor_at
 from .backoff import backoff_pause
 from .calls import within
 from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
+from .remembered_schemas import OtherSchemas
 from .times import Time, in_seconds
 
 S = TypeVar("S", covariant=True)
@@ -61,14 +62,18 @@ class ActorState(Tuple[str, S]):
                 and str(item["actor"]).startswith(names)):
             raise TypeError("this is no change of an actor of the type %s; pass an item of the queue that its "
                             "changes_to names, and give each type a queue of its own" % names[:-1])
-        try:
-            state = typed(type, item)
-        except TypeError as error:  # one such state must not end a search
-            state = _Unfit(str(error))
-        found: "ActorState[Any]" = ActorState((item["key"], state))
-        found.actor, found.number, found.version = item["actor"], item["number"], item["version"]
-        found.entries, found.changed = item.get("entries") or {}, item.get("changed") or []
-        return found
+        return found_in(type, item, tuple)
+
+
+def found_in(kind: Any, item: Mapping[str, Any], schemas: OtherSchemas) -> "ActorState[Any]":
+    try:
+        state = typed(kind, item, schemas)
+    except TypeError as error:  # one such state must not end a search
+        state = _Unfit(str(error))
+    found: "ActorState[Any]" = ActorState((item["key"], state))
+    found.actor, found.number, found.version = item["actor"], item["number"], item["version"]
+    found.entries, found.changed = item.get("entries") or {}, item.get("changed") or []
+    return found
 
 
 class _Unfit:
@@ -84,27 +89,27 @@ class _Unfit:
         return "<%s>" % self._why
 
 
-def typed(kind: Any, stored: Mapping[str, Any]) -> Any:
+def typed(kind: Any, stored: Mapping[str, Any], schemas: OtherSchemas = tuple) -> Any:
     """An instance of the class, or for the name of a type the data. None if there is no state."""
     if isinstance(kind, str) or stored["state"] is None:
         return stored["state"]
     from .actors import states
-    return states.instance(kind, stored)
+    return states.instance(kind, stored, schemas)
 
 
-def entry_reader(kind: Any, name: str) -> Callable[[Data], Tuple[Any, Any]]:
+def entry_reader(kind: Any, name: str) -> Callable[[Data, OtherSchemas], Tuple[Any, Any]]:
     """Makes a key and a value of a stored entry. With a class, the value has its type, and is upgraded."""
     if isinstance(kind, str):
-        return lambda stored: (stored["key"], stored["value"])
+        return lambda stored, _: (stored["key"], stored["value"])
     from .actors.entries import declared
     from .actors.reading import Reader
-    forms, reader = declared(kind), Reader(kind, only_looks=True)
+    forms = declared(kind)
     if name not in forms:
         raise TypeError("%s declares no entries '%s'; it has %s" % (kind.__name__, name, ", ".join(forms) or "none"))
 
-    def read(stored: Data) -> Tuple[Any, Any]:
+    def read(stored: Data, schemas: OtherSchemas) -> Tuple[Any, Any]:
         try:
-            return stored["key"], forms[name].value(stored, reader)[0]
+            return stored["key"], forms[name].value(stored, Reader(kind, schemas, only_looks=True))[0]
         except Unavailable as unfit:  # one such entry must not end the loop
             return stored["key"], _Unfit("%s; pass \"%s\" in place of the class to get it as it is stored"
                                          % (unfit, kind._type))
@@ -129,7 +134,7 @@ def conditions(kind: Any, where: Where) -> List[Any]:
             for each in given]
 
 
-def mending(kind: Any, stored: Data, change: Change[Any]) -> Optional[Data]:
+def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas = tuple) -> Optional[Data]:
     """The arguments of mend_state; None if nothing changes."""
     if stored["state"] is None:
         raise NoSuchObject("'%s' has no state, and mending makes none; check the key" % stored["actor"])
@@ -140,10 +145,10 @@ def mending(kind: Any, stored: Data, change: Change[Any]) -> Optional[Data]:
             from .actors.reading import Reader
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
-                asked.update(state=loaded(Reader(kind), stored)[1], version=kind._version)
+                asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
         return dict(asked, changes=changes) if changes else None
     from .actors import states
-    mended = states.changed(None if isinstance(kind, str) else kind, stored, change)
+    mended = states.changed(None if isinstance(kind, str) else kind, stored, change, schemas)
     return mended and dict(asked, **mended)
 
 

@@ -5,8 +5,9 @@ from typing import Any, Callable, Iterator, Optional, Tuple, Type, TypeVar, Unio
 from .actor_names import Key, actor_at
 from .errors import HoldfastError
 from .namesakes import chosen_by, states_or_namesake
+from .remembered_schemas import OtherSchemas, schemas_from
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
-                          mending, typed)
+                          found_in, mending, typed)
 from .times import Time
 
 A = TypeVar("A")
@@ -40,6 +41,9 @@ class States:
             start()
         return self.host
 
+    def _schemas_of(self: Any, kind: Any) -> OtherSchemas:
+        return schemas_from(self.host, kind)
+
     def _read_states(self, ask: Callable[[Any], Data]) -> Data:
         host = self._host_of_states()
         return _read(Reading(host, self._line.settings.patience), lambda: ask(host))
@@ -55,7 +59,7 @@ class States:
         """The last committed state of an actor; None if it has none. With a class it is a copy of the actor, whose
         attributes have their types. With the name of a type it is a dict, as it is stored."""
         name = actor_at(type, key).name
-        return typed(type, self._read_states(lambda host: host.actor_state(name)))
+        return typed(type, self._read_states(lambda host: host.actor_state(name)), self._schemas_of(type))
 
     @overload
     def states(self, type: Type[A], where: Where = None, *, prefix: str = "") -> Iterator[ActorState[A]]: ...
@@ -75,7 +79,8 @@ class States:
             page: Data = {"next": ""}
             while page["next"] is not None:
                 page = self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
-                yield from (ActorState.of(type, each) for each in page["states"])
+                schemas = self._schemas_of(type)
+                yield from (found_in(type, each, schemas) for each in page["states"])
         return found()
 
     @chosen_by(states_or_namesake)
@@ -95,7 +100,8 @@ class States:
             page: Data = {"next": None}
             while True:
                 page = self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
-                yield from map(read, page["entries"])
+                schemas = self._schemas_of(type)
+                yield from (read(each, schemas) for each in page["entries"])
                 if page["next"] is None:
                     return
         return found()
@@ -114,7 +120,8 @@ class States:
         @param change: new values by their paths, as in `{"address.city": "Ulm"}`; or a function that changes the state
             in place"""
         name = actor_at(type, key).name
-        if arguments := mending(type, self._read_states(lambda host: host.actor_state(name)), change):
+        stored = self._read_states(lambda host: host.actor_state(name))
+        if arguments := mending(type, stored, change, self._schemas_of(type)):
             self._host_of_states().mend_state(**arguments)
 
     @overload
@@ -128,7 +135,7 @@ class States:
         """The state now, and the latest one after each change; None while there is none. It can skip states, and goes
         on through lost connections and changes of the leader."""
         following = Following(self._host_of_states(), type, key, None)
-        return (ActorState.of(type, stored).state for stored in _followed(following))
+        return (found_in(type, stored, self._schemas_of(type)).state for stored in _followed(following))
 
     @overload
     def until(self, type: Type[A], key: Key, condition: Callable[[A], object], timeout: Optional[Time] = None) -> A: ...
@@ -143,5 +150,5 @@ class States:
         """Waits until the actor has a state that meets the condition, and returns it. It can skip states, so give a
         condition that stays true. Fails with Timeout."""
         for stored in _followed(Following(self._host_of_states(), type, key, timeout)):
-            if (state := typed(type, stored)) is not None and condition(state):
+            if (state := typed(type, stored, self._schemas_of(type))) is not None and condition(state):
                 return state

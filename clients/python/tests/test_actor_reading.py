@@ -1,9 +1,11 @@
 """One version of a class reads what another has written."""
+import asyncio
 import contextlib
 import secrets
 from typing import Any
 
 import holdfast
+import holdfast.aio
 from holdfast import ActorKit, ActorState, Unavailable
 from holdfast.actors.turns import described
 
@@ -241,7 +243,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         old.shutdown()
         self.deploy(CHANGED_CALLS)
-        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=6) for _ in NOTED))
         self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_renamed_calls_survive_a_rollback(self) -> None:
@@ -251,7 +253,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         new.shutdown()
         self.deploy(CHANGED_CALLS.replace("@holdfast.Formerly", "# "))
-        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=6) for _ in NOTED))
         self.assertRaises(holdfast.HoldfastError, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_refused_gets_no_names_and_data_cannot_pose_as_names(self) -> None:
@@ -260,20 +262,27 @@ class OnAHostTest(DeployingCase):
                          "def refused(self, message, error): self.send(TYPE).put(message.args)"))
         actor = self.m.actor(self.type, 1)
         actor.run("self.send(Shop, 2).fail(5)")
-        self.assertEqual([5], noted.get(timeout=LATEST_S))
+        self.assertEqual([5], noted.get(timeout=6))
         self.assertRaisesRegex(holdfast.BadArguments, "reserves", actor.run,
                                "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
 
     def test_an_old_front_end_reads_and_edits_newer_states(self) -> None:
         line = "@dataclass\nclass Line:\n    %s: %s = ''"
-        old, worker = self.deploy(line % ("sku", "str"), shop("balance: int = 0", "all: holdfast.Entries[int, Line]"))
+        members = "all: holdfast.Entries[int, Line]", "def first(self) -> Line: return self.all[1]"
+        old, worker = self.deploy(line % ("sku", "str"), shop("balance: int = 0", *members))
         worker.shutdown()
         new, _ = self.deploy(line % ("code", "Annotated[str, holdfast.Formerly('sku')]"), shop(
-            "funds: Annotated[int, holdfast.Formerly('balance')] = 0", "pinned: bool = False",
-            "all: holdfast.Entries[int, Line]"))
+            "funds: Annotated[int, holdfast.Formerly('balance')] = 0", "pinned: bool = False", *members))
         self.m.actor(new, 1).run("self.funds, self.pinned, self.all[1] = 5, True, Line('a')")
         self.assertEqual({"balance": 5}, vars(self.m.state(old, 1)))
         self.assertEqual([5], [each.balance for _, each in self.m.states(old)])
         self.assertEqual(["a"], [each.sku for _, each in self.m.entries(old, 1, "all")])
+        self.assertEqual("a", self.m.actor(old, 1).first().sku)
+
+        async def read() -> Any:
+            async with holdfast.aio.Manager(self.host.bridge, self.host.key) as m:
+                return ((await m.state(old, 1)).balance, [each.balance async for _, each in m.states(old)],
+                        [each.sku async for _, each in m.entries(old, 1, "all")], (await m.actor(old, 1).first()).sku)
+        self.assertEqual((5, [5], ["a"], "a"), asyncio.run(read()))
         self.m.mend(old, 1, lambda state: setattr(state, "balance", 6))
         self.assertEqual({"funds": 6, "pinned": True}, self.m.state(self.type, 1))

@@ -5,7 +5,10 @@ import pickle
 from types import CoroutineType
 from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
+from .._operations import HostOperations
 from ..errors import Failed, error_of
+from ..proxy import HOST
+from ..remembered_schemas import OtherSchemas, schemas_from, with_schemas
 from ..values import encoded
 from .formerly import former_names, marks_in, successors
 from .pickles import StandIn, hints_of, opened, own_error
@@ -184,12 +187,12 @@ class Method:
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result))
 
-    def result_of(self, data: Any, reader: Optional[Reader] = None) -> Any:
+    def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""
         if self.has_forms_of_0_3 or self.result is Any or self.result in (type(data), type(None)) and (
                 self.result in PLAIN):
             return data
-        reader = reader or Reader(self._kind, only_looks=True)
+        reader = Reader(self._kind, other_schemas, only_looks=True)
         try:
             return reader.read(data, self.result, self._result_place, from_call)
         except Misfit as misfit:
@@ -269,26 +272,30 @@ def through_proxy(kind: Any, name: str, line: Any, call: Callable[..., Any], /, 
     if method is not None:
         args, named = method.sent(args, named, line.settings.user is not None)  # type: ignore[assignment]
 
-    def shown(result: Any) -> Any:
-        return result if method is None else method.result_of(result)
+    def shown(result: Any, schemas: OtherSchemas = tuple) -> Any:
+        return result if method is None else method.result_of(result, schemas)
 
-    def despite(error: Exception) -> Any:
+    def remembered() -> Any:
+        return schemas_from(HostOperations(line, HOST), kind)()
+
+    def despite(error: Exception, schemas: OtherSchemas) -> Any:
         opener = line.session.opener
         if isinstance(error, Failed):
             raise own_error(kind, error, opener)
         data = getattr(error, "_unopened", None)
         if data is not None:
-            result = shown(opened(functools.partial(opener.loads, data), (kind,), opener.instances))
+            result = shown(opened(functools.partial(opener.loads, data), (kind,), opener.instances), schemas)
             if not StandIn.within(result):
                 return result
         raise error
 
     async def awaited(coroutine: Any) -> Any:
+        from .. import _aio_operations
         try:
-            return shown(await coroutine)
+            read = functools.partial(shown, await coroutine)
         except Exception as error:
-            failure = error
-        return despite(failure)
+            read = functools.partial(despite, error)
+        return await with_schemas(_aio_operations.HostOperations(line, HOST), kind, read)
 
     try:
         result = call(*args, **named)
@@ -298,7 +305,7 @@ def through_proxy(kind: Any, name: str, line: Any, call: Callable[..., Any], /, 
         if isinstance(result, CoroutineType):
             return awaited(result)
         if not hasattr(type(result), "_shown"):
-            return shown(result)
+            return shown(result, remembered)
         result._shown = shown  # the answer of a pipeline
         return result
-    return despite(failure)
+    return despite(failure, remembered)

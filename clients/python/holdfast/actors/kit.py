@@ -286,8 +286,7 @@ class ActorKit(Generic[A]):
     def _call(self, kind: Type[Actor], call: Message, method: Optional[Method]) -> Any:
         result = self._run(_checked(kind, call, method))
         self._deliver()
-        return result if method is None else method.result_of(
-            result, Reader(kind, self._other_schemas(kind), only_looks=True))
+        return result if method is None else method.result_of(result, self._other_schemas(kind))
 
     def _other_schemas(self, kind: Type[Actor]) -> OtherSchemas:
         return functools.partial(self._schemas.of, kind)

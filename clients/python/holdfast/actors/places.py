@@ -1,10 +1,10 @@
 """Says where a value is in a class, and finds the same place in the schemas of the class's other versions."""
-from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Any, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
+from ..remembered_schemas import OtherSchemas as OtherSchemas
 from .values import TAG
 
 Schema = Dict[str, Any]
-OtherSchemas = Callable[[], Sequence[Schema]]
 # The enclosing place, the kind of step, and its detail. It is a plain tuple because the reader makes many.
 Place = Tuple[Any, str, Any]
 SECTION = "section"  # a key of the document; the detail is a name followed by its former names

@@ -245,6 +245,8 @@ class _Fitting:
         if name in getattr(shape.kind, "model_computed_fields", ()) or (
                 shape.rewrites_input and absent and shape.in_model and self._is_call and instance is None):
             return False
+        if self._reader.only_looks and not absent and (self._is_call or self._checks_names):
+            return shape.in_model or shape.kind not in type(instance).__mro__  # without asking the host for schemas
         properties = properties_named(name, self._reader.others_at(place))
         is_field = bool(properties) or is_model(type(instance))  # a model has no attributes but its fields
         if self._reader.only_looks and (is_field or self._checks_names or not (absent or self._reader.others_at(None))):
