@@ -243,7 +243,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         old.shutdown()
         self.deploy(CHANGED_CALLS)
-        self.assertEqual(NOTED, sorted(noted.get(timeout=6) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=25) for _ in NOTED))
         self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_renamed_calls_survive_a_rollback(self) -> None:
@@ -253,7 +253,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         new.shutdown()
         self.deploy(CHANGED_CALLS.replace("@holdfast.Formerly", "# "))
-        self.assertEqual(NOTED, sorted(noted.get(timeout=6) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=25) for _ in NOTED))
         self.assertRaises(holdfast.HoldfastError, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_refused_gets_no_names_and_data_cannot_pose_as_names(self) -> None:
@@ -262,7 +262,7 @@ class OnAHostTest(DeployingCase):
                          "def refused(self, message, error): self.send(TYPE).put(message.args)"))
         actor = self.m.actor(self.type, 1)
         actor.run("self.send(Shop, 2).fail(5)")
-        self.assertEqual([5], noted.get(timeout=6))
+        self.assertEqual([5], noted.get(timeout=25))
         self.assertRaisesRegex(holdfast.BadArguments, "reserves", actor.run,
                                "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
 

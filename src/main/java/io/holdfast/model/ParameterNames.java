@@ -8,6 +8,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
@@ -15,13 +16,15 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The names of the parameters of a call that waits, by which another version of the class matches its arguments. They
  * are stored as one more item of the list of arguments, so they stay with it through failures and retries. Users' code
- * and operators get the list without that item.
+ * and operators get the list without that item. A call in Python can have arguments both by position and by name.
+ * It is then a dict, which has that list under the key {@code *args}.
  */
 @ApiStatus.Internal
 public final class ParameterNames {
   /** The first protocol of the log whose hosts know the item. */
   private static final int PROTOCOL = 5;
   private static final Value KEY = Value.of("$parameters");
+  private static final String POSITIONAL = "*args";
 
   private ParameterNames() {
   }
@@ -38,7 +41,7 @@ public final class ParameterNames {
     if (items != null && !names.isEmpty()) {
       List<Value> all = new ArrayList<>(items);
       all.add(new DictValue(Map.of(KEY, new ListValue(names.stream().map(Value::of).toList()))));
-      return new ListValue(all);
+      return withItems(args, all);
     } else if (strip(args) != args) {
       throw new BadArguments("the last argument is a dict whose only key is " + KEY + ", which Holdfast reserves; "
           + "use another key, or give the argument by name");
@@ -56,14 +59,25 @@ public final class ParameterNames {
     return protocol < PROTOCOL ? strip(args) : args;
   }
 
-  /** Returns one name for each of the other arguments, or null. */
+  /** Returns one name for each of the other arguments by position, and for an outcome that follows them; or null. */
   public static List<Value> of(Arguments stored) {
+    int inner = innerList(stored);
+    if (inner >= 0) {
+      return last(Arguments.of(stored.value(inner)));
+    }
     List<Value> names = last(stored);
     return names != null && names.size() == stored.size() - 1 ? names : null;
   }
 
   public static Arguments strip(Arguments stored) {
-    if (last(stored) == null) {
+    int inner = innerList(stored);
+    if (inner >= 0) {
+      Map<String, Value> named = new LinkedHashMap<>();
+      for (int i = 0; i < stored.size(); i++) {
+        named.put(stored.name(i), i == inner ? strip(stored.value(i)) : stored.value(i));
+      }
+      return Arguments.named(named);
+    } else if (last(stored) == null) {
       return stored;
     }
     Value[] values = new Value[stored.size() - 1];
@@ -75,7 +89,7 @@ public final class ParameterNames {
   public static Value strip(Value args) {
     List<Value> items = itemsOf(args);
     return items == null || items.isEmpty() || namesIn(items.get(items.size() - 1)) == null ? args
-        : Value.list(items.subList(0, items.size() - 1));
+        : withItems(args, items.subList(0, items.size() - 1));
   }
 
   public static ObjectCall strip(ObjectCall call) {
@@ -87,7 +101,29 @@ public final class ParameterNames {
     return strip(args) == args ? 0 : 1 + ValueJson.toBytes(itemsOf(args).get(itemsOf(args).size() - 1)).length;
   }
 
+  /** Returns the index of the argument that has those by position, or -1. */
+  private static int innerList(Arguments stored) {
+    for (int i = 0; stored.positionalCount() == 0 && i < stored.size(); i++) {
+      if (POSITIONAL.equals(stored.name(i)) && stored.value(i) instanceof ListValue) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private static Value withItems(Value args, List<Value> items) {
+    if (args instanceof DictValue named) {
+      Map<Value, Value> all = new LinkedHashMap<>(named.entries());
+      all.put(Value.of(POSITIONAL), Value.list(items));
+      return new DictValue(all);
+    }
+    return Value.list(items);
+  }
+
   private static List<Value> itemsOf(Value args) {
+    if (args instanceof DictValue named) {
+      return named.get(POSITIONAL) instanceof ListValue inner ? inner.items() : null;
+    }
     return args instanceof ListValue list ? list.items() : args instanceof TupleValue tuple ? tuple.items() : null;
   }
 

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TraceContext;
 import io.holdfast.types.pool.ActorRules;
@@ -65,7 +66,8 @@ final class WorkerTasks extends TaskCode {
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
         Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
             Optional.of(run.losses())))).with(WorkerTurn.versionsOf(run.classes(), type));
-    PromisedCall inPool = WorkerTurn.act(turn, run.arguments(), false, Call.NO_DEADLINE, null);
+    PromisedCall inPool = WorkerTurn.act(turn.withNames(ParameterNames.of(run.arguments())),
+        ParameterNames.strip(run.arguments()), false, Call.NO_DEADLINE, null);
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
     run.answer().onComplete(ended -> inPool.cancel());

@@ -72,6 +72,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One operation of an actor whose code is in workers. The pool gives the state and the call to a worker, whose answer
@@ -82,6 +83,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
+  private static final int LONGEST_NAMES = 2_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
   private static final String OWN_ERROR = "holdfast.";
   /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
@@ -190,13 +192,23 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private void send() {
     if (!result.future().isComplete()) {
       storedVersion = home.classes().storedVersion(type);
+      List<Value> names = activation.cause().isTriedAgain() ? ParameterNames.of(call.arguments()) : null;
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
-      Arguments given = activation.cause().isTriedAgain() ? ParameterNames.strip(call.arguments()) : call.arguments();
-      attempt = act(turn(), given, activation.cause() != Activation.Cause.REMINDER, call.deadlineMs(),
-          activation.origin());
+      attempt = act(turn().withNames(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
+          call.deadlineMs(), activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
       home.host().deliver(attempt, false);
     }
+  }
+
+  /** The arguments for the code. A notice of a refusal has the stored arguments of the refused call among its own. */
+  private Arguments withoutNames() {
+    Arguments stored = call.arguments();
+    if (activation.operation().name().equals(Refusal.NOTICE)) {
+      return Arguments.positional(IntStream.range(0, stored.size()).mapToObj(stored::value)
+          .map(ParameterNames::strip).toList());
+    }
+    return activation.cause().isTriedAgain() ? ParameterNames.strip(stored) : stored;
   }
 
   /** The call of the pool that runs a turn. If it waits, then also for a worker that is not attached yet. */
@@ -300,12 +312,15 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     wanted.state().ifPresent(state -> effects.store(storable(wanted.version(), state), SortedParts.NONE));
     wanted.cancelled().forEach(effects::cancelReminder);
     wanted.reminders().forEach(this::remind);
+    List<List<String>> parameters = wanted.names().orElse(List.of());
     List<Outgoing> sent = new ArrayList<>(messages.size());
     for (int i = 0; i < messages.size(); i++) {
       if (wanted.toActors().get(i) && activation.cause() != Activation.Cause.REFUSAL) {
         requireOperation(messages.get(i));
       }
-      sent.add(effects.send(messages.get(i), wanted.toActors().get(i)));
+      boolean toActor = wanted.toActors().get(i);
+      List<String> its = toActor && i < parameters.size() ? parameters.get(i) : List.of();
+      sent.add(effects.send(ParameterNames.attach(messages.get(i), checked(Optional.ofNullable(its))), toActor));
     }
     wanted.cancelledTasks().ifPresent(names -> names.forEach(effects::cancelTask));
     wanted.plans().ifPresent(plans -> plans.forEach(plan -> note(plan, sent)));
@@ -353,7 +368,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     if (home.classes().tasks(name) == null) {
       throw new Unavailable(call + " had no effect: " + ActorClasses.missingTasks(name));
     }
-    Outgoing outgoing = effects.task(new ObjectCall(name, WorkerTasks.RUN, task.args()),
+    Value args = ParameterNames.attach(task.args(), checked(task.names()));
+    Outgoing outgoing = effects.task(new ObjectCall(name, WorkerTasks.RUN, args),
         new TaskTerms(task.timeoutMs(), task.attempts(), task.firstPauseMs(), task.longestPauseMs(), 0));
     task.name().ifPresent(given -> effects.name(outgoing, given));
     return outgoing;
@@ -361,7 +377,13 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private Continuation continuation(NextCall next) {
     requireOwn("a continuation", next.op());
-    return new Continuation(next.op(), next.args(), next.slot());
+    return new Continuation(next.op(), ParameterNames.attach(next.args(), checked(next.names())), next.slot());
+  }
+
+  /** Names do not count for the size of a call, so they have a limit of their own. Beyond it, positions decide. */
+  private static List<String> checked(Optional<List<String>> names) {
+    return names.filter(all -> all.stream().allMatch(Objects::nonNull)
+        && all.stream().mapToLong(name -> name.length() + 1).sum() <= LONGEST_NAMES).orElse(List.of());
   }
 
   private void requireOwn(String what, String op) {
@@ -372,7 +394,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   }
 
   private void remind(NewReminder reminder) {
-    ObjectCall own = new ObjectCall(home.name(), reminder.op(), reminder.args());
+    ObjectCall own = new ObjectCall(home.name(), reminder.op(),
+        ParameterNames.attach(reminder.args(), checked(reminder.names())));
     requireOwn("a reminder", own.op());
     Arguments.of(own.args());
     reminder.everyMs().ifPresentOrElse(ms -> effects.remindEvery(reminder.name(), reminder.atMs(), ms, own),

@@ -19,10 +19,20 @@ import org.jetbrains.annotations.ApiStatus;
  * @param plans its requests and tasks; empty if it has made none
  * @param cancelledTasks names of earlier tasks; empty if it has cancelled none
  * @param entries what it has changed of them; absent if the worker knows nothing of entries
+ * @param names for each message, those of the parameters that its arguments fill by position. Reminders, tasks and
+ *     continuations have such names, too
  */
 public record ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
     List<String> cancelled, List<Boolean> toActors, @AbsentIfEmpty Optional<List<ActorPlan>> plans,
-    @AbsentIfEmpty Optional<List<String>> cancelledTasks, @AbsentIfEmpty Optional<List<NewEntries>> entries) {
+    @AbsentIfEmpty Optional<List<String>> cancelledTasks, @AbsentIfEmpty Optional<List<NewEntries>> entries,
+    @AbsentIfEmpty Optional<List<List<String>>> names) {
+  /** Without the names of parameters. */
+  public ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
+      List<String> cancelled, List<Boolean> toActors, Optional<List<ActorPlan>> plans,
+      Optional<List<String>> cancelledTasks, Optional<List<NewEntries>> entries) {
+    this(deleted, version, state, reminders, cancelled, toActors, plans, cancelledTasks, entries, Optional.empty());
+  }
+
 
   /** Without requests, tasks and entries. */
   public ActorEffects(boolean deleted, long version, Optional<DictValue> state, List<NewReminder> reminders,
@@ -43,7 +53,12 @@ public record ActorEffects(boolean deleted, long version, Optional<DictValue> st
   }
 
   /** A reminder. @param everyMs empty if it comes once */
-  public record NewReminder(String name, long atMs, Optional<Long> everyMs, String op, Value args) {
+  public record NewReminder(String name, long atMs, Optional<Long> everyMs, String op, Value args,
+      @AbsentIfEmpty Optional<List<String>> names) {
+    /** Without the names of parameters. */
+    public NewReminder(String name, long atMs, Optional<Long> everyMs, String op, Value args) {
+      this(name, atMs, everyMs, op, args, Optional.empty());
+    }
   }
 
   /**
@@ -60,11 +75,11 @@ public record ActorEffects(boolean deleted, long version, Optional<DictValue> st
   /** A task. @param name by which its actor can cancel it; empty for none */
   @ApiStatus.Internal
   public record NewTask(String function, Value args, Optional<String> name, long timeoutMs, int attempts,
-      long firstPauseMs, long longestPauseMs) {
+      long firstPauseMs, long longestPauseMs, @AbsentIfEmpty Optional<List<String>> names) {
   }
 
   /** A continuation. @param slot the position or name that the outcome gets among the arguments; None for neither */
   @ApiStatus.Internal
-  public record NextCall(String op, Value args, Value slot) {
+  public record NextCall(String op, Value args, Value slot, @AbsentIfEmpty Optional<List<String>> names) {
   }
 }

@@ -2,6 +2,8 @@ package io.holdfast.types.pool;
 
 import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
@@ -23,13 +25,15 @@ import org.jetbrains.annotations.ApiStatus;
  * @param entriesToken tells this operation from all others, also from those of another leader. The pool adds it to each
  *     read of entries; absent if none are stored
  * @param versions absent if only one version of the class has run, and it stores its own version
+ * @param names of the arguments by position, in the code that has made the call; absent unless the call has waited
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
     @AbsentIfEmpty Optional<Long> timeLimitMs, @AbsentIfEmpty Optional<Boolean> dataOnly,
     @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
-    @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions) {
+    @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions,
+    @AbsentIfEmpty Optional<List<Value>> names) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -74,7 +78,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
       Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task,
       Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken) {
     this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
-        task, entries, entriesToken, Optional.empty());
+        task, entries, entriesToken, Optional.empty(), Optional.empty());
   }
 
   /** Without entries. */
@@ -104,6 +108,13 @@ public record ActorTurn(String type, String key, String method, long version, Di
   @ApiStatus.Internal
   public ActorTurn with(Optional<VersionsOfTurn> known) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, known);
+        trace, takesPlans, task, entries, entriesToken, known, names);
+  }
+
+  /** The same turn with these names, which may be null. */
+  @ApiStatus.Internal
+  public ActorTurn withNames(List<Value> stored) {
+    return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
+        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored));
   }
 }

@@ -8,6 +8,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -50,7 +51,7 @@ public record WorkerReports(long token, long first, List<ObjectCall> calls) {
   private static ObjectCall read(String actor, Value report) {
     if (report instanceof ListValue pair && pair.items().size() == 2 && pair.items().get(0) instanceof StringValue op) {
       Arguments.of(pair.items().get(1));
-      return new ObjectCall(actor, op.value(), pair.items().get(1));
+      return new ObjectCall(actor, op.value(), ParameterNames.attach(pair.items().get(1), List.of()));
     }
     throw new BadArguments("a report is a list of a method's name and its arguments; correct the worker");
   }
