@@ -9,7 +9,7 @@ import holdfast
 from .host import starts_hosts
 
 
-def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -> Any:
+def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None, strict: bool = False) -> Any:
     """A class of actors with the attribute `value`."""
     def keep(self: Any, value: hint) -> None:
         self.value = value
@@ -32,7 +32,8 @@ def holder(hint: Any, default: Any = None, name: str = "", stored: Any = None) -
 
     members = {"__annotations__": {"value": hint}, "__module__": __name__, "value": default,
                **{each.__name__: each for each in (keep, kept, store, pass_on, wait, end)}}
-    return types.new_class("Holder", (holdfast.Actor,), {"type": name or "holder_" + secrets.token_hex(8)},
+    return types.new_class("Holder", (holdfast.Actor,),
+                           {"type": name or "holder_" + secrets.token_hex(8), "strict": strict},
                            lambda own: own.update(members))
 
 
@@ -64,10 +65,12 @@ class HolderCase(unittest.TestCase):
         for kind, (hint, *values) in zip(kinds, cases):
             for value in values:
                 with self.subTest(hint=hint, value=value):
-                    kit, name = holdfast.ActorKit(kind, "first"), "done-" + secrets.token_hex(8)
-                    kit.actor.keep(value)
-                    kit.actor.pass_on(name)
-                    self.assert_same(value, kit.advance(0).other(kind, "second").kept())
+                    name = "done-" + secrets.token_hex(8)
+                    for each in kind, holder(hint, strict=True):
+                        kit = holdfast.ActorKit(each, "first")
+                        kit.actor.keep(value)
+                        kit.actor.pass_on(name)
+                        self.assert_same(value, kit.advance(0).other(each, "second").kept())
                     done = m.named(name, ttl=60).Event()
                     m.actor(kind, "first").keep(value)
                     m.actor(kind, "first").pass_on(name)

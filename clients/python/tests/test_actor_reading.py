@@ -65,7 +65,8 @@ class StrictTest(DeployingCase):
         return ActorKit(self.load(*parts).Shop, 1)
 
     def test_old_code_reads_and_keeps_a_new_attribute(self) -> None:
-        old, new = self.load(shop("text: str = ''")).Shop, self.load(shop("text: str = ''", "pinned: bool = False")).Shop
+        old = self.load(shop("text: str = ''")).Shop
+        new = self.load(shop("text: str = ''", "pinned: bool = False")).Shop
         kit: Any = ActorKit(new, 1)
         kit.actor.run("self.pinned = True")
         kit.restart(old).actor.run("self.text = 'a'")
@@ -128,7 +129,8 @@ class StrictTest(DeployingCase):
         for old, was, new, now in (
                 ("class Line(enum.Enum): PAID = 'p'", "Line.PAID",
                  "@holdfast.Formerly(DONE='p')\nclass Line(enum.Enum): DONE = 'd'", "Line.DONE"),
-                (union.format("Paid"), "Paid(n=1)", "@holdfast.Formerly('Paid')\n" + union.format("Done"), "Done(n=1)")):
+                (union.format("Paid"), "Paid(n=1)",
+                 "@holdfast.Formerly('Paid')\n" + union.format("Done"), "Done(n=1)")):
             self.assertEqual(now, str(self.through_pickle(old, was, new, False)))
             self.assertEqual(was, str(self.through_pickle(new, now, old, True)))
 
@@ -185,6 +187,15 @@ class StrictTest(DeployingCase):
 
 class NotStrictTest(StrictTest):
     strict = False
+
+    def test_a_pickled_member_of_a_union_may_be_renamed_without_a_mark_as_in_0_4(self) -> None:
+        union = "@dataclass\nclass {0}: n: int\nLine = Union[{0}, date]"
+        self.assertEqual("B(n=1)", str(self.through_pickle(union.format("A"), "A(1)", union.format("B"), False)))
+
+    def test_a_result_that_stays_plain_stays_whole(self) -> None:
+        kit = self.kit("class Line(NamedTuple):\n    day: date",
+                       shop("def line(self) -> Line: return {'day': 'soon', 'more': 1}"))
+        self.assertEqual({"day": "soon", "more": 1}, kit.actor.line())
 
 
 class SchemaTest(DeployingCase):
@@ -243,7 +254,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         old.shutdown()
         self.deploy(CHANGED_CALLS)
-        self.assertEqual(NOTED, sorted(noted.get(timeout=25) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
         self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_renamed_calls_survive_a_rollback(self) -> None:
@@ -253,7 +264,7 @@ class OnAHostTest(DeployingCase):
         self.m.actor(self.type, 1).begin()
         new.shutdown()
         self.deploy(CHANGED_CALLS.replace("@holdfast.Formerly", "# "))
-        self.assertEqual(NOTED, sorted(noted.get(timeout=25) for _ in NOTED))
+        self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
         self.assertRaises(holdfast.HoldfastError, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_refused_gets_no_names_and_data_cannot_pose_as_names(self) -> None:
@@ -262,7 +273,7 @@ class OnAHostTest(DeployingCase):
                          "def refused(self, message, error): self.send(TYPE).put(message.args)"))
         actor = self.m.actor(self.type, 1)
         actor.run("self.send(Shop, 2).fail(5)")
-        self.assertEqual([5], noted.get(timeout=25))
+        self.assertEqual([5], noted.get(timeout=LATEST_S))
         self.assertRaisesRegex(holdfast.BadArguments, "reserves", actor.run,
                                "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
 

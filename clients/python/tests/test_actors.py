@@ -18,6 +18,16 @@ from holdfast import Actor, ActorKit, Message
 from .host import PACKAGES, starts_hosts
 
 GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "python-actors.md"
+DEPLOYED = """
+class First(holdfast.Actor, type="account"):
+    balance: int = 0
+
+order, account = holdfast.ActorKit(Order, 1), holdfast.ActorKit(Account, 1)
+order.actor.paid("receipt", 2)
+account.actor.deposit(5)
+account.migrate(to=1)
+print(order.state.fees, account.restart(First).state.balance, account.restart(Account).actor.deposit(2))
+"""
 WITH_ASYNCIO = '''
 import asyncio, holdfast
 
@@ -182,6 +192,10 @@ class PrivateHostTest(unittest.TestCase):
         expected = re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
         self.assertGreater(len(expected), 10)
         self.assert_prints(expected, program)
+
+    def test_the_classes_of_the_guide_to_deployments(self) -> None:
+        page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")
+        self.assert_prints(["2 5 7"], "\n".join(re.findall(r"^```python\n(.*?)^```", page, re.M | re.S)) + DEPLOYED)
 
     def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:
         self.assert_prints(["1", "11"], WITH_ASYNCIO)

@@ -141,14 +141,19 @@ class _Fitting:
         self._failed: Dict[Tuple[int, Shape], Any] = {}  # keeps nested unions from taking exponential time
 
     def value(self, data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
+        fitted = data
         try:
-            data = self.fit(data, shape, place)
+            fitted = self.fit(data, shape, place)
         except RecursionError:
             self._doubt(self._checks_types, shape, place, "is nested too deeply to be checked; flatten it")
-        return self._converted(data, hint, place, convert)
+        if fitted is data or self._checks_names or self.is_of_other_version:
+            return self._converted(fitted, hint, place, convert)
+        with contextlib.suppress(Misfit):
+            return self._converted(fitted, hint, place, convert, may_stay_plain=False)
+        return self._converted(data, hint, place, convert)  # what stays plain must stay whole
 
-    def _converted(self, data: Any, hint: Any, place: Place, convert: Convert) -> Any:
-        token = must_fit.set(self._checks_types or self.is_of_other_version)
+    def _converted(self, data: Any, hint: Any, place: Place, convert: Convert, may_stay_plain: bool = True) -> Any:
+        token = must_fit.set(self._checks_types or self.is_of_other_version or not may_stay_plain)
         try:
             return self._reader.rules.apply(convert, data, hint)
         except Exception as error:  # whatever a class does
@@ -261,15 +266,15 @@ class _Fitting:
         if _holds_default(value, properties) and (is_field or not self._reader.is_edit):
             return True
         if self._is_call and (shape.in_model or shape.kind in type(instance).__mro__) and not (
-                self._checks_names or absent) and self._was_removed(name, place):
+                self._checks_names or absent) and properties_named(name, self._earliest_at(place)):
             self.risk = self.risk or self._unknown(name, shape, place)
             return False
         self.is_of_other_version = self.is_of_other_version or is_field
         raise Misfit(self._unknown(name, shape, place))
 
-    def _was_removed(self, name: Any, place: Place) -> bool:
-        """Whether the earliest version had the field. Then this one may rely on 0.4, which ignored it in a call."""
-        return any(properties_named(name, nodes_at(place, first)) for first in self._reader.others_at(None)[:1])
+    def _earliest_at(self, place: Place) -> List[Schema]:
+        """If the earliest version had something, this one has removed it, and may rely on how 0.4 read such a call."""
+        return [node for first in self._reader.others_at(None)[:1] for node in nodes_at(place, first)]
 
     def _record(self, data: Any, shape: Record, place: Place, instance: Any = None) -> Any:
         if type(data) is not dict:
@@ -447,8 +452,11 @@ class _Fitting:
             tag = next((old for tags in others if given in tags for old in tags if old in shape.tagged), given)
         if tag not in shape.tagged:
             if not any(each.name == tag for each in shape.members):  # other languages may tag plain data, too
+                goes_by_fields = isinstance(whole, StandIn) and any(
+                    tag in tags_of(node) for node in self._earliest_at(place))
                 self._doubt(self._checks_names, shape, place, "is a %.100s, which is no member of %s; run the version "
-                            "that has it. %s" % (tag, shape.name, _IF_RENAMED), lambda node: tag in tags_of(node))
+                            "that has it. %s" % (tag, shape.name, _IF_RENAMED),
+                            None if goes_by_fields else lambda node: tag in tags_of(node))
             return whole
         member = shape.tagged[tag]
         fitted = self.fit(data, member, (place, MEMBER, (tag, *former_names(member.kind))))

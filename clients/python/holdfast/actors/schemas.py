@@ -82,7 +82,10 @@ class _Nodes:
                              **_formerly([old for old, new in shape.former.items() if new == name]),
                              **({} if field.attribute == name else {"x-attribute": field.attribute})}
                       for name, field in shape.fields.items()}
-        return {"type": "object", "properties": properties,
+        for name, field in shape.fields.items() if is_typed_dict(shape.kind) else ():
+            properties[name].update({} if field.is_required else {"x-omitted": True})
+        aliases = sorted(shape.spellings.keys() - shape.fields.keys())
+        return {"type": "object", "properties": properties, **({"x-other-names": aliases} if aliases else {}),
                 "required": [name for name, field in shape.fields.items() if field.is_required],
                 **({"additionalProperties": {}} if shape.keeps_unknown else {})}
 

@@ -196,6 +196,8 @@ class Writer:
 
     def write(self, value: Any, hint: Any) -> Any:
         """@raises TypeError: if the data would not become the same value again"""
+        if type(value) is hint and hint in PLAIN and self._depth <= DEEPEST:
+            return value
         try:
             return self._written(value, hint)
         except TypeError as error:
