@@ -145,7 +145,8 @@ class Method:
         """Arranges the arguments of another version for this signature."""
         if self._takes_more and len(args) > len(self.positional) and not (names and names[-1] in self._by_name):
             return args, reader.renamed(named, self.parameters, self._place)
-        if names and not reader.rules.is_strict and set(names) - {*self.parameters.fields, *self.parameters.former} and (
+        known = {*self.parameters.fields, *self.parameters.former}
+        if names and not reader.rules.is_strict and not known.issuperset(names) and (
                 not any(set(names) <= node.get("properties", {}).keys() for node in reader.others_at(self._place))):
             names = None  # they are not those of any version, but perhaps of an interface in Java
         if not names or len(names) != len(args):

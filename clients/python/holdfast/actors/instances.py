@@ -47,7 +47,7 @@ def is_set_later(kind: Any, name: str) -> bool:
 
 def update(value: Any, shape: Record, before: Dict[str, Any], after: Dict[str, Any]) -> None:
     """Gives an instance other attributes, and the defaults of those that it lacks. It keeps its private ones."""
-    given = getattr(value, "__pydantic_fields_set__", set())
+    given: Any = getattr(value, "__pydantic_fields_set__", set())
     was_given = [before[name] for name in given & before.keys() - after.keys()]
     for name in before.keys() - after.keys():
         del vars(value)[name]

@@ -26,8 +26,8 @@ from .values import COLLECTIONS, TAG, Convert, collected, converts, from_call, f
 from .values import is_data, is_tagged, member_of, must_fit
 
 Evidence = Callable[[Schema], bool]  # whether a version with this node in its schema writes such data
-_JSON_TYPES = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string", dict: "object",
-               **dict.fromkeys(COLLECTIONS, "array")}
+_JSON_TYPES: Dict[Any, str] = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string",
+                               dict: "object", **dict.fromkeys(COLLECTIONS, "array")}
 _IF_RENAMED = "If it was renamed, mark the new name with holdfast.Formerly"
 
 

@@ -165,7 +165,8 @@ def shape_of(hint: Any, in_model: bool = False) -> Shape:
 
 @functools.lru_cache(maxsize=None)
 def _shape_of(hint: Any, in_model: bool) -> Shape:
-    outer, inner = _NONE if hint is None else typing.get_origin(hint) or hint, typing.get_args(hint)
+    outer: Any = _NONE if hint is None else typing.get_origin(hint) or hint
+    inner = typing.get_args(hint)
     if hasattr(outer, "__supertype__"):  # a NewType
         return shape_of(outer.__supertype__, in_model)
     if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in QUALIFIERS):
