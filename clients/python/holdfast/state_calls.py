@@ -97,17 +97,17 @@ def typed(kind: Any, stored: Mapping[str, Any], schemas: OtherSchemas = tuple) -
     return states.instance(kind, stored, schemas)
 
 
-def entry_reader(kind: Any, name: str) -> Callable[[Data, OtherSchemas], Tuple[Any, Any]]:
+def entry_reader(kind: Any, name: str) -> Callable[..., Tuple[Any, Any]]:
     """Makes a key and a value of a stored entry. With a class, the value has its type, and is upgraded."""
     if isinstance(kind, str):
-        return lambda stored, _: (stored["key"], stored["value"])
+        return lambda stored, _=tuple: (stored["key"], stored["value"])
     from .actors.entries import declared
     from .actors.reading import Reader
     forms = declared(kind)
     if name not in forms:
         raise TypeError("%s declares no entries '%s'; it has %s" % (kind.__name__, name, ", ".join(forms) or "none"))
 
-    def read(stored: Data, schemas: OtherSchemas) -> Tuple[Any, Any]:
+    def read(stored: Data, schemas: OtherSchemas = tuple) -> Tuple[Any, Any]:
         try:
             return stored["key"], forms[name].value(stored, Reader(kind, schemas, only_looks=True))[0]
         except Unavailable as unfit:  # one such entry must not end the loop

@@ -182,7 +182,16 @@ public final class ActorClasses implements Shareable {
 
   /** Null if this host has no code for the tasks of this name. */
   public TaskCode tasks(String name) {
-    return tasks.get(name);
+    TaskCode own = tasks.get(name);
+    int dot = name.indexOf('.');
+    if (own != null || dot < 0) {
+      return own;
+    }
+    // After a rollback, the tasks of workers may wait under the name that a later version has given their function.
+    String type = name.substring(0, dot);
+    return schemas.of(type).stream().map(version -> version.tasks().get(name.substring(dot + 1)))
+        .filter(Objects::nonNull).flatMap(later -> later.formerly().stream())
+        .map(function -> tasks.get(type + "." + function)).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
   public static String missingTasks(String name) {
