@@ -87,6 +87,13 @@ class StrictTest(DeployingCase):
         self.assertRaisesRegex(TypeError, "migrate", lambda: ActorState.of(old, kit.sent[-1].args[0]).state.balance)
         self.assertEqual(6, kit.restart(old).state.balance)
 
+    def test_attributes_that_one_version_has_side_by_side_are_no_rename(self) -> None:
+        kit = self.kit(shop("a: int = 0"))
+        kit.actor.run("self.a = 5")
+        both = self.load(shop("a: int = 0", "b: int = 0")).Shop
+        kit.restart(both).restart(self.load(shop("b: int = 0")).Shop).actor.run("self.b += 1")
+        self.assertEqual({"a": 5, "b": 1}, vars(kit.restart(both).state))
+
     def test_a_newer_entry_is_never_a_dict(self) -> None:
         line, entries = "class Line(NamedTuple):\n    sku: str\n", shop("lines: holdfast.Entries[int, Line]")
         kit = self.kit(line + "    cents: int = 0", entries)
@@ -191,6 +198,12 @@ class NotStrictTest(StrictTest):
     def test_a_pickled_member_of_a_union_may_be_renamed_without_a_mark_as_in_0_4(self) -> None:
         union = "@dataclass\nclass {0}: n: int\nLine = Union[{0}, date]"
         self.assertEqual("B(n=1)", str(self.through_pickle(union.format("A"), "A(1)", union.format("B"), False)))
+
+    def test_names_that_no_version_has_in_that_order_go_by_position(self) -> None:
+        kit = self.kit(shop("got: int = 0", "def take(self, a: int, b: int): self.got = a - b"),
+                       "class View(holdfast.Actor, type='deployed'):\n    def take(self, b: int, a: int): ...")
+        kit.actor.run("self.send(View, 1).take(5, 3)")
+        self.assertEqual((2, 1), (kit.state.got, len(kit.warnings())))
 
     def test_a_result_that_stays_plain_stays_whole(self) -> None:
         kit = self.kit("class Line(NamedTuple):\n    day: date",

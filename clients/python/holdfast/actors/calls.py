@@ -145,18 +145,18 @@ class Method:
         """Arranges the arguments of another version for this signature."""
         if self._takes_more and len(args) > len(self.positional) and not (names and names[-1] in self._by_name):
             return args, reader.renamed(named, self.parameters, self._place)
-        known = {*self.parameters.fields, *self.parameters.former}
-        if names and not reader.rules.is_strict and not known.issuperset(names) and (
-                not any(set(names) <= node.get("properties", {}).keys() for node in reader.others_at(self._place))):
-            names = None  # they are not those of any version, but perhaps of an interface in Java
+        if names and not reader.rules.is_strict and not self._are_of_a_version(names, reader):
+            reader.rules.warn("%s takes the arguments of a waiting call by position, because no known version has "
+                              "their names in that order. Use the same names in the sender" % self.name,
+                              if_strict="they are matched by name")
+            names = None
         if not names or len(names) != len(args):
             names = names_by_position(len(args), self.positional, reader, self._place)
         if names is None or named.keys() & names:
             return args, named  # the signature decides
         given = reader.renamed({**dict(zip(names, args)), **named}, self.parameters, self._place)
         for name, own in zip(list(given)[:len(args)], () if reader.rules.is_strict else self.positional):
-            if name not in self.parameters.fields and own not in given and not any(
-                    {name, own} <= node.get("properties", {}).keys() for node in reader.others_at(self._place)):
+            if name not in self.parameters.fields and own not in given and not reader.has_both(name, own, self._place):
                 reader.rules.warn("%s takes the argument '%s' of a waiting call as '%s', by its position. If it was "
                                   "renamed, mark it with holdfast.Formerly" % (self.name, name, own))
                 given[own] = given.pop(name)
@@ -168,6 +168,11 @@ class Method:
                 break
             leading.append(given.pop(name, default))
         return leading, given
+
+    def _are_of_a_version(self, names: Sequence[str], reader: Reader) -> bool:
+        """A sender may have a declaration of its own, such as a Java interface, whose names meant nothing in 0.4."""
+        return [self.parameters.former.get(name, name) for name in names] == self.positional[:len(names)] or any(
+            list(node.get("properties", ()))[:len(names)] == names for node in reader.others_at(self._place))
 
     def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader) -> Arguments:
         def read(data: Any, name: Optional[str], step: str, hint: Any) -> Any:

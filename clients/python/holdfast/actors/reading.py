@@ -58,6 +58,10 @@ class Reader:
             self._documents = self._other_schemas()
         return [node for document in self._documents for node in nodes_at(place, document)]
 
+    def has_both(self, one: Any, other: str, place: Place) -> bool:
+        """Whether some version has these fields side by side, so that neither is a new name for the other."""
+        return any({one, other} <= node.get("properties", {}).keys() for node in self.others_at(place))
+
     def read(self, data: Any, hint: Any, place: Place, convert: Convert = from_state) -> Any:
         """@param convert: from_state for stored data, and from_call for an argument or a result
         @raises Misfit: if this version of the class has to decline the value"""
@@ -203,10 +207,13 @@ class _Fitting:
             shape.name, "attribute" if isinstance(shape.kind, type) else "argument", name,
             path and " at '%s'" % path, _IF_RENAMED)
 
-    def _unmarked_rename(self, name: Any, absent: Field, shape: Record) -> Misfit:
-        return Misfit("%s would lose the attribute '%.100s', and the value lacks '%s'. %s; otherwise raise the version "
-                      "of the class, and convert the value in its upgrade" % (shape.name, name, absent.name,
-                                                                              _IF_RENAMED))
+    def _require_no_rename(self, name: Any, absent: List[Field], shape: Record, place: Place) -> None:
+        """An unknown field beside a missing one is what a rename without its mark looks like."""
+        for field in absent:
+            if not self._reader.has_both(name, field.name, place):
+                raise Misfit("%s would lose the attribute '%.100s', and the value lacks '%s'. %s; otherwise raise the "
+                             "version of the class, and convert the value in its upgrade"
+                             % (shape.name, name, field.name, _IF_RENAMED))
 
     # ------------------------------------------------------------ records
 
@@ -223,7 +230,7 @@ class _Fitting:
             if self._reader.is_edit and not properties or not (is_kept or is_default):  # an edit may have a typo
                 raise Misfit(self._unknown(name, shape, STATE))
             if absent and not is_default:
-                raise self._unmarked_rename(name, absent[0], shape)
+                self._require_no_rename(name, absent, shape, STATE)
             if not is_kept:
                 del state[name]
         return state
@@ -256,7 +263,7 @@ class _Fitting:
         is_field = bool(properties) or is_model(type(instance))  # a model has no attributes but its fields
         if self._reader.only_looks and (is_field or self._checks_names or not (absent or self._reader.others_at(None))):
             if absent and (self._checks_types or not self._is_call) and not _holds_default(value, properties):
-                raise self._unmarked_rename(name, absent[0], shape)
+                self._require_no_rename(name, absent, shape, place)
             return is_field or shape.kind not in type(instance).__mro__
         may_be_derived = shape.rewrites_input or instance is not None and hasattr(shape.kind, "__post_init__")
         if not is_field and (may_be_derived or not self._checks_names):
