@@ -71,7 +71,8 @@ public final class LoadedActor implements ActorSite {
     meter = actorClass == null ? CallMeter.NONE : table.host.meter(actorClass.type());
     code = actorClass == null ? null : actorClass.codeFor(this);
     object.keepsEntriesIn(table.file.entries(), cell.incarnation);
-    runtime = new ObjectRuntime(cell.name, cell.incarnation, actorClass == null ? FactObject.STORED : actorClass.type(),
+    runtime = new ObjectRuntime(cell.name, cell.incarnation,
+        actorClass == null ? FactObject.STORED : table.classes.typeOf(actorClass),
         FactObject.NO_OPTIONS, object, this);
     if (cell.idle != null) {
       StoredActor.unpack(cell.idle, runtime);
