@@ -326,13 +326,17 @@ final class Feed {
   /** The facts that give the present state; None when they are too many, or the class tells none. */
   private Value presentState() {
     stateWeight = 0;
-    if (live.object instanceof OpaqueInstance || live.object instanceof UserObject<?> own && own.hasFactsOnDisk()) {
+    if (live.object instanceof OpaqueInstance) {
       return Value.none();
     }
     List<Value> facts = new ArrayList<>();
     try (Stream<?> snapshot = state.snapshot()) {
       for (Iterator<?> each = snapshot.iterator(); each.hasNext();) {
-        Object fact = Bookkeeping.forWatchers(each.next());
+        Object whole = live.object instanceof UserObject<?> own ? own.whole(each.next()) : each.next();
+        if (whole == null) {
+          return Value.none();
+        }
+        Object fact = Bookkeeping.forWatchers(whole);
         if (fact == null) {
           continue;
         } else if (fact instanceof FactsOnDisk) {

@@ -37,9 +37,9 @@ public abstract class UserObject<F> extends SharedObject<F> {
   /** The error for a batch: what such code does cannot be undone. */
   protected abstract BadArguments takesNoBatch(String name);
 
-  /** Returns true if its snapshot is not whole in the heap. A new watcher then gets no present state. */
-  protected boolean hasFactsOnDisk() {
-    return false;
+  /** Returns a fact of its snapshot with all its parts, for a watcher. Returns null if some are only on disk. */
+  protected Object whole(Object fact) {
+    return fact;
   }
 
   @Override

@@ -289,10 +289,12 @@ class BacklogTest {
   }
 
   @Test
-  void aNewWatcherNeverSeesAStub() {
+  void aNewWatcherGetsTheWholeMessages() {
     sendAll(Way.MESSAGE, 1, 1);
 
-    assertThat(((DictValue) ((DictValue) call("script/0", "facts")).get("gap")).get("state")).isEqualTo(Value.none());
+    Value state = ((DictValue) ((DictValue) call("script/0", "facts")).get("gap")).get("state");
+
+    assertThat(Weight.of(state, Long.MAX_VALUE)).isGreaterThan(COUNT * FILLING.length());
   }
 
   private int storedMessages() {

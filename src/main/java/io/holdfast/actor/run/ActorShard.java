@@ -10,6 +10,7 @@ import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -136,6 +137,10 @@ public final class ActorShard {
 
   /** The disk does not have the actor, unless the heap has it, too. */
   void callInHeap(Call call) {
+    callInHeap(call, call.operation().equals("facts"));
+  }
+
+  private void callInHeap(Call call, boolean readsStubs) {
     LoadedActor actor;
     try {
       table.requireOpen();
@@ -144,6 +149,9 @@ public final class ActorShard {
       requireAllowed(call, actor);
     } catch (HoldfastException refused) {
       call.fail(refused);
+      return;
+    }
+    if (readsStubs && readStubsFor(call, actor)) {
       return;
     }
     OperationContext.trace(actor.codeContext(), call, actor.runtime.type());
@@ -158,6 +166,24 @@ public final class ActorShard {
     if (call.guard() != null) { // its token may be all that the actor has
       actor.runtime.inKeptTurn(actor::changed);
     }
+  }
+
+  /** A watcher's present state includes the outbox. Returns true if the call runs later, when that is read. */
+  private boolean readStubsFor(Call watch, LoadedActor actor) {
+    List<ActorFact> stubs = actor.object().stubsForWatchers(table.host.limits().getStateBytes());
+    if (!stubs.isEmpty()) {
+      MessageBodies.read(actor.entries(), actor.incarnation(), stubs)
+          .compose(whole -> table.withActor(actor.name(), false, again -> {
+            again.object().keepForWatchers(whole);
+            callInHeap(watch, false);
+            return Future.succeededFuture(true);
+          })).onSuccess(hasRun -> {
+            if (!hasRun) { // the actor was dropped meanwhile
+              table.call(watch);
+            }
+          }).onFailure(e -> watch.fail(e instanceof HoldfastException known ? known : table.unreadable(e)));
+    }
+    return !stubs.isEmpty();
   }
 
   private void requireAllowed(Call call, LoadedActor actor) {

@@ -7,6 +7,9 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.UserObject;
 import io.holdfast.value.DictValue;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -23,6 +26,7 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
   private final ActorData data = new ActorData();
   private EntryStore store; // null if facts are only checked
   private long incarnation;
+  private Map<Long, ActorFact> forWatchers = Map.of(); // the whole facts of stubs
 
   public void keepsEntriesIn(EntryStore where, long own) {
     store = where;
@@ -47,9 +51,20 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
     }
   }
 
+  /** Returns the stubs that have to be read before a watcher can get a present state of at most so many bytes. */
+  public List<ActorFact> stubsForWatchers(long mostBytes) {
+    return !data.hasStubs() || data.outboxBytes() + data.failedBytes() > mostBytes
+        || MessageBodies.messagesOf(data).allMatch(fact -> whole(fact) != null) ? List.of()
+        : MessageBodies.messagesOf(data).filter(MessageBodies::isStub).toList();
+  }
+
+  public void keepForWatchers(List<ActorFact> whole) {
+    forWatchers = whole.stream().collect(Collectors.toMap(MessageBodies::idOf, fact -> fact));
+  }
+
   @Override
-  protected boolean hasFactsOnDisk() {
-    return data.hasStubs();
+  protected Object whole(Object fact) {
+    return fact instanceof ActorFact own && MessageBodies.isStub(own) ? forWatchers.get(MessageBodies.idOf(own)) : fact;
   }
 
   @Override

@@ -93,8 +93,12 @@ public final class MessageBodies {
   }
 
   /** A message keeps its number when it fails, and a snapshot must not take the one fact for the other. */
+  static long idOf(ActorFact fact) {
+    return fact instanceof MessageSent sent ? sent.number() : -((MessageFailed) fact).number();
+  }
+
   private static byte[] keyOf(ActorFact fact) {
-    return EntryBytes.number(fact instanceof MessageSent sent ? sent.number() : -((MessageFailed) fact).number());
+    return EntryBytes.number(idOf(fact));
   }
 
   // ---------------------------------------------------------------- to the store
@@ -108,11 +112,14 @@ public final class MessageBodies {
     }
     data.apply(fact);
     boolean isFirst = !data.hasStubs();
-    if ((!isFirst || data.outboxBytes() + data.failedBytes() >= store.inlineBytes())
+    if (data.outboxBytes() + data.failedBytes() >= store.inlineBytes()
         && move(fact, data, incarnation, store) && isFirst) {
-      Stream.<ActorFact>concat(data.outbox().stream(), data.failed().stream()).toList()
-          .forEach(earlier -> move(earlier, data, incarnation, store));
+      messagesOf(data).toList().forEach(earlier -> move(earlier, data, incarnation, store));
     }
+  }
+
+  static Stream<ActorFact> messagesOf(ActorData data) {
+    return Stream.concat(data.outbox().stream(), data.failed().stream());
   }
 
   /** Returns false if the fact has to stay in the actor. */
