@@ -271,14 +271,22 @@ class OnAHostTest(DeployingCase):
         self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_renamed_calls_survive_a_rollback(self) -> None:
+        self.roll_back(side_by_side=False)
+
+    def test_renamed_calls_survive_a_rollback_in_which_the_old_worker_starts_first(self) -> None:
+        self.roll_back(side_by_side=True)
+
+    def roll_back(self, side_by_side: bool) -> None:
         noted = self.m.named(self.type).Queue()
         _, new = self.deploy(CALLS.replace("def mail", "@holdfast.Formerly('post')\ndef mail")
                              .replace("def note", "@holdfast.Formerly('noted')\n    def note"))
         self.m.actor(self.type, 1).begin()
-        new.shutdown()
+        if not side_by_side:
+            new.shutdown()
         self.deploy(CHANGED_CALLS.replace("@holdfast.Formerly", "# "))
+        new.shutdown()
         self.assertEqual(NOTED, sorted(noted.get(timeout=LATEST_S) for _ in NOTED))
-        self.assertRaises(holdfast.HoldfastError, self.m.actor(self.type, 1).note, "a", "b")
+        self.assertRaises(holdfast.Denied, self.m.actor(self.type, 1).note, "a", "b")
 
     def test_refused_gets_no_names_and_data_cannot_pose_as_names(self) -> None:
         noted = self.m.named(self.type).Queue()

@@ -187,11 +187,15 @@ public final class ActorClasses implements Shareable {
     if (own != null || dot < 0) {
       return own;
     }
-    // After a rollback, the tasks of workers may wait under the name that a later version has given their function.
     String type = name.substring(0, dot);
-    return schemas.of(type).stream().map(version -> version.tasks().get(name.substring(dot + 1)))
-        .filter(Objects::nonNull).flatMap(later -> later.formerly().stream())
-        .map(function -> tasks.get(type + "." + function)).filter(Objects::nonNull).findFirst().orElse(null);
+    return formerNamesOfTask(type, name.substring(dot + 1)).stream().map(function -> tasks.get(type + "." + function))
+        .filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
+  /** After a rollback, the tasks of workers may wait under the name that a later version has given their function. */
+  public List<String> formerNamesOfTask(String type, String function) {
+    return schemas.of(type).stream().map(version -> version.tasks().get(function)).filter(Objects::nonNull)
+        .flatMap(later -> later.formerly().stream()).distinct().toList();
   }
 
   public static String missingTasks(String name) {

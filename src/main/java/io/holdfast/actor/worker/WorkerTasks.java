@@ -18,8 +18,10 @@ import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.AttemptOfTask;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,19 +63,34 @@ final class WorkerTasks extends TaskCode {
 
   @Override
   protected void begin(TaskRun run) {
-    ActorTurn turn = new ActorTurn(type, ActorNames.key(run.actor()), function, 0, DictValue.of(), Map.of(),
-        run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
-        Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
-        Optional.of(new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
-            Optional.of(run.losses())))).with(WorkerTurn.versionsOf(run.classes(), type));
-    PromisedCall inPool = WorkerTurn.act(turn.withNames(ParameterNames.of(run.arguments())),
-        ParameterNames.strip(run.arguments()), false, Call.NO_DEADLINE, null);
+    AttemptOfTask attempt = new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
+        Optional.of(run.losses()));
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
+    offer(run, attempt, function, what -> offerUnderFormerName(run, attempt,
+        run.classes().formerNamesOfTask(type, function).iterator(), what));
+  }
+
+  /** The workers that are left may be of a version from before the function was renamed. */
+  private void offerUnderFormerName(TaskRun run, AttemptOfTask attempt, Iterator<String> names, String lacking) {
+    if (names.hasNext() && !run.isAnswered()) {
+      offer(run, attempt, names.next(), what -> offerUnderFormerName(run, attempt, names,
+          lacking.contains(what) ? lacking : lacking + ", or " + what));
+    } else {
+      run.cannotRun("no attached worker has " + lacking + "; start one that does");
+    }
+  }
+
+  private void offer(TaskRun run, AttemptOfTask attempt, String called, Consumer<String> ifDeclined) {
+    ActorTurn turn = new ActorTurn(type, ActorNames.key(run.actor()), called, 0, DictValue.of(), Map.of(),
+        run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
+        Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
+        Optional.of(attempt)).with(WorkerTurn.versionsOf(run.classes(), type));
+    PromisedCall inPool = WorkerTurn.act(turn.withNames(ParameterNames.of(run.arguments())),
+        ParameterNames.strip(run.arguments()), false, Call.NO_DEADLINE, null);
     run.answer().onComplete(ended -> inPool.cancel());
     inPool.answer().map(WorkerTurn::outcomeIn)
-        .onSuccess(outcome -> run.loop().run(() -> outcome.lacks().ifPresentOrElse(
-            what -> run.cannotRun("no attached worker has " + what + "; start one that does"),
+        .onSuccess(outcome -> run.loop().run(() -> outcome.lacks().ifPresentOrElse(ifDeclined,
             () -> run.returned((Value) outcome.result()))))
         .onFailure(e -> run.loop().run(() -> failed(run, Call.errorOf(e))));
     run.host().deliver(inPool, false);
