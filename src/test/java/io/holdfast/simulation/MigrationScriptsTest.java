@@ -63,7 +63,9 @@ class MigrationScriptsTest {
       cluster.world.run(1_000);
       cluster.leader().log.snapshot();
       cluster.world.run(1_000);
-      IntStream.range(0, cluster.hosts().size()).forEach(machine -> restart(cluster, machine, FirstSavings.class));
+      cluster.hosts().forEach(SimulatedHost::kill); // so that only the snapshot has the schema
+      IntStream.range(0, cluster.hosts().size()).forEach(machine -> cluster.start(machine, of(FirstSavings.class)));
+      cluster.world.run(20_000);
       cluster.awaitBalance(machines, 120_000);
       assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
     });
