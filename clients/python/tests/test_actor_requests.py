@@ -40,6 +40,11 @@ class RequestsTest(KitCase):
         self.assertEqual(Message("buyer/2", "twice", [21]), self.kit.sent[0])
         self.assertEqual([], self.kit.failed)
 
+    def test_an_outcome_that_a_deletion_drops_is_logged(self) -> None:
+        with self.assertLogs("holdfast") as log:
+            self.do(lambda a: a.request(Buyer, 2, then=a.got).twice(1), lambda a: a.delete())
+        self.assertIn("buyer/2.twice of 'buyer/1' has succeeded, but its outcome is dropped", log.output[0])
+
     def test_further_arguments_come_first_and_the_outcome_may_be_left_out(self) -> None:
         self.do(lambda a: a.request(Buyer, 2, then=partial(a.got_for, PAID)).twice(1),
                 lambda a: a.request(Buyer, 2, then=partial(a.got_for, PAID, more="!")).twice(2),

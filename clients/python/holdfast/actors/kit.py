@@ -16,6 +16,7 @@ from .._operations import ObjectOperations
 from ..actor_names import Key, actor_at
 from ..errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
                       Unknown)
+from ..outages import tell
 from ..times import Span, in_ms
 from ..values import encoded
 from . import Actor, Effects, Message, Recorder, kit_migration, migration, split
@@ -384,7 +385,11 @@ class ActorKit(Generic[A]):
 
     def _continue(self, letter: Letter, which: str, outcome: Any) -> None:
         self._planned.get(letter.actor, {}).pop(letter, None)
-        if letter.planned(which) and not letter.planned("dropped"):
+        if letter.planned(which) and letter.planned("dropped"):
+            tell("%s.%s of %r has %s, but its outcome is dropped, because the actor was deleted or has cancelled it. "
+                 "Check whether its effect must be undone", *letter.message[:2], letter.actor,
+                 "succeeded" if which == "then" else "failed")
+        elif letter.planned(which):
             self._post(Letter(letter.actor, letter.continued(letter.planned(which), copy.deepcopy(outcome)),
                               plan={"is_outcome": True, "name": letter.planned("name")},
                               names=letter.planned(which)["names"]))
