@@ -1,8 +1,13 @@
 """One version of a class reads what another has written."""
 import asyncio
 import contextlib
+import importlib
+import pathlib
 import secrets
+import sys
+import tempfile
 from typing import Any
+from unittest import mock
 
 import holdfast
 import holdfast.aio
@@ -141,6 +146,23 @@ class StrictTest(DeployingCase):
             self.assertEqual(now, str(self.through_pickle(old, was, new, False)))
             self.assertEqual(was, str(self.through_pickle(new, now, old, True)))
 
+    def test_a_new_member_of_a_union_is_not_taken_for_the_old_class(self) -> None:
+        old = "@dataclass\nclass Paid: n: int\nLine = Paid\n"
+        new = old + "@dataclass\nclass Refunded: n: int\nLine = Union[Paid, Refunded]"
+        self.assertIn("is a Refunded", str(self.through_pickle(new, "Refunded(1)", old, True)))
+
+    def test_arguments_that_a_type_checker_accepts_fit(self) -> None:
+        cases = [("Union[Sequence[int], date]", "Pair(1, 2)"), ("Union[float, Decimal]", "Level.LOW")]
+        if sys.version_info >= (3, 11):
+            cases += [("tuple[int, %s]" % rest, "1, 'a', 'b'") for rest in ("*tuple[str, ...]", "Unpack[Texts]")]
+        for hint, code in cases:
+            module = self.load("class Pair(NamedTuple): a: int; b: int", "class Level(enum.IntEnum): LOW = 1",
+                               "Texts = tuple[str, ...]", shop("def same(self, value: %s): return value" % hint))
+            kit: Any = ActorKit(module.Shop, 1)
+            value = eval(code, vars(module))
+            with self.subTest(hint):
+                self.assertEqual((value, []), (kit.actor.same(value), kit.warnings()))
+
     def test_an_argument_may_contain_itself(self) -> None:
         line = "@dataclass\nclass Line:\n    next: 'list[Line]'\nring = Line([])\nring.next.append(ring)"
         ring = self.through_pickle(line, "ring", line, False)
@@ -229,6 +251,26 @@ class SchemaTest(DeployingCase):
             "parts": {"type": "array", "items": line, "default": []}}}}, rules["schema"]["$defs"])
         self.assertEqual({"line": {"price": "text", "day": "text", "parts": {"*": None}}, "pinned": None},
                          rules["state"]["components"])
+
+    def test_it_has_no_default_that_may_be_secret_or_differ_between_workers(self) -> None:
+        fixed = ["str = 'en'", "int = 60 * 60", "Decimal = Decimal('0.19')", "date = date(1999, 1, 2)",
+                 "tuple = ('a', -1.5)", "Login = Login('guest')", "frozenset = frozenset(['a'])"]
+        varying = ["str = KEY", "bytes = KEY.encode()", "dict = {'key': KEY}", "Login = Login(KEY)",
+                   "float = time.time()", "uuid.UUID = uuid.uuid4()", "date = date.today()",
+                   "frozenset = frozenset(['a', 'b'])"]
+        members = ["v%d: %s" % each for each in enumerate(fixed + varying)] + ["imported: str = settings.TEXT"]
+        with tempfile.TemporaryDirectory() as folder, mock.patch.object(sys, "path", [folder, *sys.path]):
+            pathlib.Path(folder, "shop_settings.py").write_text("TEXT = 'of the settings'")
+            self.addCleanup(sys.modules.pop, "shop_settings", None)
+            pathlib.Path(folder, "shop.py").write_text(self.source(
+                "import secrets, time, uuid, shop_settings as settings", "KEY = secrets.token_hex()",
+                "class Login(NamedTuple): key: str", shop(*members, "def pay(self, %s): ..." % ", ".join(members))))
+            schema = described(importlib.import_module("shop").Shop)["rules"]["schema"]
+        known = ["v%d" % at for at in range(len(fixed))]
+        for record, wanted in (schema["state"], [*known, "imported"]), (
+                schema["operations"]["pay"]["parameters"], known):
+            self.assertEqual(wanted, [name for name, each in record["properties"].items() if "default" in each])
+            self.assertEqual([], record["required"])
 
     def test_a_class_whose_schema_is_too_large_runs_without_one(self) -> None:
         for member in "text: str = 'a' * 300_000", "deep: list = " + "[" * 30 + "]" * 30:

@@ -127,6 +127,59 @@ class StrictVersionsTest(DeployingCase):
         self.assertEqual({"code"}, self.through_pickle(old, "Line(sku='a')", new, False).model_fields_set)
         self.assertEqual({"sku"}, self.through_pickle(new, "Line(code='a')", old, True).model_fields_set)
 
+    def test_validators_complete_the_pickle_of_an_earlier_version(self) -> None:
+        old = "from pydantic import model_validator\n" + MODEL + "\n    net: int = 0\n"
+        derived = old + """
+    gross: int = 0
+    @model_validator(mode="after")
+    def derive(self):
+        self.gross = 2 * self.net
+        return self"""
+        converted = old.replace("net", "cents") + """
+    @model_validator(mode="before")
+    def convert(cls, data):
+        return {"cents": 100 * data["net"]} if "net" in data else data"""
+        for new, wanted in (derived, "net=1 gross=2"), (converted, "would lose" if self.strict else "cents=100"):
+            with self.subTest(wanted):
+                self.assertIn(wanted, str(self.through_pickle(old, "Line(net=1)", new, False)))
+
+    def test_an_extra_can_become_a_field(self) -> None:
+        old = MODEL + "\n    model_config = {'extra': 'allow'}\n"
+        new = old + "    cents: int = 0"
+        for sender, receiver in (old, new), (new, old):
+            with self.subTest(sender):
+                line = self.through_pickle(sender, "Line(cents=5)", receiver, sender is new)
+                self.assertEqual((5, "cents=5"), (line.cents, str(line)))
+
+    def test_a_secret_is_not_taken_for_its_default(self) -> None:
+        old = "from pydantic import SecretStr\n" + MODEL + "\n    sku: str = ''\n"
+        new = old + "    pin: SecretStr = SecretStr('none')"
+        self.assertIn("would lose", str(self.through_pickle(new, "Line(pin='1234')", old, True)))
+
+    def test_a_secret_survives_beside_a_field_that_is_converted(self) -> None:
+        model = "from pydantic import SecretStr\n" + MODEL + "\n    pin: SecretStr\n    count: "
+        line = self.through_pickle(model + "str", "Line(pin='1234', count='1')", model + "int", False)
+        self.assertEqual(("1234", 1), (line.pin.get_secret_value(), line.count))
+
+    def test_the_settings_of_a_model_apply_to_the_records_in_it(self) -> None:
+        plain = "@dataclass\nclass Part: n: Optional[int] = 1"
+        for part, members, data in (
+                ("class Part(TypedDict): n: int", "part: Part; model_config = {'extra': 'allow'}",
+                 {"part": {"n": 1, "more": None}}),
+                (plain, "part: Part; model_config = {'alias_generator': str.upper}", {"PART": {"N": None}}),
+                ("@dataclass\nclass Part: n: int = Field(1, alias='m')", "part: Part", {"part": {"m": 2}}),
+                (plain, "part: Annotated[Part, BeforeValidator(lambda old: {'n': old['m']})]", {"part": {"m": 2}}),
+                ("class Part(BaseModel): n: int",
+                 "part: Part; wrap = field_validator('part', mode='before')(lambda n: {'n': n})", {"part": 2})):
+            module = self.load("from pydantic import BaseModel, BeforeValidator, Field, field_validator",
+                               "from typing_extensions import TypedDict", part, MODEL + members,
+                               BOOK + "    def same(self, line: Line) -> str: return repr(line)")
+            kit = holdfast.ActorKit(module.Book, 1)
+            with self.subTest(members):
+                line = module.Line(**data)
+                self.assertEqual([repr(line)] * 2, [kit.actor.same(each) for each in (data, line)])
+                self.assertEqual([], kit.warnings())
+
     def test_nested_models_with_aliases_in_a_union_follow_the_rule(self) -> None:
         models = """
             from pydantic import BaseModel, Field

@@ -58,11 +58,37 @@ def update(value: Any, shape: Record, before: Dict[str, Any], after: Dict[str, A
             object.__setattr__(value, attribute, part)
             if any(part is each for each in was_given):
                 given.add(attribute)
+    if shape.keeps_unknown and is_model(type(value)):  # the fields of another version are extras of this one
+        moved = {name: vars(value).pop(name, part) for name, part in after.items() if name not in shape.spellings}
+        object.__setattr__(value, "__pydantic_extra__", {**(value.__pydantic_extra__ or {}), **moved})
     if after.keys() <= shape.spellings.keys():  # else one of the others may be a field under its former name
         present = {shape.spellings[name].attribute for name in after}
         for field in shape.fields.values():
             if not (field.attribute in present or field.is_required or is_set_later(shape.kind, field.attribute)):
                 object.__setattr__(value, field.attribute, _default(value, field.attribute))
+
+
+def needs_validation(value: Any, shape: Record) -> bool:
+    """Whether this is a model that lacks a field, which may get something other than its default."""
+    kind: Any = type(value)
+    if not is_model(kind):
+        return False
+    absent = [kind.model_fields[each.attribute] for each in shape.fields.values() if each.attribute not in vars(value)]
+    decorators = kind.__pydantic_decorators__
+    return bool(absent) and any((
+        shape.keeps_unknown, shape.rewrites_input, decorators.model_validators, decorators.root_validators,
+        kind.__pydantic_post_init__, kind.model_config.get("validate_default"),
+        *(each.validate_default for each in absent)))
+
+
+def validate(value: Any, parts: Dict[str, Any]) -> None:
+    """Makes a model anew in place. It does not go through JSON, which would mask its secrets."""
+    knows_names = "by_name" in inspect.signature(value.model_validate).parameters  # since pydantic 2.11
+    made = value.model_validate(parts, **({"by_name": True} if knows_names else {}))
+    made.__pydantic_fields_set__.difference_update(vars(value).keys() - value.__pydantic_fields_set__)
+    if made.__pydantic_private__ is not None:
+        made.__pydantic_private__.update(value.__pydantic_private__ or {})
+    value.__setstate__(made.__getstate__())
 
 
 def _default(value: Any, name: str) -> Any:

@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
 from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
-from .instances import class_name, comparable, is_set_later, parts_of, update
+from .instances import class_name, comparable, is_set_later, needs_validation, parts_of, update, validate
 from .own_data import load_own
 from .pickles import StandIn
 from .places import FIELD, ITEM, KEY, MEMBER, STATE, VALUE, OtherSchemas, Place, Schema
@@ -257,6 +257,9 @@ class _Fitting:
         if name in getattr(shape.kind, "model_computed_fields", ()) or (
                 shape.rewrites_input and absent and shape.in_model and self._is_call and instance is None):
             return False
+        if shape.rewrites_input and absent and is_model(shape.kind) and self._is_call and not self._checks_names:
+            self.risk = self.risk or self._unknown(name, shape, place)  # unless its validator converts the pickle
+            return False
         if self._reader.only_looks and not absent and (self._is_call or self._checks_names):
             return shape.in_model or shape.kind not in type(instance).__mro__  # without asking the host for schemas
         properties = properties_named(name, self._reader.others_at(place))
@@ -312,11 +315,21 @@ class _Fitting:
             return data if is_typed_dict(shape.kind) and isinstance(data, dict) else self._wrong_type(
                 data, shape, place)
         if is_own:
-            own = shape if type(data) is shape.kind else shape_of(type(data), shape.in_model)
+            own = shape if type(data) is shape.kind else shape_of(type(data), shape.settings)
             return self._instance(data, parts, own, place) if isinstance(own, Record) else data
         if isinstance(data, StandIn) or self._checks_names or shape.in_model or class_name(data) == shape.name:
+            if class_name(data) not in (shape.name, *former_names(shape.kind)):
+                self._require_no_other_member(class_name(data), shape, place)
             return self._record(parts, shape, place, data if class_name(data) == shape.name else None)
         return self._wrong_type(data, shape, place)
+
+    def _require_no_other_member(self, tag: str, shape: Record, place: Place) -> None:
+        """A class may have been renamed, but not if a later version has both in a union."""
+        for document in self._reader.others_at(None)[0 if self._checks_names else 1:]:
+            if {tag, shape.name} <= {name for node in nodes_at(place, document) for name in tags_of(node)[:1]}:
+                self.is_of_other_version = True
+                raise Misfit(self._text(place, "is a %.100s, not a %s; run the version that has both"
+                                        % (tag, shape.name)))
 
     def _instance(self, value: Any, parts: Dict[str, Any], shape: Record, place: Place) -> Any:
         """It is changed in place where possible, because a new one would lack its private attributes."""
@@ -324,10 +337,17 @@ class _Fitting:
             return self._instances[id(value)][1]
         self._instances[id(value)] = value, value
         left = self._left_to_models
+        if shape.keeps_unknown:
+            parts = {**(getattr(value, "__pydantic_extra__", None) or {}), **parts}
         fitted = dict(self._record(parts, shape, place, value))
         originals = set(map(id, parts.values()))
         replaced = [name for name, part in fitted.items() if id(part) not in originals]
-        if (shape.in_model or isinstance(value, tuple)) and (replaced or left != self._left_to_models):
+        if (shape.in_model or isinstance(value, tuple)) and (
+                replaced or left != self._left_to_models or needs_validation(value, shape)):
+            if is_model(type(value)):
+                with contextlib.suppress(Exception):  # the conversion tries its JSON, and hides the data in its error
+                    validate(value, dict(fitted))
+                    return value
             self._instances[id(value)] = value, fitted
             return fitted
         if not shape.in_model and not isinstance(value, tuple):
@@ -431,6 +451,8 @@ class _Fitting:
             return self._member(data, data[TAG], data["value"], shape, place)
         if not is_data(data):
             own = next((each for base in type(data).__mro__[:-1] for each in shape.members if each.kind is base), None)
+            own = own or next((each for each in shape.members if each.kind is float and isinstance(data, int)
+                               or isinstance(each, (Items, Pairs)) and isinstance(data, each.kind)), None)
             if shape.tagged and (own.name in shape.tagged if own else ANYTHING not in shape.members and (
                     isinstance(data, (StandIn, enum.Enum)) or parts_of(data) is not None)):
                 return self._member(data, own.name if own else class_name(data), data, shape, place)

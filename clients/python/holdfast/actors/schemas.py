@@ -1,18 +1,15 @@
 """Describes all that a class of actors stores and takes, as the schema of docs/bridge-protocol.md."""
-import builtins
 import collections
 import collections.abc
-import datetime
-import decimal
 import enum
 import importlib
-import inspect
 import marshal
 import re
 from typing import Any, Dict, Iterable, List, Optional, Tuple
 
 from . import is_marked_internal
 from .calls import Method, new_method
+from .defaults import fixed_default
 from .entries import declared
 from .formerly import former_names
 from .forms import PLAIN
@@ -21,13 +18,11 @@ from .rules import rules_of
 from .shapes import MISSING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_named_tuple, is_typed_dict, shape_of, state_shape
 from .tasks import Task
-from .values import COLLECTIONS, TAG, Writer
+from .values import TAG, Writer
 
 MOST_BYTES, DEEPEST = 256 << 10, 32  # the limits of a host
 _MOST_DEFINITIONS = 2_000  # a generic class can expand without end
 _DEEPEST_OUTLINE = 8
-_PURE = (*PLAIN, *COLLECTIONS, dict, bytearray, decimal.Decimal, datetime.timedelta, collections.deque,
-         collections.Counter, collections.OrderedDict, collections.defaultdict)
 
 
 def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
@@ -79,7 +74,7 @@ class _Nodes:
     def of_record(self, shape: Record) -> Schema:
         if shape.in_model and is_named_tuple(shape.kind):
             return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()]}
-        properties = {name: {**self.of(field.shape), **_default(field, shape.in_model),
+        properties = {name: {**self.of(field.shape), **_default(field, shape),
                              **_formerly([old for old, new in shape.former.items() if new == name]),
                              **({} if field.attribute == name else {"x-attribute": field.attribute})}
                       for name, field in shape.fields.items()}
@@ -147,33 +142,18 @@ def _of_constants(shape: Constants) -> Schema:
     return {} if not values else {"anyOf": [node, {"type": "integer"}]} if issubclass(shape.kind, enum.Flag) else node
 
 
-def _default(field: Field, in_model: bool) -> Schema:
+def _default(field: Field, owner: Record) -> Schema:
     """Empty if the field has no default, or one that may vary."""
     try:
-        value = field.factory() if field.factory and _is_constant(field.factory) else field.default
+        value = fixed_default(field, owner.kind)
         if value is MISSING:
             return {}
-        if in_model:
+        if owner.in_model:
             adapter = importlib.import_module("pydantic").TypeAdapter(field.hint)
             return {"default": adapter.dump_python(value, mode="json", by_alias=True, round_trip=True, warnings=False)}
         return {"default": Writer().write(value, field.hint)}
     except Exception:  # a default may be any object, such as a sentinel
         return {}
-
-
-def _is_constant(factory: Any) -> bool:
-    """Decided without calling it: two calls of date.today agree, and a call of a counter would use up a number."""
-    if factory in _PURE or isinstance(factory, enum.EnumMeta):
-        return True
-    if inspect.isfunction(factory):
-        code = factory.__code__
-        used = {name: factory.__globals__.get(name, getattr(builtins, name, None)) for name in code.co_names}
-        members = {name for each in used.values() if isinstance(each, enum.EnumMeta) for name in each.__members__}
-        return not (code.co_freevars or code.co_argcount or any(map(inspect.iscode, code.co_consts))) and all(
-            name in members or _is_constant(each) for name, each in used.items())
-    shape = shape_of(factory) if isinstance(factory, type) else None
-    return isinstance(shape, Record) and not hasattr(factory, "__post_init__") and all(
-        each.factory is None or _is_constant(each.factory) for each in shape.fields.values())
 
 
 def outline_of(schema: Schema, node: Optional[Schema] = None, around: Tuple[Any, ...] = ()) -> Any:

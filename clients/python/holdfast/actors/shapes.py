@@ -9,7 +9,7 @@ import functools
 import inspect
 import typing
 import uuid
-from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Tuple
+from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Tuple, Union
 
 from .formerly import QUALIFIERS, former_names, former_values, names_in, successors
 from .forms import PLAIN, is_text, registered
@@ -24,7 +24,19 @@ _SCALARS: Dict[Any, Tuple[str, Optional[str], Tuple[type, ...]]] = {
     decimal.Decimal: ("string", "decimal", (str, int, float)), uuid.UUID: ("string", "uuid", (str,)),
     datetime.datetime: ("string", "date-time", (str,)), datetime.date: ("string", "date", (str,)),
     datetime.time: ("string", "time", (str,)), datetime.timedelta: ("integer", None, (int, float))}
+_REWRITING = "BeforeValidator", "PlainValidator", "WrapValidator"
 _LIBRARY = "builtins", "collections", "collections.abc"  # the parameters of their classes describe the items
+
+
+class ModelSettings(NamedTuple):
+    """What a model passes on to the records in one of its fields."""
+
+    keeps_unknown: bool = False
+    alias_of: Optional[Callable[[str], str]] = None
+    rewrites_input: bool = False
+
+
+InModel = Union[bool, ModelSettings]  # True stands for the default settings
 
 
 class Shape:
@@ -32,8 +44,8 @@ class Shape:
 
     accepts: FrozenSet[type] = frozenset()  # values of these types fit without a closer look
 
-    def __init__(self, kind: Any, in_model: bool) -> None:
-        self.kind, self.in_model = kind, in_model
+    def __init__(self, kind: Any, in_model: InModel) -> None:
+        self.kind, self.in_model, self.settings = kind, bool(in_model), in_model
         self.name: str = getattr(kind, "__name__", "")
 
 
@@ -42,7 +54,7 @@ ANYTHING.accepts = frozenset((*PLAIN, *COLLECTIONS, dict))
 
 
 class Scalar(Shape):
-    def __init__(self, kind: Any, in_model: bool) -> None:
+    def __init__(self, kind: Any, in_model: InModel) -> None:
         super().__init__(kind, in_model)
         self.type, self.format, made_of = _SCALARS.get(kind, ("string", None, (str, int, float)))
         self.accepts = frozenset((kind, *made_of))
@@ -51,7 +63,7 @@ class Scalar(Shape):
 class Constants(Shape):
     """An enum, or a Literal."""
 
-    def __init__(self, kind: Any, in_model: bool, constants: List[Tuple[str, Any]]) -> None:
+    def __init__(self, kind: Any, in_model: InModel, constants: List[Tuple[str, Any]]) -> None:
         super().__init__(kind, in_model)
         self.is_enum = isinstance(kind, enum.EnumMeta)
         self.names = [name for name, _ in constants]
@@ -62,7 +74,7 @@ class Constants(Shape):
 class Items(Shape):
     """A collection. A tuple of fixed length has one shape for each position."""
 
-    def __init__(self, kind: Any, in_model: bool, items: List[Shape], is_fixed: bool) -> None:
+    def __init__(self, kind: Any, in_model: InModel, items: List[Shape], is_fixed: bool) -> None:
         super().__init__(kind, in_model)
         self.items, self.is_fixed = items, is_fixed
 
@@ -70,7 +82,7 @@ class Items(Shape):
 class Pairs(Shape):
     """A mapping."""
 
-    def __init__(self, kind: Any, in_model: bool, keys: Shape, values: Shape) -> None:
+    def __init__(self, kind: Any, in_model: InModel, keys: Shape, values: Shape) -> None:
         super().__init__(kind, in_model)
         self.keys, self.values = keys, values
 
@@ -78,19 +90,19 @@ class Pairs(Shape):
 class Alias(Shape):
     """A type alias or a pydantic RootModel. It may contain itself, so its target is resolved on first use."""
 
-    def __init__(self, kind: Any, in_model: bool, hint: Any) -> None:
+    def __init__(self, kind: Any, in_model: InModel, hint: Any) -> None:
         super().__init__(kind, in_model)
         self._hint = hint
 
     @functools.cached_property
     def target(self) -> Shape:
-        return shape_of(self._hint, self.in_model)
+        return shape_of(self._hint, self.settings)
 
 
 class Choice(Shape):
     """A union. `tagged` has the members that are stored with their names."""
 
-    def __init__(self, hints: Tuple[Any, ...], in_model: bool) -> None:
+    def __init__(self, hints: Tuple[Any, ...], in_model: InModel) -> None:
         super().__init__(object, in_model)
         others = self.hints = [each for each in hints if each is not _NONE]
         self.is_nullable = len(others) < len(hints)
@@ -116,7 +128,7 @@ class Field(NamedTuple):
     aliases: Tuple[str, ...] = ()  # that a model accepts, too
 
 
-def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_model: bool = False) -> Field:
+def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_model: InModel = False) -> Field:
     """@param annotated: the annotation with its marks; @param default: may be a field() or a Field() of pydantic"""
     factory: Any = None
     if isinstance(default, dataclasses.Field):
@@ -134,7 +146,7 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
 class Record(Shape):
     """A state, a list of parameters, a dataclass, a model, a NamedTuple or a TypedDict."""
 
-    def __init__(self, kind: Any, in_model: bool, fields: Callable[[], Iterator[Field]],
+    def __init__(self, kind: Any, in_model: InModel, fields: Callable[[], Iterator[Field]],
                  keeps_unknown: bool = False, rewrites_input: bool = False) -> None:
         """@param rewrites_input: whether a validator or decorator may accept other fields than these"""
         super().__init__(kind, in_model)
@@ -155,7 +167,7 @@ class Record(Shape):
         return successors({name: each.formerly for name, each in self.fields.items()}, self.name)
 
 
-def shape_of(hint: Any, in_model: bool = False) -> Shape:
+def shape_of(hint: Any, in_model: InModel = False) -> Shape:
     try:
         hash(hint)
     except TypeError:  # Annotated takes any object
@@ -164,13 +176,15 @@ def shape_of(hint: Any, in_model: bool = False) -> Shape:
 
 
 @functools.lru_cache(maxsize=None)
-def _shape_of(hint: Any, in_model: bool) -> Shape:
+def _shape_of(hint: Any, in_model: InModel) -> Shape:
     outer: Any = _NONE if hint is None else typing.get_origin(hint) or hint
     inner = typing.get_args(hint)
     if hasattr(outer, "__supertype__"):  # a NewType
         return shape_of(outer.__supertype__, in_model)
     if inner and (outer is typing.Annotated or getattr(outer, "_name", None) in QUALIFIERS):
         has_own_json = in_model and any(type(each).__name__.endswith(("Serializer", "Json")) for each in inner[1:])
+        if in_model and any(type(each).__name__ in _REWRITING for each in inner[1:]):
+            in_model = _settings(in_model)._replace(rewrites_input=True)
         return ANYTHING if has_own_json else shape_of(inner[0], in_model)
     if outer in UNIONS and inner:
         return Choice(inner, in_model)
@@ -186,7 +200,7 @@ def _shape_of(hint: Any, in_model: bool) -> Shape:
     return _of_class(outer, inner, in_model, bound)
 
 
-def _of_class(kind: Any, inner: Tuple[Any, ...], in_model: bool, bound: Callable[[Any], Any]) -> Shape:
+def _of_class(kind: Any, inner: Tuple[Any, ...], in_model: InModel, bound: Callable[[Any], Any]) -> Shape:
     if in_model and kind in (bytes, bytearray, datetime.timedelta):  # the model's settings decide on their JSON
         return ANYTHING
     if kind in _SCALARS or is_text(kind):
@@ -194,10 +208,17 @@ def _of_class(kind: Any, inner: Tuple[Any, ...], in_model: bool, bound: Callable
     if issubclass(kind, enum.Enum):
         return Constants(kind, in_model, list(kind.__members__.items()))
     if is_model(kind):
-        return _of_model(kind)
+        return _of_model(kind, _settings(in_model).rewrites_input)
+    if in_model and (dataclasses.is_dataclass(kind) or is_typed_dict(kind)):
+        own = _configured(kind.__pydantic_config__) if hasattr(kind, "__pydantic_config__") else _settings(in_model)
+        return Record(kind, in_model, lambda: _fields(kind, own._replace(rewrites_input=False), bound),
+                      own.keeps_unknown and is_typed_dict(kind), _settings(in_model).rewrites_input)
     if dataclasses.is_dataclass(kind) or is_named_tuple(kind) or is_typed_dict(kind):
-        return Record(kind, in_model, lambda: _fields(kind, in_model, bound), is_typed_dict(kind) and not in_model)
+        return Record(kind, in_model, lambda: _fields(kind, in_model, bound), is_typed_dict(kind))
     if kind.__module__ not in _LIBRARY or kind is range or not issubclass(kind, collections.abc.Iterable):
+        return ANYTHING
+    if any(getattr(each, "__unpacked__", False) or getattr(typing.get_origin(each), "_name", None) == "Unpack"
+           for each in inner):  # its items have no fixed positions
         return ANYTHING
     items = [shape_of(each, in_model) for each in inner if each is not Ellipsis and each != ()]
     if issubclass(kind, collections.abc.Mapping):
@@ -226,7 +247,7 @@ def is_typed_dict(kind: Any) -> bool:
     return hasattr(kind, "__total__") and issubclass(kind, dict)
 
 
-def _fields(kind: Any, in_model: bool, bound: Callable[[Any], Any], is_state: bool = False) -> Iterator[Field]:
+def _fields(kind: Any, in_model: InModel, bound: Callable[[Any], Any], is_state: bool = False) -> Iterator[Field]:
     try:
         hints, annotated = typing.get_type_hints(kind), typing.get_type_hints(kind, include_extras=True)
     except Exception:  # only a type checker knows an annotation
@@ -246,10 +267,27 @@ def _fields(kind: Any, in_model: bool, bound: Callable[[Any], Any], is_state: bo
             qualifier = getattr(typing.get_origin(annotated.get(name)), "_name", None)
             field = field._replace(is_required=qualifier == "Required" or (
                 qualifier != "NotRequired" and name in getattr(kind, "__required_keys__", ())))
-        yield field
+        yield _with_alias(field, default, _settings(in_model)) if in_model and not is_named_tuple(kind) else field
 
 
-def _of_model(kind: Any) -> Shape:
+def _with_alias(field: Field, default: Any, settings: ModelSettings) -> Field:
+    """For a dataclass or a TypedDict inside a model."""
+    info: Any = default.default if isinstance(default, dataclasses.Field) else default
+    alias = info.alias if type(info).__module__ == "pydantic.fields" else None
+    return field._replace(name=alias or (settings.alias_of or str)(field.name))
+
+
+def _settings(in_model: InModel) -> ModelSettings:
+    return in_model if isinstance(in_model, ModelSettings) else ModelSettings()
+
+
+def _configured(config: Any) -> ModelSettings:
+    generator = config.get("alias_generator")
+    return ModelSettings(config.get("extra") == "allow", getattr(generator, "alias", generator))
+
+
+@functools.lru_cache(maxsize=None)
+def _of_model(kind: Any, is_rewritten: bool) -> Shape:
     if not kind.__pydantic_complete__:  # it names a class that was defined after it
         kind.model_rebuild(raise_errors=False)
     decorators = kind.__pydantic_decorators__
@@ -257,7 +295,7 @@ def _of_model(kind: Any) -> Shape:
         return ANYTHING
     if kind.__pydantic_root_model__:
         return Alias(kind, True, kind.model_fields["root"].annotation)
-    rewrites = any(each.info.mode != "after" for each in (
+    rewrites = is_rewritten or any(each.info.mode != "after" for each in (
         *decorators.model_validators.values(), *decorators.root_validators.values()))
     return Record(kind, True, lambda: _model_fields(kind), kind.model_config.get("extra") == "allow",
                   rewrites or inspect.getattr_static(kind, "__pydantic_custom_init__", False))
@@ -265,11 +303,14 @@ def _of_model(kind: Any) -> Shape:
 
 def _model_fields(kind: Any) -> Iterator[Field]:
     serialized = {name for each in kind.__pydantic_decorators__.field_serializers.values() for name in each.info.fields}
+    rewritten = {name for each in kind.__pydantic_decorators__.field_validators.values() if each.info.mode != "after"
+                 for name in each.info.fields}
     for name, info in kind.model_fields.items():
+        settings = _configured(kind.model_config)._replace(rewrites_input=bool(rewritten & {name, "*"}))
         annotated: Any = typing.Annotated[(info.annotation, *info.metadata)] if info.metadata else info.annotation
         choices = getattr(info.validation_alias, "choices", [info.validation_alias])
         aliases = tuple(each if isinstance(each, str) else each.path[0] for each in choices if each)
         is_opaque = serialized & {name, "*"} or any(hasattr(each, "path") for each in choices)
-        field = field_of(kind.__name__, name, Any if is_opaque else annotated, annotated, info, True)
+        field = field_of(kind.__name__, name, Any if is_opaque else annotated, annotated, info, settings)
         yield field._replace(name=info.serialization_alias if info.serialization_alias in aliases else name,
                              aliases=(*aliases, info.serialization_alias or name))

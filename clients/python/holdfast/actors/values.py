@@ -416,7 +416,7 @@ def to_call(value: Any, hint: Any, can_be_pickled: bool = False, needs_names: bo
     writer = Writer(True, needs_names)
     try:
         data = writer.write(value, hint)
-    except (TypeError, NameError, AttributeError):
+    except (TypeError, NameError, AttributeError, LookupError):  # a validator may not expect its own output
         return value
     return value if can_be_pickled and not writer.needs_data else data
 
