@@ -2,11 +2,7 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.actor.Actor;
-import io.holdfast.actor.ActorKit;
-import io.holdfast.actor.Actors;
 import io.holdfast.kit.LongTest;
-import io.vertx.core.Future;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;

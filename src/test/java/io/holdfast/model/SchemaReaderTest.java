@@ -37,7 +37,8 @@ class SchemaReaderTest {
   }
 
   private static SchemaReader readerAmong(Class<?>... versions) {
-    return new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS, () -> Stream.of(versions).map(JavaSchemas::of).toList());
+    return new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS,
+        () -> Stream.of(versions).map(JavaSchemas::of).toList());
   }
 
   @Test
