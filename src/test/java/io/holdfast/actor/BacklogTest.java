@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorRepair;
@@ -13,7 +15,9 @@ import io.holdfast.actor.run.StoredCallSearch;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.StoredRecord;
@@ -31,6 +35,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.TaskUse;
+import io.holdfast.types.pool.WorkerReports;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
@@ -39,6 +44,7 @@ import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -359,10 +365,88 @@ class BacklogTest {
     assertThat(arrived).containsExactly("sound");
   }
 
+  @Test
+  void aRequestOnItsWayLetsItsContinuationGoToDisk() {
+    List<WeakReference<String>> texts = new ArrayList<>();
+    IntStream.range(0, 5).forEach(key -> let(key, actor -> {
+      String text = key + FILLING.repeat(30);
+      texts.add(new WeakReference<>(text));
+      actor.request(ObjectCall.of("jobs", "get"), Void.class).then((Script own) -> own.run(text));
+    }));
+    pass(7);
+    assertThat(hanging).hasSize(5);
+    assertThat(use().onDisk()).isEqualTo(5);
+
+    System.gc();
+
+    assertThat(texts).allMatch(text -> text.get() == null);
+  }
+
+  /** Replaces the code of the tasks with a stand-in for workers. */
+  private void runTasksWith(Consumer<TaskRun> worker) {
+    deploy(false);
+    String name = Actors.of(Hoard.HoardActor.class).withTasks(Hoard.Mail.class, this::serve)
+        .readTasks(new ActorDeployment((Vertx) null)).get(0).name;
+    classes.add(worker, List.of(), List.of(new TaskCode(name, 1) {
+      @Override
+      protected void begin(TaskRun run) {
+        run.began();
+        run.onCancel(run::stopped);
+        worker.accept(run);
+      }
+
+      @Override
+      public TaskTerms terms(String operation, TaskTerms stored, ActorClasses deployed) {
+        return stored;
+      }
+
+      @Override
+      protected String timeoutOption() {
+        return "timeout";
+      }
+    }));
+  }
+
+  @Test
+  void aTaskFromDiskThatKillsItsWorkersStaysASuspect() throws IOException {
+    disk.heapBytes = 0;
+    restartFromSnapshot();
+    List<Integer> losses = new ArrayList<>();
+    runTasksWith(run -> {
+      losses.add(run.countLoss());
+      run.threw(new Unknown("its worker was lost"), true);
+    });
+
+    send(Way.TASK, 0, "guilty", 3);
+    pass(90);
+
+    assertThat(losses).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void aReportNeedsTheTokenOfItsAttemptWhichNoOtherNumberReveals() throws IOException {
+    List<Long> tokens = new ArrayList<>();
+    send(Way.TASK, 0, "stream", 2);
+    runTasksWith(run -> tokens.add(run.admitReports()));
+    long stored = numbers.get();
+    pass(45);
+    numbers.set(stored); // the next leader knows only the numbers that a record has stored
+    restartFromSnapshot();
+    pass(45);
+    steps.put("wrong", actor -> actor.note("wrong"));
+    steps.put("right", actor -> actor.note("right"));
+
+    Stream.of(tokens.get(0), numbers.get()).forEach(token ->
+        call("script/0", WorkerReports.OPERATION, token, 0, List.of(List.of("run", List.of("wrong")))));
+    call("script/0", WorkerReports.OPERATION, tokens.get(1), 0, List.of(List.of("run", List.of("right"))));
+
+    assertThat(call("script/0", "notes")).isEqualTo(Value.list(Value.of("right")));
+  }
+
   /** {@code RestartHeapIT} runs each input with a small heap. A new fact needs an input that piles it up. */
   @Test
   void theInputsForRestartsMakeEveryFact() {
-    Stream.of(Input.values()).forEach(input -> call("hoard/" + input, "pile", input, 1, 10));
+    Stream.of(Input.values()).forEach(input -> call("hoard/" + input, "pile", input, 1, 50_000));
     call("hoard/STATE", "pile", Input.MESSAGE, 1, 10); // a state that outlasts other facts holds its number
     // The first three only remove data. The others are a few bytes beside a message or a count of entries.
     Set<Class<?>> made = new HashSet<>(List.of(ActorFact.ReminderEnded.class, ActorFact.FailureEnded.class,

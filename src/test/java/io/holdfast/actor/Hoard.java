@@ -77,7 +77,9 @@ public interface Hoard {
           case ENTRY -> texts.put(i, text);
           case REMINDER -> remind("r" + i, Duration.ofDays(1), (Hoard own) -> own.take(text));
           case MESSAGE -> send(ObjectCall.of("full", "put", text));
-          case REQUEST -> request(ObjectCall.of("full", "put", 1), Void.class).then((Hoard own) -> own.take(text));
+          case REQUEST -> request(ObjectCall.of("full", "put", 1), Void.class) // a continuation takes 32 KiB at most
+              .then((Hoard own) -> own.take(text.substring(bytes / 2)))
+              .orElse((Hoard own) -> own.take(text.substring(bytes / 2)));
           case TASK -> task(Mail.class, mail -> mail.post(text)).attempts(1_000)
               .pauses(Duration.ofSeconds(20), Duration.ofSeconds(20)).then((Hoard own) -> own.posted());
           default -> task(Mail.class, mail -> mail.post(text)).attempts(1);

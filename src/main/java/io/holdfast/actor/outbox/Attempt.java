@@ -61,12 +61,12 @@ public final class Attempt extends PromisedCall {
 
   private static String holder(MessageRelay.Message sent, Outboxes outboxes) {
     String waits = sent.fact.toActor() && !handlesRefusal(sent, outboxes) ? TO_ACTOR : "";
-    return sent.expected != null && sent.expected.wantsResult() ? waits + RequestResults.WANTED : waits;
+    return sent.wantsResult ? waits + RequestResults.WANTED : waits;
   }
 
   private static boolean handlesRefusal(MessageRelay.Message sent, Outboxes outboxes) {
     ActorClass code = outboxes.classes.find(sent.sender.counts.type);
-    return sent.expected != null && sent.expected.orElse().isPresent()
+    return sent.hasOrElse
         || code != null && code.handlesRefusals() && !StateChanges.isOne(sent.call(), sent.sender.name, code);
   }
 
@@ -81,7 +81,7 @@ public final class Attempt extends PromisedCall {
 
   /** Whether it brings the outcome of a request or a task to its sender. */
   public boolean isOutcome() {
-    return sent.expected != null && sent.expected.isOutcome();
+    return sent.isOutcome;
   }
 
   boolean leavesPartition() {

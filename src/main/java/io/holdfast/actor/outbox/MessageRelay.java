@@ -62,7 +62,10 @@ public final class MessageRelay {
   /** A message that is not delivered, or whose sender has not stored that yet. */
   final class Message extends Pending {
     final MessageSent fact;
-    final OutcomeExpected expected; // as it was sent; null for a plain message
+    // The continuations themselves stay in the sender, so that their arguments go to disk with it.
+    final boolean wantsResult;
+    final boolean hasOrElse;
+    final boolean isOutcome;
     private final Lane lane;
     private boolean isDurable;
     private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
@@ -70,7 +73,9 @@ public final class MessageRelay {
     private Message(MessageSent fact, OutcomeExpected expected, TraceContext trace, Lane lane) {
       super(lane.sender, fact.number(), trace, loop.nowMs());
       this.fact = fact;
-      this.expected = expected;
+      wantsResult = expected != null && expected.wantsResult();
+      hasOrElse = expected != null && expected.orElse().isPresent();
+      isOutcome = expected != null && expected.isOutcome();
       this.lane = lane;
     }
 

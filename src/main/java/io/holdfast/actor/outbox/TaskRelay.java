@@ -35,6 +35,7 @@ import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -67,6 +68,10 @@ import java.util.stream.Stream;
 final class TaskRelay {
   private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
   private static final int DECLINES_BEFORE_DEFERRAL = 3;
+  /** A token admits calls of internal operations, so no client may guess it, and no later leader may repeat it. */
+  private static final SecureRandom TOKENS = new SecureRandom();
+  /** Every language reads smaller numbers exactly. */
+  private static final long TOKEN_BOUND = 1L << 53;
   private static final Made MADE = new Made();
   private static final Ready READY = new Ready(null);
   private static final Ended ENDED = new Ended();
@@ -258,7 +263,9 @@ final class TaskRelay {
       task.waits = 0;
       task.failures = outcome.retry().failures();
       move(task, new Pausing(null, loop.nowMs() + outcome.retry().pauseMs()));
-      deferIfCrowded(task);
+      if (!task.hasLostWorker) { // the backlog would forget that it is a suspect
+        deferIfCrowded(task);
+      }
     }
   }
 
@@ -383,6 +390,7 @@ final class TaskRelay {
     private long resultBytes; // weighed once, and outside the lock
     private int failures;
     private int losses; // only its attempts use this, on the sender's loop
+    private volatile boolean hasLostWorker; // in its latest attempt
     private int waits; // how often in a row its code has declined
     private String trouble; // why it has the last time; null if it has not
 
@@ -501,6 +509,7 @@ final class TaskRelay {
 
     @Override
     public int countLoss() {
+      task.hasLostWorker = true;
       return ++task.losses;
     }
 
@@ -516,7 +525,7 @@ final class TaskRelay {
 
     @Override
     public long admitReports() {
-      long token = outboxes.host.journal().newNumber();
+      long token = TOKENS.nextLong(1, TOKEN_BOUND);
       byToken.put(token, this);
       answer().onComplete(ended -> byToken.remove(token));
       return token;
@@ -545,6 +554,7 @@ final class TaskRelay {
     public void began() {
       synchronized (outboxes) {
         if (task.phase.run() == this) {
+          task.hasLostWorker = false;
           move(task, new Running(this));
         }
       }
