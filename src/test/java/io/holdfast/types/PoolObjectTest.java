@@ -738,6 +738,20 @@ class PoolObjectTest {
         "rules", Map.of("handles_refusals", false, "internal", internal, "tasks", tasks)));
   }
 
+  @Test
+  void aMethodThatTheRemainingWorkersHaveDeclinedDoesNotWaitForOneThatLeaves() {
+    for (String worker : List.of("w1", "w2")) {
+      attach(worker);
+      offerOrder(worker, List.of("add"), List.of(), Map.of()).result();
+    }
+    KitCall method = act("order");
+    KitCall next = decline("w2", take("w2"), "a reader");
+    assertThat(method.isAnswered()).as("w1 has not tried").isFalse();
+    kit.call("w1", "", "leave", id("w1"));
+    decline("w2", next, "a reader");
+    assertThat(((DictValue) method.result()).get("lacks")).isEqualTo(Value.of("a reader"));
+  }
+
   private KitCall attempt(String function) {
     return attempt(function, 4_000, 0);
   }

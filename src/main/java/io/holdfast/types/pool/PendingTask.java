@@ -187,6 +187,11 @@ final class PendingTask {
     declinedAtMs = nowMs;
   }
 
+  /** Any worker that offers it may take it again. */
+  void forgetDeclines() {
+    need = need.isSuspect() ? need.offer().suspected() : need.offer();
+  }
+
   /** From now on it runs beside no other suspect. */
   void suspect() {
     need = need.suspected();

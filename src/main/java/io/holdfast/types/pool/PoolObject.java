@@ -630,6 +630,24 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     commit(new WorkerLost(worker.number()));
     tasks.taken(task -> task.worker() == worker).forEach(task -> lose(task, wasLeaving));
     methods.lost(task -> task.worker() == worker);
+    offerDeclinedAgain();
+  }
+
+  /**
+   * Methods and tasks of actors may have waited for a worker that has gone, after all others had declined them. These
+   * get them once more, so that the last refusal reaches the actor, which can then run its other calls.
+   */
+  private void offerDeclinedAgain() {
+    Predicate<Need> isStranded = need -> (need.kind() == Need.Kind.ACTOR || need.kind() == Need.Kind.TASK)
+        && need.wasDeclined() && !workers.offers(need) && workers.offers(need.offer());
+    for (List<PendingTask> next = tasks.oldest(isStranded); !next.isEmpty(); next = tasks.oldest(isStranded)) {
+      for (PendingTask task : next) {
+        tasks.unqueue(task);
+        task.forgetDeclines();
+        tasks.queue(task);
+        workers.wakeFor(task);
+      }
+    }
   }
 
   /** It gets no more calls. */
@@ -641,6 +659,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       task.fail(new ObjectGone("the object of this call was lost with its worker " + worker.name()
           + " before the call ran; make a new one"));
     }
+    offerDeclinedAgain();
   }
 
   /** No other worker has come for these calls. */
