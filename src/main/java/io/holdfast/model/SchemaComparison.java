@@ -45,25 +45,27 @@ public final class SchemaComparison {
   }
 
   private final boolean isClient;
+  private final boolean knowsWritersMarks;
   private final Map<Compared, List<Difference>> done = new HashMap<>();
 
-  private SchemaComparison(boolean isClient) {
+  private SchemaComparison(boolean isClient, boolean knowsWritersMarks) {
+    this.knowsWritersMarks = knowsWritersMarks;
     this.isClient = isClient;
   }
 
   /** For a class of actors, which stores what it reads, and learns the writer's former names from its host. */
   public static List<Difference> forClass(Schema writer, Schema reader) {
-    return new SchemaComparison(false).compare(writer, reader, false);
+    return new SchemaComparison(false, true).compare(writer, reader, false);
   }
 
-  /** For a caller or a consumer, which ignores unknown fields, and knows only its own former names. */
-  public static List<Difference> forClient(Schema writer, Schema reader) {
-    return new SchemaComparison(true).compare(writer, reader, false);
+  /** For a caller or a consumer, which ignores unknown fields. Only a host has the writer's former names. */
+  public static List<Difference> forClient(Schema writer, Schema reader, boolean asksHost) {
+    return new SchemaComparison(true, asksHost).compare(writer, reader, false);
   }
 
   /** Returns the names of the writer's fields that have another position at the reader. */
   public static List<Value> moved(Schema writer, Schema reader) {
-    SchemaComparison names = new SchemaComparison(false);
+    SchemaComparison names = new SchemaComparison(false, true);
     return IntStream.range(0, writer.positional.size()).filter(at -> {
       Property read = names.counterpart(writer.positional.get(at), reader);
       return read != null && reader.positional.indexOf(read) != at;
@@ -111,7 +113,8 @@ public final class SchemaComparison {
   }
 
   private boolean hasConstant(Schema writer, Schema reader, Value constant) {
-    return reader.storedConstants.contains(constant) || reader.formerConstants.containsKey(constant) || !isClient
+    return reader.storedConstants.contains(constant) || reader.formerConstants.containsKey(constant)
+        || knowsWritersMarks
         && new OtherVersions(List.of(writer)).formerConstants(constant).anyMatch(reader.storedConstants::contains);
   }
 
@@ -185,6 +188,6 @@ public final class SchemaComparison {
 
   private boolean isSame(Value writtenName, Property written, Value readName, Property read) {
     return writtenName.equals(readName) || read.formerly().contains(writtenName)
-        || !isClient && written.formerly().contains(readName);
+        || knowsWritersMarks && written.formerly().contains(readName);
   }
 }

@@ -9,17 +9,22 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.PreflightOrders.Bank;
 import io.holdfast.cli.PreflightOrders.ClosedBank;
 import io.holdfast.cli.PreflightOrders.FirstActor;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.Events;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.ActorUse;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -117,6 +122,30 @@ class PreflightCommandTest {
         "the keys of the entries 'notes' are stored as numbers", "@holdfast.Formerly(\"move\")");
     refused("Python has ended", "no_such_module");
     refused("it has no class of actors", "json");
+  }
+
+  @Test
+  void aReleasedHostIsCheckedAsFarAsItShowsItsValues(@TempDir Path home) throws Exception {
+    String classPath = Stream.concat(Stream.of("src/test/released/49d6d624/host.jar"),
+        Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(each -> each.endsWith(".jar")))
+        .map(each -> Path.of(each).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
+    try (HoldfastProcess old = HoldfastProcess.startCommand(home, ServedShop.WITH_KEY, List.of(
+        ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-cp", classPath,
+        "io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "off", "--classpath",
+        Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", FirstActor.class.getName(),
+        "--tasks", ClosedBank.class.getName()))) {
+      String at = old.awaitBridge();
+      SharedObjects objects = await(SharedObjects.connect(host.vertx, at, ServedShop.KEY));
+      await(objects.call("order/1", "place", 5, 2).compose(placed -> objects.call("order/1", "pay")));
+      Events.until(() -> await(objects.host().failedMessages("", "", 10)).messages().stream()
+          .filter(each -> !each.error().isEmpty()).count() == 2, "the failures of the task and the message");
+      await(objects.close());
+
+      assertThat(String.join("\n", CommandRun.run(home, ServedShop.WITH_KEY, "preflight", "--at", at, "--factory",
+          CLASSES + ".careless").out())).contains("bank: 1 task fits", "order: 1 state and 1 failed message fit",
+          "2 entries would be declined", "not checked: what running callers", "not checked: reminders that are not due",
+          "Found 1 problem, but not everything was checked.");
+    }
   }
 
   @Test

@@ -135,6 +135,17 @@ class StateRoutesTest extends HttpHost {
   }
 
   @Test
+  void storedCallsHaveAPermissionOfTheirOwnAndLimits() {
+    String calls = "/api/host/stored_calls";
+    Program ana = ana(may("sale/*", "*"), may("", "reads"));
+    assertThat(ana.post(calls, "[[\"sale\"]]").error()).isEqualTo("Denied");
+    anaMay(may("", "stored_calls"));
+    assertThat(ana.post(calls, "[[\"sale\"]]").toString()).contains("\"calls\":[");
+    assertThat(List.of("[[\"sale\"],\"\",1001]", "[[\"sale\"],\"1:\"]", "[[" + "\"a\",".repeat(1_000) + "\"a\"]]"))
+        .map(arguments -> ana.post(calls, arguments).error()).containsOnly("BadArguments");
+  }
+
+  @Test
   void mendingHasAPermissionOfItsOwn() {
     Program ana = ana(may("sale/*", "reads", "pay", "mend"));
     long number = ana.get("/api/states/sale%2Fa2").json().getLong("number");

@@ -236,10 +236,11 @@ public final class Preflight {
     int positional = (args instanceof DictValue named ? named.get(POSITIONAL) : args) instanceof ListValue list
         ? list.items().size() : 0;
     List<Objection> all = new ArrayList<>(own.ofCall(callee.name, callee.isTask,
-        call.names().isPresent() || !(args instanceof ListValue) ? 0 : positional));
+        call.names().isPresent() ? 0 : positional));
     if (call.slot().isPresent() && call.resultOf().isPresent()) {
       int position = call.slot().get() instanceof IntValue at ? (int) at.value() : positional;
-      Value parameter = call.names().map(known -> Value.of(known.get(position))).orElse(Value.of(position));
+      Value parameter = call.names().filter(known -> position < known.size())
+          .map(known -> Value.of(known.get(position))).orElse(Value.of(position));
       Callee source = Callee.of(call.resultOf().get());
       SchemaChanges its = changes.get(declaring(source));
       all.addAll(its == null ? own.ofOutcome(callee.name, parameter)

@@ -46,11 +46,12 @@ final class SchemaChanges {
       relevant(SchemaComparison.forClass(old.parameters(), now.parameters())).map(this::ofArgument).forEach(ofCall);
       movedParameter(name, false, Integer.MAX_VALUE).ifPresent(ofCall);
       if (!old.result().type().equals("null")) { // such a caller ignores the result
-        relevant(SchemaComparison.forClient(now.result(), old.result())).forEach(each -> report.add(type.name(),
-            "result", ofPrograms, "running callers could not read the result of '" + name + "': " + ofResult(each)));
+        relevant(SchemaComparison.forClient(now.result(), old.result(), !type.isJava())).forEach(each ->
+            report.add(type.name(), "result", ofPrograms,
+                "running callers could not read the result of '" + name + "': " + ofResult(each)));
       }
     });
-    relevant(SchemaComparison.forClient(next.state(), running.state())).forEach(each -> report.add(type.name(),
+    relevant(SchemaComparison.forClient(next.state(), running.state(), false)).forEach(each -> report.add(type.name(),
         "changes", type.sendsChanges() ? ofPrograms : Severity.NOTE, (type.sendsChanges() ? "running consumers"
             : "programs with the running class") + " may not be able to read new states: " + ofResult(each)));
     if (running.version() == next.version()) { // else an upgrade gets the tuples as they are
