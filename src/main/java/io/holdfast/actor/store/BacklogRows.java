@@ -145,7 +145,8 @@ public final class BacklogRows {
     cells[at + SENDER] = row.sender;
     cells[at + DUE] = row.dueMs;
     long size = Math.min(row.bytes, LARGEST);
-    cells[at + AGE_AND_SIZE] = row.sinceMs << SIZE_BITS | size;
+    long age = row.sinceMs;
+    cells[at + AGE_AND_SIZE] = age << SIZE_BITS | size;
   }
 
   private void keep(long[] cells) {
