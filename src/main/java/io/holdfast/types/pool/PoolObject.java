@@ -652,7 +652,14 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
 
   /** It gets no more calls. */
   private void retire(PoolWorker worker) {
+    List<Need> ofTasks = worker.offers().stream().filter(need -> need.kind() == Need.Kind.TASK).toList();
     workers.retire(worker, nowMs());
+    // An attempt does not wait here for a worker to come, because the next one may know its task by another name.
+    ofTasks.stream().filter(need -> !workers.offers(need)).flatMap(need -> tasks.waitingFor(need).stream()).toList()
+        .forEach(attempt -> {
+          tasks.unqueue(attempt);
+          attempt.fail(new Unavailable("the last worker that had this task has gone; start another"));
+        });
     after(patienceMs, this::giveUpWaiting);
     for (PendingTask task : worker.waiting()) {
       tasks.unqueue(task);
