@@ -33,7 +33,7 @@ public final class StateModel {
   /** The largest state, in bytes of JSON. Each change writes all of it. */
   public static final int MOST_BYTES = 1 << 20;
   private static final String OLDER = "this version of the class is older than the state; run the newer class here, "
-      + "or let a host that has it lead ('holdfast cluster move')";
+      + "or let a host that has it lead ('holdfast cluster move'). To roll back, run 'holdfast migrate --to' there";
 
   private final Class<?> type;
   private final long version;

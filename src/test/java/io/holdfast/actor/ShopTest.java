@@ -176,15 +176,15 @@ class ShopTest {
   }
 
   @Test
-  void anEarlierClassTakesAStateUnlessItWouldLoseAComponent() {
+  void anEarlierClassTakesAStateWithAComponentThatItLacks() {
     Stock rice = kit.actor(Stock.class, "rice");
     kit.restart(Actors.of(CartActor.class, NotingStockActor.class));
     tea.reserve("42", 1);
     rice.reserve("", 2);
     kit.restart(Actors.of(CartActor.class, StockActor.class));
     assertThat(rice.reserved().result()).isEqualTo(2);
-    assertThat(tea.reserved().cause()).isInstanceOf(Unavailable.class).hasMessageContaining("'last_cart'")
-        .hasMessageContaining("The kept state is unchanged").hasMessageNotContaining("drop");
+    tea.reserve("43", 2);
+    assertThat(tea.reserved().result()).isEqualTo(3);
   }
 
   @Test

@@ -249,11 +249,18 @@ public final class Preflight {
     return all;
   }
 
+  /** A class would ask for newer code, which is no help to somebody who is about to roll back. */
+  private Optional<List<Objection>> ofRollback(Sample sample) {
+    return Optional.ofNullable(actors.get(sample.type())).filter(type -> sample.version() > type.version())
+        .map(type -> List.of(new Objection(Severity.STUCK, "they have version " + sample.version() + "; run 'holdfast "
+            + "migrate " + type.name() + "/ --to " + type.version() + "' while the newer class still runs")));
+  }
+
   private void read(List<Check> checks) {
     Iterator<List<Objection>> answers = code.read(checks.stream().map(Check::sample).toList()).iterator();
     for (Check check : checks) {
       List<Objection> ofCode = answers.next();
-      List<Objection> all = ofCode.isEmpty() ? check.ofSchemas : ofCode;
+      List<Objection> all = ofCode.isEmpty() ? check.ofSchemas : ofRollback(check.sample).orElse(ofCode);
       if (all.isEmpty()) {
         report.fits(check.sample.type(), check.place);
       }

@@ -44,6 +44,7 @@ class MessageTest {
         .map(kind -> MessageCodec.topic(kind, 0) + shape(kind) + " "
             + shape(argument(kind.getGenericInterfaces()[0])))
         .map(String::strip).sorted()).containsExactlyElementsOf("""
+        actors.calls(query)
         actors.failed(query)
         actors.offered(version)
         actors.states(query)
@@ -58,6 +59,8 @@ class MessageTest {
         layout.begin(partitions)
         layout.exchange(layout)
         messages.floor(partition, floor)
+        migration.begin(type, to)
+        migration.class(type) (version, downgrades)
         name.claim(name)
         name.lose(name)
         name.needed() []
@@ -75,6 +78,8 @@ class MessageTest {
         owner.decides()
         partition.move(kind, who, voters[])
         quotas.use()
+        schemas.exchange(revisions, unstored[(name, schema)]) [(name, revision, schemas[], storedVersion)]
+        schemas.stored(type(name, revision, schemas[], storedVersion))
         session.attach(id, clientCLIENT)
         session.check(partition, ids[]) [(floor, isAway, clientCLIENT, silentMs)]
         session.detached(id, floor, wasConnection)
