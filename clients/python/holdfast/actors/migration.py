@@ -99,7 +99,11 @@ def _state(kind: Any, state: Optional[Dict[str, Any]], version: int, reader: Rea
     if not isinstance(earlier, dict):
         raise TypeError("downgrade() must return a dict")
     whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
-    load(object.__new__(kind), version, copy.deepcopy(whole), reader)
+    try:
+        load(object.__new__(kind), version, copy.deepcopy(whole), reader)
+    except Exception as error:  # whatever upgrade() does
+        raise TypeError("upgrade() cannot read what downgrade() has returned: %r"
+                        % (error.__cause__ or error)) from error
     return whole
 
 

@@ -205,6 +205,21 @@ class SecondVersionTest {
     assertThat(keys("best_bid?=5")).containsExactly("old");
   }
 
+  @Test
+  void anEditThatTheUpgradeWouldDropIsRefused() {
+    deploy(Upgraded.class);
+    assertThat(sales.mend("old", "funds=9").cause()).hasMessageContaining("holdfast migrate sale/");
+    sales.done(sales.mend("old", "best_bid=9"));
+    assertThat(sales.read("old").state()).contains(DictValue.of("funds", 9));
+  }
+
+  @Test
+  void anEditUnderTheNewNameLeavesNoValueUnderTheOldOne() {
+    deploy(Renamed.class);
+    sales.done(sales.mend("old", "funds=9"));
+    assertThat(sales.read("old").state()).contains(DictValue.of("funds", 9));
+  }
+
   // ---------------------------------------------------------------- calls that wait
 
   interface One {

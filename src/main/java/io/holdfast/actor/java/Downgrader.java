@@ -83,10 +83,19 @@ final class Downgrader {
       });
       StateSet stored = StateMending.requireStorable(home, new StateSet(version, new DictValue(all)));
       SortedParts sorted = record == null ? SortedParts.NONE : record.sorted();
-      form.read(version, stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor), read -> { });
+      readBack(stored, sorted);
       return new KeptComponents(stored, sorted);
     } catch (RuntimeException | Error e) {
       throw failure("the state", e);
+    }
+  }
+
+  private void readBack(StateSet stored, SortedParts sorted) {
+    try {
+      form.read(version, stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor), read -> { });
+    } catch (Unavailable unfit) {
+      throw new IllegalStateException("upgrade() cannot read what downgrade() has returned: "
+          + unfit.getMessage().replace("the kept state", "a state"), unfit);
     }
   }
 

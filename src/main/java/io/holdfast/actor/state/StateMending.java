@@ -22,8 +22,10 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.Schema;
+import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.Strictness;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
@@ -31,9 +33,11 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -51,6 +55,7 @@ public final class StateMending {
   private final ActorCode code; // null if no class is deployed
   private final long number; // of the present state
   private final ClassSchema schema; // null unless a class checks states
+  private final Map<StatePath, Value> added = new LinkedHashMap<>(); // to a value of an earlier version
 
   StateMending(ActorSite home, Call call, ActorCode code, long number) {
     this.code = code;
@@ -77,9 +82,10 @@ public final class StateMending {
     }
     long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
     StateSet mended = requireStorable(home, new StateSet(version, edited(asked.state().orElse(data.state().state()),
-        asked.changes(), schema != null && schema.version() == version ? schema.state() : null)));
+        asked.changes(), version, ClassSchema::state)));
     SortedParts sorted = data.sorted().movedTo(data.state().state(), mended.state());
-    return checked("state", new StoredValues(mended, sorted, Map.of()))
+    return checked("state", mended.state(), state -> new StoredValues(new StateSet(version, (DictValue) state), sorted,
+        Map.of()), values -> values.state().state())
         .map(values -> StateEdit.factsOfState(home, values));
   }
 
@@ -100,11 +106,14 @@ public final class StateMending {
           } else if (asked.delete()) {
             return withEntry(List.of(), asked.name(), new StoredEntry(EntryBytes.keyOf(key), counted.version(), null));
           }
-          List<StoredEntry> mended = List.of(edited(EntryBytes.shown(Map.entry(key, found.get(0))), asked));
-          return checked("entry", new StoredValues(data.state(), data.sorted(), Map.of(asked.name(), mended)))
-              .compose(values -> withEntry(
+          StoredEntry mended = edited(EntryBytes.shown(Map.entry(key, found.get(0))), asked);
+          Function<StoredValues, StoredEntry> its = all -> all.entries().getOrDefault(asked.name(), List.of(mended))
+              .get(0);
+          return checked("entry", mended.value(), value -> new StoredValues(data.state(), data.sorted(),
+              Map.of(asked.name(), List.of(new StoredEntry(mended.key(), mended.version(), value)))),
+              its.andThen(StoredEntry::value)).compose(values -> withEntry(
                   values.state().version() == data.state().version() ? List.of() : StateEdit.factsOfState(home, values),
-                  asked.name(), values.entries().getOrDefault(asked.name(), mended).get(0)));
+                  asked.name(), its.apply(values)));
         });
   }
 
@@ -119,6 +128,27 @@ public final class StateMending {
     entries.write(name, entry.key(), entry.value());
     return StateEdit.onLoop(home, entries.settle())
         .map(settled -> Stream.concat(ofState.stream(), entries.facts().stream()).toList());
+  }
+
+  /** Has the class convert a mended value. Refuses an added component that makes no difference to its upgrade. */
+  private Future<StoredValues> checked(String what, Value mended, Function<Value, StoredValues> whole,
+      Function<StoredValues, Value> part) {
+    Future<StoredValues> result = checked(what, whole.apply(mended));
+    for (StatePath path : added.keySet()) {
+      result = result.compose(values -> path.in((DictValue) mended) == null
+          || part.apply(values) instanceof DictValue now && added.get(path).equals(path.in(now))
+          ? Future.succeededFuture(values)
+          : checked(what, whole.apply(path.with((DictValue) mended, null, Schema.ANY))).transform(without ->
+              without.failed() || !part.apply(without.result()).equals(part.apply(values))
+              ? Future.succeededFuture(values) : Future.failedFuture(ignored(what, path))));
+    }
+    return result;
+  }
+
+  private BadArguments ignored(String what, StatePath path) {
+    return new BadArguments(refused(home, "its " + what + " has an earlier version than its class, whose upgrade would "
+        + "ignore '" + path + "'; edit it in its stored form, or first run 'holdfast migrate "
+        + home.actorClass().name() + "/'"));
   }
 
   private Future<StoredValues> checked(String what, StoredValues mended) {
@@ -159,8 +189,7 @@ public final class StateMending {
     if (version < 1) {
       throw new BadArguments(refused(home, "an entry has a version of 1 or more"));
     } else if (value instanceof DictValue record) {
-      value = edited(record, asked.changes(),
-          schema != null && schema.version() == version ? schema.entries().get(asked.name()) : null);
+      value = edited(record, asked.changes(), version, each -> each.entries().get(asked.name()));
     } else if (!asked.changes().isEmpty()) {
       throw new BadArguments(refused(home, "the entry has no components; replace its whole value"));
     }
@@ -168,8 +197,9 @@ public final class StateMending {
     return new StoredEntry(stored.key(), version, value);
   }
 
-  /** Applies the changes. {@code described} is null if no class describes this version of the value. */
-  private static DictValue edited(DictValue before, List<Value> changes, Schema described) {
+  /** Applies the changes to a value that has this version, and this place in a schema. */
+  private DictValue edited(DictValue before, List<Value> changes, long version, Function<ClassSchema, Schema> place) {
+    Schema described = schema != null && schema.version() == version ? place.apply(schema) : null;
     boolean isDescribed = described != null;
     Schema components = isDescribed ? described : Schema.ANY;
     DictValue state = before;
@@ -187,6 +217,12 @@ public final class StateMending {
               isDescribed ? path.schemaIn(components) : StateWords.schemaOf(path.in(state)));
       if (value != null && path.in(state) == null) {
         path.requireIn(components, "");
+        if (isDescribed) { // it may be stored under a former name
+          state = (DictValue) new SchemaReader(SchemaReader.ReadFor.SEARCH, Strictness.ALWAYS,
+              SchemaReader.among(home.knownSchemas(), place)).read(state, described);
+        } else if (schema != null && version < schema.version()) {
+          added.put(path, value);
+        }
       }
       state = path.with(state, value, components);
     }

@@ -59,6 +59,10 @@ public final class MigrateCommand implements CliCommand {
     }
     return client.converse(terminal, (vertx, objects) -> objects.host().beginMigration(type, Optional.ofNullable(to))
         .compose(version -> {
+          if (to != null && !client.json()) { // now, because it also holds if the command is interrupted
+            terminal.say("a later class of " + type + " stores version " + to + " from now on, until it is rolled "
+                + "back; to keep that class instead, run 'holdfast migrate " + type + "/'");
+          }
           TypeMigration migration = new TypeMigration(vertx, objects.host(), type, version);
           Future<Long> total = objects.host().overview().map(all -> all.actors().stream()
               .filter(use -> use.type().equals(type)).mapToLong(ActorUse::actors).sum());
@@ -96,15 +100,15 @@ public final class MigrateCommand implements CliCommand {
     } else {
       counts.failures().forEach((actor, why) -> out.println(Terminal.oneLine(actor + ": " + why)));
       out.println(counts.type() + ": " + (counts.actors() - counts.failed()) + " of " + counts.actors() + " actors "
-          + "have version " + counts.version() + ". States stored anew: " + counts.statesChanged() + "; entries: "
-          + counts.entriesChanged() + ".");
+          + "were converted to version " + counts.version() + ". States stored anew: " + counts.statesChanged()
+          + "; entries: " + counts.entriesChanged() + ".");
       if (counts.failed() > 0) {
         out.println("The others could not be converted. Correct the class, or edit them with 'holdfast state', and "
             + "repeat this command.");
       }
-      if (to != null) {
-        out.println("A later class stores version " + to + " until it is rolled back. To keep that class instead, run "
-            + "'holdfast migrate " + counts.type() + "/'.");
+      if (to != null && counts.failed() > 0) {
+        out.println("Calls that change an actor are Unavailable while its downgrade fails. To end that, run 'holdfast "
+            + "migrate " + counts.type() + "/'.");
       }
     }
     return counts.failed() == 0 ? ExitCode.OK : ExitCode.FAILED;
