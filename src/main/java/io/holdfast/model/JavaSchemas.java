@@ -231,6 +231,8 @@ public final class JavaSchemas {
             + "annotations decide its whole form; use @JsonAlias and its constructor");
       }
       return ANY;
+    } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
+      fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
     }
     return object(fields, !hasTag ? null : with(DictValue.of("const", tagOf(raw)), "x-formerly",
         formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName())), raw.getName());

@@ -25,13 +25,14 @@ public final class PreflightOrders {
   public record Placed(long total, Set<Seat> seats) {
   }
 
+  /** A blocking method would get a thread of its own, which a simulation cannot have. */
   public interface Bank {
-    String charge(long total);
+    Future<String> charge(long total);
   }
 
   public static class ClosedBank implements Bank {
     @Override
-    public String charge(long total) {
+    public Future<String> charge(long total) {
       throw new IllegalStateException("closed");
     }
   }

@@ -68,6 +68,7 @@ class LinksTest {
     private final String id;
     private final ServerSocketChannel port = ServerSocketChannel.open().bind(new InetSocketAddress(LOOPBACK, 0));
     private final Links links;
+    private final Thread listener;
     private final List<String> received = new CopyOnWriteArrayList<>();
     private final Map<String, Throwable> ended = new ConcurrentHashMap<>();
 
@@ -77,7 +78,7 @@ class LinksTest {
       links = new Links(core, nowMs::get, new Greeting(id, id, seed(), seed(), listens ? address() : "", id,
           NodeTraits.of(options)), new LinkSocket.Tls(options.getIdentity().sslContext(), Runnable::run),
           new Places(options), MOST_BYTES, this);
-      Thread listener = new Thread(this::accept, "listener of " + id);
+      listener = new Thread(this::accept, "listener of " + id);
       listener.setDaemon(true);
       listener.start();
       open.add(this::kill);
@@ -129,6 +130,8 @@ class LinksTest {
 
     void kill() throws IOException {
       port.close();
+      listener.interrupt(); // the kernel takes connections until this thread has left accept()
+      until("the end of the listener", () -> !listener.isAlive());
       run(links::close);
     }
 
