@@ -32,6 +32,8 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
       never -> { }, Long.MAX_VALUE);
   /** So that a tiny threshold unloads actors all the time, too. */
   private static final int SPILL_BYTES_FOR_EACH_LOADED = 64;
+  /** Below this, the log of a cluster and the host itself leave too little room for garbage. */
+  private static final long SMALL_HEAP_BYTES = 192 << 20;
   private static final int THREAD_IDLE_SECONDS = 5;
   private static final int LATER_SECONDS = 5;
   /** As much as a new watcher gets of a state. */
@@ -112,7 +114,7 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
 
   /** The heap for the data of actors in use. With more, those that were used longest ago are unloaded sooner. */
   public long loadedBytes() {
-    return heapBytes / 5;
+    return heapBytes / (heapBytes < SMALL_HEAP_BYTES ? 16 : 5);
   }
 
   /** The heap for messages and tasks on their way. */
