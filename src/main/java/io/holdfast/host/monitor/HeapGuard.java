@@ -31,6 +31,7 @@ public final class HeapGuard {
   private final LongSupplier usedBytes;
   private final LongSupplier nowMs;
   private final Supplier<Future<?>> collect;
+  private final Runnable collectHere;
   private final LongSupplier collections;
   private final long headroomBytes; // between tight and full
   private volatile Runnable afterCollection = () -> { };
@@ -38,6 +39,7 @@ public final class HeapGuard {
   private volatile long collectionsAtMark = NOT_SEEN;
   private volatile long reserveBytes;
   private volatile Future<?> collection = Future.succeededFuture(); // the latest
+  private Future<?> hurried; // the latest collection that a caller has not waited for; guarded by this
   private volatile long usedAfterCollection;
   private volatile long nextCollectionMs = Long.MIN_VALUE;
 
@@ -51,6 +53,13 @@ public final class HeapGuard {
    */
   HeapGuard(long heapBytes, long reserveBytes, LongSupplier usedBytes, LongSupplier nowMs,
       Supplier<Future<?>> collect, LongSupplier collections) {
+    this(heapBytes, reserveBytes, usedBytes, nowMs, collect, collections, () -> { });
+  }
+
+  /** The same with a way to collect garbage on the calling thread. */
+  HeapGuard(long heapBytes, long reserveBytes, LongSupplier usedBytes, LongSupplier nowMs,
+      Supplier<Future<?>> collect, LongSupplier collections, Runnable collectHere) {
+    this.collectHere = collectHere;
     this.collections = collections;
     this.headroomBytes = heapBytes / 10;
     this.heapBytes = heapBytes;
@@ -65,7 +74,7 @@ public final class HeapGuard {
       Supplier<Future<?>> collect) {
     long heapBytes = Runtime.getRuntime().maxMemory();
     return new HeapGuard(heapBytes, heapBytes / 100 * (100 - percent), usedBytes, nowMs, collect,
-        JvmCollections::count);
+        JvmCollections::count, System::gc);
   }
 
   /** A class of its own, so that a host with room never loads the management classes. */
@@ -134,7 +143,23 @@ public final class HeapGuard {
       return false;
     }
     boolean collecting = isCollecting(reserveBytes / 2);
-    return collecting ? usedBytes.getAsLong() > heapBytes - reserveBytes / 2 : !fits(0);
+    return collecting ? isAtBrim() && staysAtBrim() : !fits(0);
+  }
+
+  private boolean isAtBrim() {
+    return usedBytes.getAsLong() > heapBytes - reserveBytes / 2;
+  }
+
+  /**
+   * In a small heap, garbage can fill the reserve before the other thread has begun to collect. That collection is
+   * about to pause this thread anyway, so it collects itself, once for each request.
+   */
+  private synchronized boolean staysAtBrim() {
+    if (!tight && hurried != collection && isAtBrim()) {
+      hurried = collection;
+      collectHere.run();
+    }
+    return isAtBrim();
   }
 
   /** Whether that many bytes more may be allocated, after a collection if it takes one to tell. */

@@ -73,6 +73,16 @@ class HeapGuardTest {
   }
 
   @Test
+  void garbageAtTheBrimIsCollectedOnceBeforeAnythingIsRefused() {
+    HeapGuard slow = new HeapGuard(110, 10, () -> used, () -> now, () -> Promise.promise().future(), () -> 0,
+        () -> used = 60);
+    used = 106;
+    assertThat(slow.isFull()).isFalse();
+    used = 106;
+    assertThat(slow.isFull()).isTrue();
+  }
+
+  @Test
   void garbageIsCollectedAsOftenAsThatHelps() {
     for (int i = 0; i < 3; i++) {
       used = 103;
