@@ -2,6 +2,7 @@
 
 A strict class refuses a change that comes too late to be stored. Any other class warns of it."""
 import collections
+import contextvars
 import copyreg
 import dataclasses
 import enum
@@ -57,7 +58,8 @@ class Remains:
 
         def compare(_: Any = None) -> None:
             for remains in unchecked:
-                if remains._differs_from(stored):
+                # Up to Python 3.11, a collection can interrupt ContextVar.set(), which crashes if its context changes.
+                if contextvars.copy_context().run(remains._differs_from, stored):
                     rules_of(remains._kind).warn(_RISK)
             unchecked.clear()  # frees what the instance had, such as a connection
 

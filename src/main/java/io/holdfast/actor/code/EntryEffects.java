@@ -123,7 +123,7 @@ public final class EntryEffects {
 
   // ---------------------------------------------------------------- changes
 
-  /** For values in their stored form. @param value null to remove the entry */
+  /** For values in their stored form. A null value removes the entry. */
   public synchronized void write(String name, Value key, Value value) {
     EntryDraft draft = draft(name);
     draft.requireKeys(key instanceof StringValue, home.name());
