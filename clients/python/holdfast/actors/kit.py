@@ -30,6 +30,7 @@ from .kit_loads import Load, weight
 from .kit_schemas import KitSchemas
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
+from .own_errors import ORIGIN, origin_of
 from .places import OtherSchemas
 from .reading import Reader
 from .rules import rules_of
@@ -650,8 +651,9 @@ def _travels(kind: Type[Actor], value: Any, what: str) -> bool:
 def _reply(error: Exception) -> Dict[str, Any]:
     """What a host tells an actor of the error of another object."""
     name = type(error).__name__
+    origin = {} if type(error).__module__ in ("builtins", "holdfast.errors") else {ORIGIN: origin_of(type(error))}
     return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error),
-            "attributes": {its: each for its, each in vars(error).items() if _is_data(each)}}
+            "attributes": {**{its: each for its, each in vars(error).items() if _is_data(each)}, **origin}}
 
 
 def _is_data(value: Any, depth: int = 7) -> bool:

@@ -33,6 +33,9 @@ public record ActorReply(Value result, String code, String type, String message,
   private static final long HEAVIEST_ATTRIBUTES = 4_096;
   private static final int DEEPEST_ATTRIBUTE = 8;
   private static final int LONGEST_MESSAGE = 4_096;
+  private static final int LONGEST_ORIGIN = 255;
+  /** The module and the name of the class, by which a worker tells it from others of that name. */
+  private static final Value ORIGIN = Value.of("__class__");
 
   /** Without attributes. */
   public ActorReply(Value result, String code, String type, String message) {
@@ -51,6 +54,9 @@ public record ActorReply(Value result, String code, String type, String message,
     PythonInstance raised = error.instance() instanceof Value value ? PythonInstance.of(value) : null;
     Map<Value, Value> kept = new LinkedHashMap<>();
     long room = HEAVIEST_ATTRIBUTES;
+    if (raised != null && raised.name().endsWith("." + error.type()) && raised.name().length() <= LONGEST_ORIGIN) {
+      kept.put(ORIGIN, Value.of(raised.name()));
+    }
     if (raised != null && raised.built() instanceof DictValue all) {
       for (Map.Entry<Value, Value> each : all.entries().entrySet()) {
         Value both = Value.list(each.getKey(), each.getValue());
