@@ -110,7 +110,6 @@ class RoomTest(unittest.TestCase):
                 type(self).visits += 1
                 for stats in (self.stats, self.given, self.own):
                     stats.joins += 1
-                self.remind("forgotten", 1)
                 self._count += self._LIMITS["free"]
                 Hall._client, self._scratch = Hall._client or threading.Lock(), name
                 self._see(name)
@@ -118,8 +117,8 @@ class RoomTest(unittest.TestCase):
 
         with self.assertLogs("holdfast") as log:
             self.assertEqual([1, 2], [ActorKit(Hall, key).actor.join("ann") for key in (1, 2)])
-        self.assertCountEqual(["_members", "guests", "visits", "_count", "_notes", "_see(seen)", "stats", "own", "size",
-                               "forgotten"], [line.split("'")[1] for line in log.output])
+        self.assertCountEqual(["_members", "guests", "visits", "_count", "_notes", "_see(seen)", "stats", "own",
+                               "size"], [line.split("'")[1] for line in log.output])
 
     def test_a_default_is_watched_behind_a_decorator(self) -> None:
         def traced(method: Any) -> Any:
@@ -145,7 +144,8 @@ class RoomTest(unittest.TestCase):
 
     def test_what_outlives_its_call_can_only_read(self) -> None:
         held: list[Any] = []
-        self.run_in_room(lambda room, _: held.extend((room, room.send("jobs"), room.remind("a", 1), room.ask("jobs"))))
+        self.run_in_room(lambda room, _: held.extend((room, room.send("jobs"), room.remind("a", 1), room.ask("jobs")))
+                         or held[2].do())
         room, message, reminder, question = held
         for late in (lambda: setattr(room, "count", 5), lambda: room.posts.pop("old"), room.delete, reminder.do,
                      lambda: room.posts["old"].append(Post()), lambda: setattr(room.posts["old"][0], "likes", 1),

@@ -19,9 +19,11 @@ from .continuations import LEFT_OUT, continuation
 from .entries import Entries as Entries
 from .formerly import Formerly as Formerly
 from .names import Yielding, keywords_of
+from .rules import Rules, rules_of
 from .sends import by_signature, call_of
 from .state_forms import restore, state_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
+from .uses import Use, require_called, use_of_attribute, use_of_result
 from .values import register_conversion as register_conversion
 
 A = TypeVar("A", bound="Actor")
@@ -31,6 +33,9 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
 _YIELDING = ("request", "task", "cancel_task")  # classes from before these methods may have members with their names
 _LONGEST_NAME = 200
+_USE_THEN = "Name a method with then=, which gets the result"
+_INSTEAD = {"send": "To get the result, use self.request(…, then=…) or self.ask(…)", "request": _USE_THEN,
+            "remind": "Make the call a statement of its own"}
 Then = Union[Callable[[R], Any], Callable[[], Any]]  # a method of the actor, which may take the outcome
 
 
@@ -66,6 +71,7 @@ class Effects:
         self.plans: List[Dict[str, Any]] = []  # its requests and tasks
         self.cancelled_tasks: List[str] = []
         self.unmade: Dict[object, str] = {}  # requests and tasks that it has begun but not called, and how to
+        self.unasked: Dict[object, str] = {}  # operations that it has taken from ask(), but not called
         self._lock = threading.RLock()
 
     def __enter__(self) -> "Effects":
@@ -88,6 +94,18 @@ class Effects:
     def end(self) -> None:
         with self._lock:
             self.has_ended = True
+
+    def require_calls(self, method: str, rules: Rules) -> None:
+        """When the method has returned: it must have made each call that it has begun."""
+        if self.unmade:
+            raise TypeError("%s() has begun a request or a task, but made no call of it; write it as %s. The call had "
+                            "no effect" % (method, min(self.unmade.values())))
+        if self.unset:
+            _doubt(rules, "%s() has begun the reminder %r, but called no method of it, so it is not set. Write it as "
+                   "self.remind(name, when).method()" % (method, min(self.unset)))
+        if self.unasked:
+            _doubt(rules, "%s() has used %s without brackets, which is a function and not the answer. Call it"
+                   % (method, min(self.unasked.values())))
 
     def send(self, to_actor: bool, call: Message, method: Optional[Method]) -> None:
         with self:
@@ -115,6 +133,17 @@ class Effects:
         with self:
             wait = self.wait
         return wait(get)
+
+
+def _doubt(rules: Rules, risk: str) -> None:
+    rules.doubt(TypeError(risk), risk)
+
+
+def _check_result(rules: Rules, use: Use, expression: str, instead: str) -> None:
+    """A correct program may store that None, or test it in a branch that it never needs."""
+    if use in (Use.TESTED, Use.STORED):
+        _doubt(rules, "the result of %s is used, but it is always None, because that call runs after this method. %s"
+               % (expression, instead))
 
 
 def _names(call: Message, method: Optional[Method]) -> List[str]:
@@ -263,7 +292,8 @@ class Actor:
         arrives once, when this method is durable. Nobody gets its result. With the class of its proxy, the call is
         checked as that checks it: `self.send(holdfast.proxies.Queue, "jobs").put(1)`."""
         to_actor = key is not None and not _is_proxy_class(target)
-        return Recorder(target, key, lambda call, method: self._running().send(to_actor, call, method), waits=True)
+        return _Sender(self, "send", target, key, lambda call, method: self._running().send(to_actor, call, method),
+                       use_of_result())
 
     @overload
     def ask(self, target: Type[A], key: Key) -> A: ...
@@ -276,7 +306,8 @@ class Actor:
 
     def ask(self, target: Union[str, Type[Any]], key: Optional[Key] = None) -> Any:
         """Calls an operation that only reads, and waits at most 30 s for its result. An async method awaits it."""
-        return Recorder(target, key, lambda call, method: self._running().answer_to(call, method))
+        return _Sender(self, "ask", target, key, lambda call, method: self._running().answer_to(call, method),
+                       use_of_result())
 
     @overload
     def request(self, target: Type[A], key: Key, *, then: Then[Any] = ..., or_else: Then[Exception] = ...) -> A: ...
@@ -299,7 +330,7 @@ class Actor:
                 effects.send(key is not None and not _is_proxy_class(target), call, method)
                 if plan["then"] or plan["or_else"]:
                     effects.plans.append(dict(plan, message=len(effects.messages) - 1))
-        recorder = Recorder(target, key, note, waits=True)
+        recorder = _Sender(self, "request", target, key, note)
         self._running().unmade[note] = "self.request(…).method(…)"
         return recorder
 
@@ -324,6 +355,7 @@ class Actor:
         method = function.method
 
         def note(*args: Any, **named: Any) -> None:
+            _check_result(rules_of(self.__class__), use_of_result(), "self.task(%s)(…)" % function.name, _USE_THEN)
             with self._running() as effects:
                 effects.unmade.pop(note, None)
                 method.require_fit(args, named)
@@ -377,7 +409,7 @@ class Actor:
                 effects.reminders[name] = dict(name=name, at_ms=at_ms, every_ms=every_ms, op=call.op, args=args,
                                                names=_names(call, method))
         self._running().unset.add(name)
-        return Recorder(type(self), self.key, note, waits=True)  # type: ignore[return-value]
+        return _Sender(self, "remind", type(self), self.key, note)  # type: ignore[return-value]
 
     @classmethod
     def _holdfast_method(cls, name: str, line: Any, call: Callable[..., Any]) -> Callable[..., Any]:
@@ -445,3 +477,35 @@ class Recorder:
             raise TypeError("the call of %s.%s has arguments by position and by name; pass all in one way"
                             % (self._name, op))
         return named or list(args)
+
+
+class _Sender(Recorder):
+    """The recorder of send, ask, request and remind. It notices code that does not do what it seems to say."""
+
+    def __init__(self, actor: Actor, verb: str, target: Union[str, Type[Any]], key: Any, take: Take,
+                 use: Use = Use.OTHER) -> None:
+        """@param use: what the method does with this recorder"""
+        super().__init__(target, key, take, waits=verb != "ask")
+        self._verb, self._rules, self._effects = verb, rules_of(actor.__class__), actor._effects
+        if use is Use.DROPPED:
+            _doubt(self._rules, "self.%s(…) only names the target, so nothing is called. Write it as "
+                   "self.%s(…).method(…)" % (verb, verb))
+
+    def __getattr__(self, op: str) -> Callable[..., Any]:
+        record, use = super().__getattr__(op), use_of_attribute()
+        expression = "self.%s(…).%s" % (self._verb, op)
+        require_called(use, expression)
+        unasked = self._effects.unasked if self._effects and use is Use.STORED and not self._waits else {}
+        unasked[record] = expression
+
+        def call(*args: Any, **named: Any) -> Any:
+            if self._waits:
+                _check_result(self._rules, use_of_result(), expression + "(…)", _INSTEAD[self._verb])
+                return record(*args, **named)
+            unasked.pop(record, None)
+            answer = record(*args, **named)
+            if inspect.isawaitable(answer) and use_of_result() is Use.TESTED:
+                _doubt(self._rules, "%s(…) is tested without await, so the test does not see the answer. In an async "
+                       "method, write await before it" % expression)
+            return answer
+        return call

@@ -7,7 +7,7 @@ import inspect
 import random
 from collections import Counter, deque
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any, Callable, Coroutine, Deque, Dict, Iterator, List, NamedTuple, Optional, Tuple
+from typing import Any, Callable, Coroutine, Deque, Dict, Iterator, List, NamedTuple, Optional, Tuple, cast
 from urllib.parse import unquote
 
 from ..backoff import backoff_pause
@@ -16,7 +16,7 @@ from . import Message, split
 from .calls import Mismatch
 from .letters import Letter
 from .reading import Reader
-from .tasks import Channel, Task, attempting, is_final, named_pause_ms, result_sent
+from .tasks import Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done, result_sent
 from .turns import task_for
 
 End = Tuple[Letter, Any]  # a task, and its result unless it has an error
@@ -145,6 +145,7 @@ class KitTasks:
                 result = awaited(result) if inspect.iscoroutine(result) else result
             if isinstance(result, Future):
                 return task, result
+            require_done(task, result, reader.rules)
             done.set_result(result)
         except Exception as error:
             done.set_exception(error)
@@ -158,7 +159,8 @@ class KitTasks:
             result = attempt.outcome.result()
             result = result_sent(attempt.task, result) if letter.wants_result() else None
         except Exception as error:
-            return self._failed(letter, error, now_ms, not is_final(error), named_pause_ms(error))
+            return self._failed(letter, cast(Exception, deciding(error)), now_ms, not is_final(error),
+                                named_pause_ms(error))
         letter.error = None
         self.remove(letter)
         return [(letter, result)]

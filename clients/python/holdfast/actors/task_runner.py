@@ -11,7 +11,9 @@ from .calls import Mismatch
 from .failure_log import FailureLog
 from .links import REFUSALS, Link, described_error, worker
 from .reading import Reader
-from .tasks import MOST_AT_ONCE, Channel, Task, attempting, is_final, named_pause_ms, result_sent
+from .rules import Rules
+from .tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
+                    result_sent)
 from .turns import by_any_name
 
 THREAD = "tasks"  # the pool hands out attempts only under this name
@@ -22,6 +24,8 @@ PAUSE_S = 0.2  # before an answer is handed in again
 
 
 class _Attempt(Channel):
+    rules: Rules  # of its actor's class, once it begins
+
     def __init__(self, given: Dict[str, Any], task: Task[Any, Any], link: Link,
                  answers: "queue.SimpleQueue[Any]") -> None:
         super().__init__(lambda: answers.put((self, None)))
@@ -82,8 +86,9 @@ class TaskRunner:
             return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
                                                 "calls a timeout, and restart %s)" % (late, self._name)})
         try:
-            args, named = task.method.received(*link.arguments(given), self._reader(attempt.turn, link),
-                                               attempt.turn.get("names"))
+            reader = self._reader(attempt.turn, link)
+            attempt.rules = reader.rules
+            args, named = task.method.received(*link.arguments(given), reader, attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
             why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)
             return self._end(attempt, {"lacks": "code that can read these arguments (%s)" % why})
@@ -129,7 +134,7 @@ class TaskRunner:
     def _raised(self, attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
         if not attempt.is_stopped:
             self._failures.raised(attempt.turn, error)
-        described = described_error(attempt.link, error)
+        described = described_error(attempt.link, deciding(error))
         pause_ms = named_pause_ms(error) if attempt.turn["task"].get("token") is not None else None  # else a 0.4 host
         prefix = FINAL if is_final(error) else AFTER % pause_ms if pause_ms else ""
         return {"error": dict(described, type=prefix + described["type"])}
@@ -189,6 +194,7 @@ def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
 
 
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
+    require_done(attempt.task, result, attempt.rules)
     return attempt.link.result(result_sent(attempt.task, result) if attempt.turn["task"]["wants_result"] else None)
 
 

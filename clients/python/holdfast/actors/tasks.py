@@ -7,6 +7,7 @@ import inspect
 import re
 import sys
 import threading
+from types import CoroutineType
 from typing import (TYPE_CHECKING, Any, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional, Tuple, Type,
                     TypeVar, cast, overload)
 
@@ -17,6 +18,8 @@ from ..values import encoded
 from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
 from .formerly import former_names
+from .rules import Rules
+from .uses import require_called, use_of_attribute
 
 if sys.version_info >= (3, 10):
     from typing import ParamSpec
@@ -32,14 +35,14 @@ A = TypeVar("A")
 MOST_AT_ONCE, MOST_ATTEMPTS, LONGEST_MS = 2_000, 2 ** 31 - 1, 30 * 86_400_000
 # No such result has 1 MB or less as JSON. The host checks that limit, but a far larger result would not reach it.
 _MOST_BYTES = 6 << 20
-_MOST_CAUSES = 16
+_MOST_CAUSES = 10_000  # of one error, with the members of its groups
 MOST_REPORTS, LARGEST_REPORT, MOST_REPORT_BYTES = 10_000, 1 << 20, 4 << 20
 _context: "contextvars.ContextVar[TaskContext]" = contextvars.ContextVar("holdfast attempt")
 
 
 class DoNotRetry(Exception):
     """Raise it in a task when another attempt would not help. It may also be a base class, or the cause, of your
-    error."""
+    error, or one of the errors of a `TaskGroup`."""
 
 
 class RetryAfter(Exception):
@@ -149,6 +152,7 @@ class _Reporter:
         method = None if op.startswith("_") else method_of(self._kind, op)
         if method is None:
             raise AttributeError("the actor of this task has no method '%s'; check the name" % op)
+        require_called(use_of_attribute(), "report(…)." + op)
 
         def report(*args: Any, **named: Any) -> None:
             method.require_fit(args, named)
@@ -248,6 +252,29 @@ def attempting(turn: Dict[str, Any], channel: Channel) -> Iterator[None]:
         _context.reset(token)
 
 
+def require_done(of: Task[Any, Any], result: Any, rules: Rules) -> None:
+    """Refuses a result that is work still to be done. That is final, because the function may have done other work."""
+    parts = result.values() if type(result) is dict else result if type(result) in (list, tuple) else (result,)
+    unstarted = [each for each in parts if type(each) is CoroutineType
+                 and inspect.getcoroutinestate(each) == inspect.CORO_CREATED]
+    for each in unstarted:
+        each.close()  # or Python would warn of it, too
+    if unstarted:
+        raise TypeError("the task %s has returned the coroutine %s(), which has not run because nobody awaits it; "
+                        "await it in an async function" % (of.name, unstarted[0].__qualname__)) from DoNotRetry()
+    code = getattr(result, "gi_code", None) if inspect.isgenerator(result) else (
+        result.ag_code if inspect.isasyncgen(result) else None)
+    if code is not None and code is getattr(inspect.unwrap(of.function), "__code__", None):
+        raise TypeError("the task %s contains yield, so none of its code has run; return a result instead, and tell of "
+                        "progress with TaskContext.report()" % of.name) from DoNotRetry()
+    if inspect.isawaitable(result):
+        risk = ("the task %s has returned an awaitable %s, so it counts as done whatever becomes of that. Await it, "
+                "and return data" % (of.name, type(result).__name__))
+        refusal = TypeError(risk)
+        refusal.__cause__ = DoNotRetry()
+        rules.doubt(refusal, risk)
+
+
 def result_sent(of: Task[Any, Any], result: Any) -> Any:
     """The result as data. What this raises is final, because the function has done its work."""
     try:
@@ -262,18 +289,33 @@ def result_sent(of: Task[Any, Any], result: Any) -> Any:
 
 
 def is_final(error: BaseException) -> bool:
-    return _cause(error, DoNotRetry) is not None
+    return bool(_found_in(error, DoNotRetry))
+
+
+def deciding(error: BaseException) -> BaseException:
+    """What the actor is told. Of a group, that is the member that ends the task, if there is one."""
+    while (final := next(filter(is_final, _members(error)), None)) is not None:
+        error = final
+    return error
 
 
 def named_pause_ms(error: BaseException) -> Optional[int]:
-    """None unless the error names the next pause."""
-    return getattr(_cause(error, RetryAfter), "_ms", None)
+    """None unless the error names the next pause. Of several in a group, the longest satisfies all."""
+    return max((getattr(each, "_ms", 0) for each in _found_in(error, RetryAfter)), default=0) or None
 
 
-def _cause(error: Optional[BaseException], kind: type) -> Optional[BaseException]:
-    """A framework may have wrapped what the code has raised."""
-    for _ in range(_MOST_CAUSES):
-        if error is None or isinstance(error, kind):
-            return error
-        error = error.__cause__
-    return None
+def _found_in(error: BaseException, kind: type) -> List[BaseException]:
+    """A framework may have wrapped what the code has raised, and a TaskGroup has put it into a group."""
+    errors, seen = [error], {id(error)}
+    for each in errors:
+        for part in () if isinstance(each, kind) else (each.__cause__, *_members(each)):
+            if part is not None and id(part) not in seen and len(errors) < _MOST_CAUSES:
+                seen.add(id(part))
+                errors.append(part)
+    return [each for each in errors if isinstance(each, kind)]
+
+
+def _members(error: Any) -> Tuple[BaseException, ...]:
+    """By the name of the class, because before Python 3.11 it comes from the package exceptiongroup."""
+    is_group = any(base.__name__ == "BaseExceptionGroup" for base in type(error).__mro__)
+    return tuple(error.exceptions) if is_group else ()
