@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.DiskJournal.Surroundings;
+import io.holdfast.journal.files.CommittedEntries;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
@@ -11,6 +12,7 @@ import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.raft.HandOver;
 import io.holdfast.journal.raft.LogRepair;
@@ -313,6 +315,14 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public Future<JournalCopy> copy() {
     return asOwner(owner -> owner.journal().confirmRead().compose(owns -> owner.snapshots().copy()));
+  }
+
+  /** Fails unless this host leads, as {@link #copy} does. */
+  @ApiStatus.Internal
+  @Override
+  public Future<PastEntries> past() {
+    return asOwner(owner -> owner.journal().confirmRead()
+        .map(leads -> new CommittedEntries(disk.files(), owner.snapshots().stored())));
   }
 
   @ApiStatus.Internal

@@ -3,6 +3,7 @@ package io.holdfast.journal;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.files.CheckpointIndex;
+import io.holdfast.journal.files.CommittedEntries;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
@@ -16,6 +17,7 @@ import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.single.LogReplay;
@@ -392,6 +394,12 @@ public class DiskJournal implements Journal {
   @Override
   public Future<JournalCopy> copy() {
     return snapshots.copy();
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Future<PastEntries> past() {
+    return Future.succeededFuture(new CommittedEntries(disk.files(), snapshots.stored()));
   }
 
   @ApiStatus.Internal

@@ -2,6 +2,7 @@ package io.holdfast.journal;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.Protocol;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -140,6 +141,13 @@ public interface Journal {
   default Future<JournalCopy> copy() {
     return Future.failedFuture(new BadArguments("this host has no journal, so there is nothing to back up; start it "
         + "without --in-memory"));
+  }
+
+  /** Gives what this log has committed until now, for the history of actors. By default there is nothing to read. */
+  @ApiStatus.Internal
+  default Future<PastEntries> past() {
+    return Future.failedFuture(new BadArguments("this host has no journal, so it knows no history; start it without "
+        + "--in-memory"));
   }
 
   /** The objects will soon end here. Makes it quick to restore them, within some seconds. Never fails. */

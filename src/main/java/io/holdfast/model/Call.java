@@ -44,6 +44,7 @@ public abstract class Call {
   private CallSpan span; // null unless it is traced at an object
   private Rescue rescue; // null if nobody takes the call over
   private Consumer<HoldfastException> witness; // null for nearly all calls
+  private Author author;
 
   /**
    * Where a call has come from, for the log.
@@ -121,6 +122,16 @@ public abstract class Call {
   /** Null unless an entrance has made the call. */
   public Source source() {
     return null;
+  }
+
+  /** Who has made the call, for the history of an actor. Null if nobody has said so. */
+  public Author author() {
+    return author;
+  }
+
+  /** The node at which the call enters says who has made it, because the leader may know only its session's id. */
+  public final void madeBy(Author known) {
+    author = known;
   }
 
   /** Has the failure, or null for a success, shown to this one before the caller gets it. The first witness stays. */

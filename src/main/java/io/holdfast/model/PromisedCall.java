@@ -44,6 +44,7 @@ public class PromisedCall extends Call {
         original.toConfirm();
       }
     };
+    call.madeBy(original.author());
     original.onCancel(call::cancel);
     return call;
   }

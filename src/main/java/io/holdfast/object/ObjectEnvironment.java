@@ -3,6 +3,8 @@ package io.holdfast.object;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
+import io.holdfast.journal.format.TurnStamp;
+import io.holdfast.model.Author;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -79,6 +81,15 @@ public interface ObjectEnvironment {
 
   /** Takes the object out of its host; completes when its name is free again. */
   Future<Void> drop();
+
+  /**
+   * Returns the stamp of a change that happens now, or null if the object has no history.
+   *
+   * @param author null if that is not known
+   */
+  default TurnStamp stamp(String operation, Author author) {
+    return null;
+  }
 
   /** The turn will have a record, though it has made no fact. The journal may not know the object yet. */
   default void beforeRecord() {

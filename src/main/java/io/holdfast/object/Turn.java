@@ -8,6 +8,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.JournalRecord.Removed;
 import io.holdfast.journal.format.TurnRecord;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -65,6 +66,7 @@ final class Turn {
   private long factNumber; // of the object's latest fact
   private List<Object> facts = new ArrayList<>(1);
   private Map<Object, Object> shownAs; // see showAs; null for none
+  private TurnStamp stamp; // null for none
   private final TurnAnswers answers;
   private List<Loss> losses; // null for none
   private Future<Void> lastKept = Future.succeededFuture();
@@ -231,6 +233,11 @@ final class Turn {
       return true;
     }
     return false;
+  }
+
+  /** Adds the time, the operation and the caller to the turn's record. */
+  void stamp(TurnStamp ofChange) {
+    stamp = ofChange;
   }
 
   /** Watchers get another fact in place of this very one. @param other null for none */
@@ -486,7 +493,7 @@ final class Turn {
   /** What the journal has to keep of the turn; null for nothing. */
   TurnRecord record() {
     return facts.isEmpty() && notes.isEmpty() ? null : new TurnRecord(live.name, live.incarnation,
-        factNumber - facts.size() + 1, facts, live.type.facts(), notes.sessions(), notes.answers());
+        factNumber - facts.size() + 1, facts, live.type.facts(), notes.sessions(), notes.answers(), stamp);
   }
 
   private void appended(TurnRecord record, Future<Void> kept) {
@@ -519,6 +526,7 @@ final class Turn {
 
   private void forgetFacts() {
     facts = new ArrayList<>(1);
+    stamp = null;
     notes.clear();
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
@@ -74,6 +75,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
   /** The call whose operation begins or ends now. */
   protected final Call running() {
     return turn().current();
+  }
+
+  /** Gives the record of the present turn this stamp, which may be null. */
+  protected final void stamp(TurnStamp stamp) {
+    turn().stamp(stamp);
   }
 
   /** Of how many locks the object remembers a fencing token. */

@@ -27,6 +27,8 @@ public enum OwnThreads {
   HOST(20),
   /** The pages of all searches take turns, so they use one processor at most. */
   SEARCH(1),
+  /** Likewise for the pages of actors' histories. They read whole logs, and searches must not wait for that. */
+  HISTORY(1),
   /** For the links of a cluster, which wait for name servers. */
   LOOKUP(20),
   /** For calls of Hazelcast, which can stall for minutes. */

@@ -14,6 +14,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Author;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -54,6 +55,7 @@ public final class Attempt extends PromisedCall {
     message = sent.fact;
     this.before = before;
     this.layout = layout;
+    madeBy(sent.isOutcome ? Author.of(Author.AuthorKind.OUTCOME, "") : Author.of(Author.AuthorKind.ACTOR, from.name));
     if (leavesPartition()) {
       mayBeCopy(); // of what an earlier leader has sent
     }

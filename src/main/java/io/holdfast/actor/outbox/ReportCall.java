@@ -4,6 +4,7 @@ import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Author;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -22,6 +23,7 @@ public final class ReportCall extends PromisedCall {
         NO_DEADLINE, null, null, run.data().trace()));
     this.run = run;
     this.task = task;
+    madeBy(Author.of(Author.AuthorKind.TASK, ""));
   }
 
   /** Returns false if the attempt has ended while this call was queued, or if the actor has deleted itself. */

@@ -13,6 +13,7 @@ import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
@@ -172,6 +173,10 @@ final class ActorObject extends FactObject {
   void add(ActorFact fact) {
     assert phase instanceof Idle : home.clock().defect("'" + home.name() + "' changes before its code has ended");
     commit(fact);
+  }
+
+  void stampTurn(TurnStamp stamp) {
+    stamp(stamp);
   }
 
   void requireAllReadable(List<ActorFact> facts) {

@@ -3,6 +3,7 @@ package io.holdfast.actor.run;
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.Activation.Cause;
 import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.state.StateChanges;
@@ -23,6 +24,7 @@ import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Author;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
@@ -39,6 +41,7 @@ final class Commit {
   private final ActorData data;
   private final Call call; // null in a turn without one
   private final TraceContext trace; // of its messages and reminders; null for none
+  private String operation; // null unless the call's own operation makes the facts
 
   Commit(LoadedActor home, Call call, TraceContext trace) {
     this.home = home;
@@ -57,6 +60,7 @@ final class Commit {
     }
     requireReceivable(activation.operation(), result);
     check(activation.effects(), facts, activation.cause());
+    operation = activation.operation().name();
     ofCode(facts);
   }
 
@@ -66,6 +70,7 @@ final class Commit {
       wanted.delete(); // so that it does not count as growth
     }
     check(wanted, facts, Cause.CLIENT);
+    operation = call.operation();
     add(facts);
     home.stateIsUnfit(null);
   }
@@ -114,6 +119,7 @@ final class Commit {
    */
   void add(List<ActorFact> facts) {
     home.store();
+    stamp(facts);
     StateSet before = data.state();
     Map<String, EntriesCounted> entriesBefore = data.entries();
     List<ChangedEntries> changed = StateChanges.queueOf(home) == null ? null : EntryFacts.changedBy(facts, data);
@@ -139,6 +145,19 @@ final class Commit {
       sendChange(changed);
     }
     home.changed();
+  }
+
+  /** Comes before the facts, so that no snapshot has a change whose time is later than its own end. */
+  private void stamp(List<ActorFact> facts) {
+    for (ActorFact fact : facts) {
+      if (fact instanceof StateSet || fact instanceof ActorFact.SortedStateSet || fact instanceof EntriesCounted
+          || fact instanceof Deleted) {
+        home.object().stampTurn(operation == null || operation.equals(Refusal.NOTICE)
+            ? home.stamp(Refusal.HANDLER, Author.of(Author.AuthorKind.REFUSAL, ""))
+            : home.stamp(operation, call.author()));
+        return;
+      }
+    }
   }
 
   /**

@@ -23,7 +23,9 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.ReplyContext;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Author;
 import io.holdfast.model.CallData;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Failures;
@@ -250,6 +252,12 @@ public final class LoadedActor implements ActorSite {
   @Override
   public Journal journal() {
     return table.journal;
+  }
+
+  @Override
+  public TurnStamp stamp(String operation, Author author) {
+    return journal().protocol() < TurnStamp.PROTOCOL ? null
+        : new TurnStamp(loop.wallMs(), operation, author == null ? Author.UNKNOWN : author);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Author;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -39,6 +40,7 @@ final class ReminderCall extends PromisedCall {
     super(new CallData(CallTarget.of(actor), due.op(), Arguments.of(due.args()), Caller.anonymous(), NO_DEADLINE, null,
         null, trace));
     this.due = due;
+    madeBy(Author.of(Author.AuthorKind.REMINDER, due.name()));
     failures = earlier == null ? 0 : earlier.failures;
     waits = earlier == null ? 0 : earlier.waits;
   }

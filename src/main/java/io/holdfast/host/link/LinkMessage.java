@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Author;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Origin;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -81,6 +83,8 @@ final class LinkMessage {
   boolean confirms;
   /** Of a call: {@link Call#mayHaveCopies}. */
   boolean isCopy;
+  /** Of a call: {@link Call#author}. */
+  Author author;
 
   private LinkMessage() {
   }
@@ -108,6 +112,11 @@ final class LinkMessage {
     }
     if (call.origin() != null) {
       field(out, "origin").value(write(call.origin()));
+    }
+    Author author = call.target().name().indexOf('/') > 0 ? made.author() : null;
+    if (author != null) {
+      field(out, "by").raw('[').number(author.kind().ordinal()).raw(',').text(author.user()).raw(',')
+          .text(author.name()).raw(']');
     }
     CallFields.write(field(out, "call"), call, nowMs);
     return end(out);
@@ -217,6 +226,11 @@ final class LinkMessage {
         case "confirms" -> confirms = in.getBooleanValue();
         case "copy" -> isCopy = in.getBooleanValue();
         case "ran" -> mayHaveRun = in.getBooleanValue();
+        case "by" -> {
+          author = new Author(Author.AuthorKind.of(in.nextIntValue(0)), Objects.requireNonNull(in.nextTextValue()),
+              Objects.requireNonNull(in.nextTextValue()));
+          in.nextToken();
+        }
         case "session" -> fields.session = in.getText();
         case "origin" -> fields.origin = origin((ListValue) ValueJson.read(in));
         case "call" -> {

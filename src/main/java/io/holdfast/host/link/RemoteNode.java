@@ -271,6 +271,7 @@ public final class RemoteNode {
   /** A call of the other node, which is under way here until it is answered. */
   NodeCall newCall(LinkMessage message) {
     NodeCall call = new NodeCall(this, message.id, message.call, message.confirms);
+    call.madeBy(message.author);
     if (message.isCopy) {
       call.mayBeCopy();
     }

@@ -22,6 +22,7 @@ import io.holdfast.host.session.Ledger;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.ActorNames;
+import io.holdfast.model.Author;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -84,6 +85,7 @@ public final class Router implements Routes {
       return;
     }
     audit.watch(call, who);
+    noteAuthor(call, who);
     if (isBatch(call)) {
       atFirstObject(call, batch -> accessFilter.call(batch, who));
     } else {
@@ -94,10 +96,22 @@ public final class Router implements Routes {
   @Override
   public void call(Call call) {
     audit.watch(call, Principal.TRUSTED);
+    noteAuthor(call, Principal.TRUSTED);
     if (isBatch(call)) {
       atFirstObject(call, batch -> call(batch, host));
     } else {
       call(call, host);
+    }
+  }
+
+  /** Only calls of actors and of the host itself can change an actor, so the others do not pay for this. */
+  private void noteAuthor(Call call, Principal who) {
+    String name = call.target().name();
+    if ((name.isEmpty() || name.indexOf('/') > 0) && call.author() == null) {
+      Call.Source source = call.source();
+      String session = source == null ? call.caller().session() : source.session();
+      call.madeBy(new Author(Author.AuthorKind.CLIENT, who.name(),
+          session != null ? sessions.nameOf(session) : source != null ? source.entrance() : ""));
     }
   }
 

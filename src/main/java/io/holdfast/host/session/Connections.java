@@ -11,6 +11,7 @@ import io.holdfast.host.session.SessionMessages.Described;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.ClientId;
 import io.holdfast.model.Sender;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -304,6 +305,13 @@ public final class Connections {
   public Session find(String id) {
     return ledgers.copies(id).stream().reduce((here, first) -> here.attachment() != null ? here : first)
         .filter(session -> !session.hasEnded()).orElse(null);
+  }
+
+  /** What the client of a session of this node calls itself, or else its public id. Cheap. */
+  public String nameOf(String id) {
+    Session session = own.find(id);
+    String name = session == null ? "" : session.client().name();
+    return name.isEmpty() ? "client " + ClientId.of(id) : name;
   }
 
   /** All that {@link #find} finds. At the leader of partition 0, these are all of the cluster. */

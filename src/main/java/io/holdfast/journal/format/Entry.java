@@ -94,6 +94,11 @@ public final class Entry {
     return new Header(protocol, in.number(), in.number(), in.at(), end);
   }
 
+  /** Takes the bytes of whole records. */
+  interface EncodedRecords {
+    void take(byte[] bytes, int from, int end);
+  }
+
   /**
    * Joins the parts of long records, so that all records come out whole. Use one instance per log, and pass the entries
    * in order.
@@ -108,6 +113,11 @@ public final class Entry {
 
     /** @throws MalformedRecord if the entry or one of its records cannot be read */
     public Header read(byte[] entry, Consumer<StoredRecord> records) {
+      return split(entry, (bytes, from, end) -> RecordCodec.decode(bytes, from, end, records));
+    }
+
+    /** The same without decoding the records. */
+    Header split(byte[] entry, EncodedRecords records) {
       Header header = header(entry);
       RecordInput in = new RecordInput(entry, header.recordsFrom(), header.recordsEnd());
       while (in.hasMore()) {
@@ -120,14 +130,14 @@ public final class Entry {
           parts = null;
         } else {
           parts = null; // the owner died before it wrote the last part
-          RecordCodec.decode(entry, from, from + length, records);
+          records.take(entry, from, from + length);
         }
         in.skip(length);
       }
       return header;
     }
 
-    private void part(byte[] entry, int from, int length, int kind, Consumer<StoredRecord> records) {
+    private void part(byte[] entry, int from, int length, int kind, EncodedRecords records) {
       if (kind == FIRST_PART) {
         parts = new RecordOutput(4 * MOST_BYTES); // the parts before are from an owner that died
       } else if (parts == null) {
@@ -137,7 +147,7 @@ public final class Entry {
       if (kind == LAST_PART) {
         RecordOutput whole = parts;
         parts = null;
-        RecordCodec.decode(whole.array(), 0, whole.length(), records);
+        records.take(whole.array(), 0, whole.length());
       }
     }
   }

@@ -20,8 +20,14 @@ public sealed interface JournalRecord
    * An object was dropped.
    *
    * @param caller the call that dropped it, if that call may be repeated; otherwise null
+   * @param stamp null unless a call has dropped an actor
    */
-  record Dropped(String object, long incarnation, CallNumber caller) implements JournalRecord, StoredRecord {
+  record Dropped(String object, long incarnation, CallNumber caller, TurnStamp stamp)
+      implements JournalRecord, StoredRecord {
+    /** A drop without a stamp. */
+    public Dropped(String object, long incarnation, CallNumber caller) {
+      this(object, incarnation, caller, null);
+    }
   }
 
   /** One call of a session. */

@@ -15,7 +15,9 @@ import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.model.Author;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -44,6 +46,7 @@ public final class RecordCodec {
   static final int KEPT = 16;
   static final int KEPT_FACTS = 17;
   static final int KEPT_DROP = 18;
+  static final int KEPT_UNTIL = 19;
 
   // the kinds of answers
   private static final int RESULT = 0;
@@ -69,6 +72,7 @@ public final class RecordCodec {
       if (dropped.caller() != null) {
         caller(out, dropped.caller());
       }
+      stamp(out, dropped.stamp());
     } else if (record instanceof SessionOpened opened) {
       out.octet(SESSION_OPENED).text(opened.session()).bytes(opened.secret()).number(opened.leaseMs())
           .text(opened.user());
@@ -92,6 +96,7 @@ public final class RecordCodec {
   /** Writes a record again that was read. */
   public static byte[] encodeStored(StoredRecord record) {
     return record instanceof KeptDrop drop ? encode(drop)
+        : record instanceof KeptUntil end ? new RecordOutput(16).octet(KEPT_UNTIL).number(end.timeMs()).toBytes()
         : record instanceof Kept kept ? encode(kept)
         : record instanceof KeptFacts more ? encode(more)
         : record instanceof Turn turn ? encode(turn) : encode((JournalRecord) record);
@@ -101,11 +106,17 @@ public final class RecordCodec {
     RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers())
         .number(turn.facts().size());
     turn.facts().forEach(out::bytes);
-    return out.toBytes();
+    return stamp(out, turn.stamp()).toBytes();
+  }
+
+  /** A stamp comes last, and is left out if it is null. */
+  private static RecordOutput stamp(RecordOutput out, TurnStamp stamp) {
+    return stamp == null ? out : out.number(stamp.timeMs()).text(stamp.operation())
+        .number(stamp.author().kind().ordinal()).text(stamp.author().user()).text(stamp.author().name());
   }
 
   private static RecordOutput turn(long incarnation, long firstNumber, List<Progress> sessions, List<Answer> answers) {
-    RecordOutput out = new RecordOutput(160).octet(TURN).number(incarnation).number(firstNumber);
+    RecordOutput out = new RecordOutput(224).octet(TURN).number(incarnation).number(firstNumber);
     progress(out, sessions);
     answers(out, sessions, answers);
     return out;
@@ -127,7 +138,7 @@ public final class RecordCodec {
     for (Object fact : turn.facts()) {
       out.fact(turn.codec(), fact);
     }
-    return out.toBytes();
+    return stamp(out, turn.stamp()).toBytes();
   }
 
   public static byte[] encode(Kept kept) {
@@ -258,6 +269,7 @@ public final class RecordCodec {
       case KEPT -> kept(in);
       case KEPT_FACTS -> new KeptFacts(in.number(), facts(in));
       case KEPT_DROP -> new KeptDrop(new CallNumber(in.text(), in.number()));
+      case KEPT_UNTIL -> new KeptUntil(in.number());
       default -> throw new MalformedRecord("unknown record kind " + kind + "; a later version wrote it");
     };
     if (in.hasMore()) {
@@ -273,6 +285,40 @@ public final class RecordCodec {
     return in.text();
   }
 
+  /** Moves to where the stamp of a turn would begin, from behind its incarnation. Decodes only errors. */
+  static void skipToStamp(RecordInput in) {
+    in.number();
+    for (int sessions = in.count(); sessions > 0; sessions--) {
+      in.skip(in.count());
+      in.number();
+      for (int open = in.count(); open > 0; open--) {
+        in.number();
+      }
+    }
+    for (int answers = in.count(); answers > 0; answers--) {
+      in.number();
+      in.number();
+      int kind = in.octet();
+      if (kind == FAILURE) {
+        failure(in);
+      } else if (kind != RECEIVED) {
+        in.skip(in.count());
+      }
+      if (kind == REMOVED) {
+        in.number();
+        in.number();
+        skipFacts(in);
+      }
+    }
+    skipFacts(in);
+  }
+
+  private static void skipFacts(RecordInput in) {
+    for (int facts = in.count(); facts > 0; facts--) {
+      in.skip(in.count());
+    }
+  }
+
   private static Made made(RecordInput in) {
     long incarnation = in.number();
     return new Made(in.text(), incarnation, in.text(), in.dict());
@@ -280,7 +326,13 @@ public final class RecordCodec {
 
   private static Dropped dropped(RecordInput in) {
     long incarnation = in.number();
-    return new Dropped(in.text(), incarnation, in.octet() == 0 ? null : new CallNumber(in.text(), in.number()));
+    return new Dropped(in.text(), incarnation, in.octet() == 0 ? null : new CallNumber(in.text(), in.number()),
+        stamp(in));
+  }
+
+  private static TurnStamp stamp(RecordInput in) {
+    return !in.hasMore() ? null
+        : new TurnStamp(in.number(), in.text(), new Author(Author.AuthorKind.of(in.number()), in.text(), in.text()));
   }
 
   private static Turn turn(RecordInput in) {
@@ -288,7 +340,7 @@ public final class RecordCodec {
     long firstNumber = in.number();
     List<Progress> sessions = progress(in);
     List<Answer> answers = answers(in, sessions);
-    return new Turn(incarnation, firstNumber, facts(in), sessions, answers);
+    return new Turn(incarnation, firstNumber, facts(in), sessions, answers, stamp(in));
   }
 
   private static Kept kept(RecordInput in) {

@@ -17,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public sealed interface StoredRecord
     permits Made, Dropped, SessionOpened, SessionEnded, JournalRecord.SessionFloor, PartitionLayout, StoredRecord.Turn,
-    StoredRecord.Kept, StoredRecord.KeptFacts, StoredRecord.KeptDrop, TypeSchemas {
+    StoredRecord.Kept, StoredRecord.KeptFacts, StoredRecord.KeptDrop, StoredRecord.KeptUntil, TypeSchemas {
 
   /** The incarnation of the object that the record belongs to; 0 for records of sessions. */
   default long incarnation() {
@@ -30,8 +30,12 @@ public sealed interface StoredRecord
   }
 
   /** A {@link TurnRecord}. */
-  record Turn(long incarnation, long firstNumber, List<byte[]> facts, List<Progress> sessions, List<Answer> answers)
-      implements StoredRecord {
+  record Turn(long incarnation, long firstNumber, List<byte[]> facts, List<Progress> sessions, List<Answer> answers,
+      TurnStamp stamp) implements StoredRecord {
+    /** A turn without a stamp. */
+    public Turn(long incarnation, long firstNumber, List<byte[]> facts, List<Progress> sessions, List<Answer> answers) {
+      this(incarnation, firstNumber, facts, sessions, answers, null);
+    }
   }
 
   /**
@@ -58,5 +62,9 @@ public sealed interface StoredRecord
 
   /** A call that dropped an object and may be repeated; part of a snapshot. */
   record KeptDrop(CallNumber caller) implements StoredRecord {
+  }
+
+  /** Part of a snapshot that a running host has written: it has no change whose {@link TurnStamp} is later. */
+  record KeptUntil(long timeMs) implements StoredRecord {
   }
 }

@@ -15,8 +15,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param codec the codec of the facts
  * @param sessions the sessions whose calls made facts in this turn; they may hold something here, or repeat a call
  * @param answers the answers of the calls that made facts in this turn and may be repeated
+ * @param stamp null unless the turn has changed the state or the entries of an actor
  */
 @ApiStatus.Internal
 public record TurnRecord(String object, long incarnation, long firstNumber, List<Object> facts, FactCodec codec,
-    List<Progress> sessions, List<Answer> answers) implements JournalRecord {
+    List<Progress> sessions, List<Answer> answers, TurnStamp stamp) implements JournalRecord {
+  /** A turn without a stamp. */
+  public TurnRecord(String object, long incarnation, long firstNumber, List<Object> facts, FactCodec codec,
+      List<Progress> sessions, List<Answer> answers) {
+    this(object, incarnation, firstNumber, facts, codec, sessions, answers, null);
+  }
 }

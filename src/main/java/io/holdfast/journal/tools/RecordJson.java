@@ -18,11 +18,13 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 
 /** Converts records to JSON for people, without the secrets of sessions. */
 final class RecordJson {
@@ -42,9 +44,11 @@ final class RecordJson {
       facts(json, turn.facts());
       sessions(json, turn.sessions(), null);
       answers(json, turn.answers());
+      stamp(json, turn.stamp());
     } else if (record instanceof Dropped dropped) {
       json.put("record", "dropped").put("object", object).put("incarnation", dropped.incarnation());
       caller(json, dropped.caller());
+      stamp(json, dropped.stamp());
     } else if (record instanceof SessionOpened opened) {
       json.put("record", "session_opened").put("session", opened.session()).put("lease_ms", opened.leaseMs())
           .put("user", opened.user());
@@ -67,8 +71,18 @@ final class RecordJson {
       facts(json, more.facts());
     } else if (record instanceof KeptDrop drop) {
       caller(json.put("record", "kept_drop"), drop.caller());
+    } else if (record instanceof StoredRecord.KeptUntil end) {
+      json.put("record", "kept_until").put("time_ms", end.timeMs());
     }
     return json;
+  }
+
+  private static void stamp(ObjectNode json, TurnStamp stamp) {
+    if (stamp != null) {
+      json.put("time_ms", stamp.timeMs()).put("operation", stamp.operation()).putObject("by")
+          .put("kind", stamp.author().kind().name().toLowerCase(Locale.ROOT)).put("user", stamp.author().user())
+          .put("name", stamp.author().name());
+    }
   }
 
   private static void made(ObjectNode json, Made made) {

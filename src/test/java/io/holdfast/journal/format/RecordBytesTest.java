@@ -17,6 +17,7 @@ import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.model.Author;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,22 @@ class RecordBytesTest {
     written(RecordCodec.encode(new KeptFacts(300, List.of("[\"cleared\",{}]".getBytes(StandardCharsets.UTF_8)))),
         "11 ac02 01 0e5b22636c6561726564222c7b7d5d");
     written(RecordCodec.encode(new KeptDrop(new CallNumber("n/1", 8))), "12 036e2f31 08");
+  }
+
+  @Test
+  void stampsAreAsThePageHasThemAndComeBack() throws Exception {
+    TurnStamp stamp = new TurnStamp(1_800_000_000_000L, "add", new Author(Author.AuthorKind.CLIENT, "ana", "web"));
+    byte[] turn = RecordCodec.encode(new TurnRecord("jobs", 300, 9, List.of(new Fact.Grown(1)),
+        new FactCodec(Fact.class), List.of(), List.of(), stamp));
+    written(turn,
+        "02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d 80a0f1c2b134 03616464 01 03616e61 03776562");
+    StoredRecord.Turn read = (StoredRecord.Turn) RecordCodec.decode(turn, 0, turn.length);
+    assertThat(read.stamp()).isEqualTo(stamp);
+    assertThat(RecordCodec.encodeStored(read)).isEqualTo(turn);
+    byte[] drop = RecordCodec.encode(new Dropped("jobs", 300, null, stamp));
+    written(drop, "03 ac02 046a6f6273 00 80a0f1c2b134 03616464 01 03616e61 03776562");
+    assertThat(RecordCodec.decode(drop, 0, drop.length)).isEqualTo(new Dropped("jobs", 300, null, stamp));
+    written(RecordCodec.encodeStored(new StoredRecord.KeptUntil(stamp.timeMs())), "13 80a0f1c2b134");
   }
 
   @Test

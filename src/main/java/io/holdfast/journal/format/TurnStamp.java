@@ -1,0 +1,15 @@
+package io.holdfast.journal.format;
+
+import io.holdfast.model.Author;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * When, by which operation and by whom the state or the entries of an actor were changed. Only its history reads this.
+ *
+ * @param timeMs in milliseconds since 1970, by the clock of the leader, before the change was applied
+ */
+@ApiStatus.Internal
+public record TurnStamp(long timeMs, String operation, Author author) {
+  /** The first {@link Protocol} that has stamps. */
+  public static final int PROTOCOL = 5;
+}
