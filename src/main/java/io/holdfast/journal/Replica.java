@@ -63,6 +63,11 @@ public interface Replica {
    */
   List<StoredRecord> sessions();
 
+  /** The records that end a snapshot, when all objects are written. Callable from any thread. */
+  default List<StoredRecord> ending() {
+    return List.of();
+  }
+
   /** Visits all objects in any order. Each is captured in the state that it has when its turn comes. */
   Capture capture();
 

@@ -12,6 +12,7 @@ import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallSpan;
@@ -632,7 +633,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (caller != null) {
       host.sessions().dropped(caller.session(), caller.callId());
     }
-    keepEnd(caller);
+    keepEnd(caller, host.stamp(DROP, call.author()));
     Future<Void> kept = turn.lastKept(); // what was answered before was appended before
     Future<Void> nameFree = host.drop();
     end(new ObjectGone("the object '" + live.name + "' was dropped; ask for the name again to get a new one"));
@@ -646,8 +647,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   /** @param caller the call that drops the object; null if there is none, or it is never repeated */
-  private void keepEnd(CallNumber caller) {
-    turn.after(host.journal().append(new Dropped(live.name, live.incarnation, caller), host.replyContext()));
+  private void keepEnd(CallNumber caller, TurnStamp stamp) {
+    turn.after(host.journal().append(new Dropped(live.name, live.incarnation, caller, stamp), host.replyContext()));
   }
 
   /** Counts as a call where idle objects are dropped. */
@@ -657,7 +658,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   void dropIfIdle(long sinceMs) {
     if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs) {
-      keepEnd(null);
+      keepEnd(null, null);
       host.drop();
       end(new ObjectGone("the anonymous object '" + live.name + "' was dropped because nobody had called it for a long "
           + "time"));
@@ -714,7 +715,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   /** Ends the object, which frees its name. @param why as in "the object … was lost" */
   void dropBecause(String why) {
     inTurn(() -> {
-      keepEnd(null);
+      keepEnd(null, null);
       leave(why);
     });
   }

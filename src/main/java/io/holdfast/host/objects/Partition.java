@@ -15,6 +15,7 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Sender;
@@ -236,6 +237,13 @@ public final class Partition implements Replica {
       records.addAll(registry.ends());
     }
     return records;
+  }
+
+  /** A snapshot is fuzzy, so the history of an actor has to know from when on the log alone tells of changes. */
+  @Override
+  public List<StoredRecord> ending() {
+    return ofLog.journal().protocol() < TurnStamp.PROTOCOL ? List.of()
+        : List.of(new StoredRecord.KeptUntil(ofLog.time().wall().getAsLong()));
   }
 
   @Override

@@ -147,6 +147,9 @@ final class SnapshotRun {
         if (onlyCounts) {
           throw new NoRoom(Math.max(counted, taken));
         }
+        for (StoredRecord record : replica.ending()) {
+          out.add(record);
+        }
         out.finish();
         stored.get().onComplete(kept -> onWriter(() -> {
           if (kept.failed()) {
