@@ -106,7 +106,7 @@ public final class Snapshots {
 
   /** Copies what is stored when the future completes. */
   public Future<JournalCopy> copy(Future<Void> ready) {
-    return FileCopy.of(disk, ready, () -> stored);
+    return FileCopy.of(disk, ready, this::stored);
   }
 
   /** See {@link Checkpoints#catchUp}. */
