@@ -112,6 +112,12 @@ public interface Journal {
     return Optional.empty();
   }
 
+  /** What it does for archives of backups; empty if it has no disk. */
+  @ApiStatus.Internal
+  default Optional<LogRetention> retention() {
+    return Optional.empty();
+  }
+
   /** About the size of all logs and snapshots of this host. Blocks. */
   @ApiStatus.Internal
   default long storedBytes() {

@@ -20,7 +20,8 @@ class JournalPackagesTest {
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes/io/holdfast/journal");
   private static final DescribedPredicate<JavaClass> BOTTOM = belongToAnyOf(Journal.class, JournalOptions.class,
       BadJournal.class, JournalInUse.class, Replica.class, ReplyContext.class, JournalLoad.class, JournalCopy.class,
-      ReplayProgress.class, MemoryJournal.class, Scratch.class, HeapTooSmall.class, DiskHealth.class);
+      ReplayProgress.class, MemoryJournal.class, Scratch.class, HeapTooSmall.class, DiskHealth.class,
+      LogRetention.class);
   private static final DescribedPredicate<JavaClass> TOP = resideInAPackage(ROOT).and(DescribedPredicate.not(BOTTOM));
 
   @Test

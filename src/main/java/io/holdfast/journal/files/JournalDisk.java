@@ -22,7 +22,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, DiskRoom room,
-    ScratchDirectory scratch, Executor burst, ScheduledExecutorService patient, ExecutorService snapshotter) {
+    ScratchDirectory scratch, RetainedLog retained, Executor burst, ScheduledExecutorService patient,
+    ExecutorService snapshotter) {
   private static final long LOOK_FOR_ROOM_MS = 200;
 
   /** @param freeBytes of the disk */
@@ -33,7 +34,8 @@ public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, 
 
   private JournalDisk(JournalOptions options, LogHead head, DiskRoom room, Executor burst) {
     this(options, new LogFiles(options.getDirectory()), head, room,
-        new ScratchDirectory(options.getDirectory().resolve("scratch"), options.getSpillBytes(), room), burst,
+        new ScratchDirectory(options.getDirectory().resolve("scratch"), options.getSpillBytes(), room),
+        new RetainedLog(options.getDirectory(), new LogFiles(options.getDirectory()), room), burst,
         Executors.newSingleThreadScheduledExecutor(JournalThreads.named("journal")),
         Executors.newSingleThreadExecutor(JournalThreads.named("journal-snapshot")));
   }
@@ -51,6 +53,7 @@ public record JournalDisk(JournalOptions options, LogFiles files, LogHead head, 
   public void watchRoom(Runnable task) {
     patient.scheduleWithFixedDelay(() -> {
       room.look();
+      retained.look();
       task.run();
     }, LOOK_FOR_ROOM_MS, LOOK_FOR_ROOM_MS, TimeUnit.MILLISECONDS);
   }

@@ -34,6 +34,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record SegmentFile(Path path, long first, long last) {
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
+  /** The offset of the first entry. */
+  public static final int HEADER_BYTES = HEADER.length;
   private static final Pattern NAME = Pattern.compile("log(?:_inprogress)?_(\\d+)(?:-(\\d+))?");
   /** The most bytes of an entry, with what Raft adds to it. Ratis is configured to read no larger ones. */
   static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
@@ -41,7 +43,7 @@ public record SegmentFile(Path path, long first, long last) {
   static final int MOST_LENGTH_BYTES = 5;
   private static final int VERIFIED_BYTES = 64 << 10;
 
-  static boolean isOne(Path path) {
+  public static boolean isOne(Path path) {
     return NAME.matcher(path.getFileName().toString()).matches();
   }
 
@@ -60,13 +62,18 @@ public record SegmentFile(Path path, long first, long last) {
   }
 
   /** The name of a closed segment with these entries. */
-  static String closedName(long first, long last) {
+  public static String closedName(long first, long last) {
     return "log_" + first + "-" + last;
   }
 
   /** The first bytes of every segment. */
   static ByteBuffer header() {
     return ByteBuffer.wrap(HEADER).asReadOnlyBuffer();
+  }
+
+  /** The bytes of a segment with the entries that lie between these offsets. */
+  public static byte[] withHeader(byte[] entries, int from, int to) {
+    return ByteBuffer.allocate(HEADER.length + to - from).put(HEADER).put(entries, from, to - from).array();
   }
 
   /** The bytes of a segment with one entry. */
@@ -119,7 +126,12 @@ public record SegmentFile(Path path, long first, long last) {
 
   /** Reads all entries in order, up to the end or the first damaged one. */
   public Scan scan(Consumer<RaftEntry> entries) throws IOException {
-    return scan(HEADER.length, first - 1, entries);
+    return scan(Files.readAllBytes(path), entries);
+  }
+
+  /** The same, for a segment whose bytes come from elsewhere than its path. */
+  public Scan scan(byte[] bytes, Consumer<RaftEntry> entries) {
+    return scan(bytes, HEADER.length, first - 1, entries);
   }
 
   /**
@@ -157,11 +169,10 @@ public record SegmentFile(Path path, long first, long last) {
 
   /** Continues after a damaged entry, if the end of that entry is known. */
   Scan scanOn(Scan problem, Consumer<RaftEntry> entries) throws IOException {
-    return scan(problem.resume(), problem.lastIndex() + 1, entries);
+    return scan(Files.readAllBytes(path), problem.resume(), problem.lastIndex() + 1, entries);
   }
 
-  private Scan scan(long from, long before, Consumer<RaftEntry> entries) throws IOException {
-    byte[] bytes = Files.readAllBytes(path);
+  private Scan scan(byte[] bytes, long from, long before, Consumer<RaftEntry> entries) {
     int content = endOfContent(bytes);
     long last = before;
     if (!Arrays.equals(bytes, 0, Math.min(bytes.length, HEADER.length), HEADER, 0, HEADER.length)) {

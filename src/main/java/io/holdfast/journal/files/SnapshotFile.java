@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -166,13 +167,53 @@ public final class SnapshotFile {
     read(file, Entry::header, read);
   }
 
+  /**
+   * Checks a snapshot that is on its way, with little heap.
+   *
+   * @throws MalformedRecord if it is damaged
+   */
+  public static void verify(InputStream snapshot) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    try {
+      requireMagic(in);
+      for (int length = in.readInt(); length != 0; length = in.readInt()) {
+        requireChecksum(in, length);
+      }
+    } catch (EOFException e) {
+      throw new MalformedRecord("a snapshot ends too early", e);
+    }
+    if (in.read() >= 0) {
+      throw new MalformedRecord("there are bytes after the end of a snapshot");
+    }
+  }
+
+  /**
+   * Passes on the entries of a snapshot that is known to be intact, for as long as the taker returns true.
+   *
+   * @return whether it has taken all
+   */
+  public static boolean readEntries(InputStream snapshot, Predicate<byte[]> taker) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    requireMagic(in);
+    for (int length = in.readInt(); length != 0; length = in.readInt()) {
+      if (!taker.test(in.readNBytes(length))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static void requireMagic(InputStream in) throws IOException {
+    if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
+      throw new MalformedRecord("it does not begin with HFSNAP01, the snapshot format that this version reads");
+    }
+  }
+
   private static void read(Path file, Consumer<byte[]> entries, LongConsumer read) throws IOException {
     long position = MAGIC.length;
     try (InputStream stream = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
         DataInputStream in = new DataInputStream(stream)) {
-      if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-        throw new MalformedRecord("it does not begin with HFSNAP01, the snapshot format that this version reads");
-      }
+      requireMagic(in);
       while (true) {
         int length = in.readInt();
         if (length == 0) {
@@ -202,15 +243,19 @@ public final class SnapshotFile {
   private static void requireChecksum(Path file, long position, int length) throws IOException {
     try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
       in.skipNBytes(position);
-      CRC32C sum = new CRC32C();
-      byte[] part = new byte[FACTS_BYTES];
-      for (int left = length - Integer.BYTES; left > 0; left -= part.length) {
-        in.readFully(part, 0, Math.min(left, part.length));
-        sum.update(part, 0, Math.min(left, part.length));
-      }
-      if (in.readInt() != (int) sum.getValue()) {
-        throw new MalformedRecord("the checksum of an entry does not match its bytes");
-      }
+      requireChecksum(in, length);
+    }
+  }
+
+  private static void requireChecksum(DataInputStream in, int length) throws IOException {
+    CRC32C sum = new CRC32C();
+    byte[] part = new byte[FACTS_BYTES];
+    for (int left = length - Integer.BYTES; left > 0; left -= part.length) {
+      in.readFully(part, 0, Math.min(left, part.length));
+      sum.update(part, 0, Math.min(left, part.length));
+    }
+    if (in.readInt() != (int) sum.getValue() || length <= Integer.BYTES) {
+      throw new MalformedRecord("the checksum of an entry does not match its bytes");
     }
   }
 }

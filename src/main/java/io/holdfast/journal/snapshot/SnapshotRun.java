@@ -121,6 +121,7 @@ final class SnapshotRun {
   private synchronized void putToUse() throws IOException {
     requireWanted();
     out.close();
+    disk.retained().beforeSnapshot(from.getIndex());
     LogFiles.finishSnapshot(unfinished);
     disk.scratch().snapshotIsComplete();
     disk.faults().snapshotWritten();
