@@ -1,4 +1,5 @@
 """The arguments and the result of a method of an actor, on their way between its caller and its worker."""
+import copy
 import functools
 import inspect
 import pickle
@@ -10,12 +11,16 @@ from ..errors import Failed, error_of
 from ..proxy import HOST
 from ..remembered_schemas import OtherSchemas, schemas_from, with_schemas
 from ..values import encoded
+from .arguments import argument, has_rules_within, require_repeatable
+from .context import running_class
 from .formerly import former_names, marks_in, successors
-from .pickles import StandIn, hints_of, opened, own_error
+from .hints import hints_of, signature_of
+from .pickles import StandIn, opened, own_error
 from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
 from .rules import rules_of
 from .shapes import MISSING, Field, Record, field_of
+from .unset import every_unset, left_out_by
 from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
@@ -41,11 +46,12 @@ class Method:
         self.name, self._self = "%s.%s" % (kind.__name__, name) if has_self else name, (None,) * has_self
         self._place, self._result_place = (section("operations" if has_self else "tasks", (name, *formerly), part)
                                            for part in ("parameters", "result"))
-        self.signature = inspect.signature(function)
-        self._outermost = inspect.signature(function, follow_wrapped=False)  # a decorator may add arguments
+        self.signature = signature_of(function)
+        self._outermost = signature_of(function, follow_wrapped=False)  # a decorator may add arguments
         self._is_wrapped = self._outermost.parameters.keys() != self.signature.parameters.keys()
         self._counts: Set[int] = set()  # of arguments by position that are known to fit
-        hints = hints_of(function)
+        self._is_strict = has_self and rules_of(kind).is_strict  # version 0.4 ignored what only a type checker imports
+        hints = hints_of(function, imports=self._is_strict)
         self.result = hints.pop("return", Any)
         self._converts = any(map(converts, hints.values()))
         self._by_position: List[Any] = []
@@ -65,7 +71,8 @@ class Method:
                 self._by_name[each.name] = hint
         kinds = {each.kind for each in self.signature.parameters.values()}
         self._takes_more = inspect.Parameter.VAR_POSITIONAL in kinds
-        self.parameters = Record(function, False, lambda: self._fields(hints, hints_of(function, with_marks=True)),
+        self.parameters = Record(function, False,
+                                 lambda: self._fields(hints, hints_of(function, True, self._is_strict)),
                                  inspect.Parameter.VAR_KEYWORD in kinds, self._is_wrapped)
 
     def _fields(self, hints: Dict[str, Any], annotated: Dict[str, Any]) -> Iterator[Field]:
@@ -78,6 +85,16 @@ class Method:
                 raise TypeError("Formerly would be ignored on '%s' of %s, which is not stored under a name; remove "
                                 "the mark" % (name, self.name))
 
+    @functools.cached_property
+    def _has_rules(self) -> bool:
+        """Whether code of the program, such as a __post_init__, checks or changes an argument that comes as data."""
+        return has_rules_within(self.parameters, self._more, self._more_named)
+
+    @property
+    def needs_args_key(self) -> bool:
+        """Whether a continuation must have ARGS, by which `received` knows that the actor itself has made the call."""
+        return self.has_forms_of_0_3 or self._is_strict and self._has_rules
+
     def names_of(self, count: int) -> List[str]:
         """What a waiting call keeps beside so many arguments by position. Empty if some of them have no name."""
         return self.positional[:count] if count <= len(self.positional) else []
@@ -86,13 +103,20 @@ class Method:
         """@raises TypeError: as a call with these arguments would"""
         self._outermost.bind(*self._self, *args, **named)
 
-    def require_readable(self, args: Sequence[Any], named: Dict[str, Any], kind: Any) -> None:
-        """A strict class would decline such a waiting call for ever, so the call that makes it fails instead."""
+    def require_readable(self, args: Sequence[Any], named: Dict[str, Any], kind: Any, is_own: bool = False) -> None:
+        """A strict class would decline such a waiting call for ever, so the call that makes it fails instead.
+
+        @param is_own: whether `as_data` has made the arguments"""
         if rules_of(kind).is_strict:
-            try:
-                self._read(args, named, Reader(kind))
-            except Misfit as misfit:
-                raise TypeError("%s cannot take these arguments: %s" % (self.name, misfit)) from None
+            self._checked(args, named, kind, is_own or self._kind is None)
+
+    def _checked(self, args: Sequence[Any], named: Dict[str, Any], kind: Any, is_own: bool) -> Arguments:
+        if self._has_rules:  # which may change a part in place
+            args, named = copy.deepcopy((args, named))
+        try:
+            return self._read(args, named, Reader(kind), is_own)
+        except Misfit as misfit:
+            raise TypeError("%s cannot take these arguments: %s" % (self.name, misfit)) from None
 
     def hint_at(self, position: int) -> Any:
         """Any if a decorator may pass other arguments than it gets."""
@@ -104,20 +128,37 @@ class Method:
         if not self._converts or self.has_forms_of_0_3:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
-        return self._each(args, named, functools.partial(to_call, can_be_pickled=can_be_pickled,
-                                                         needs_names=rules_of(self._kind).is_strict))
+        send = functools.partial(to_call, can_be_pickled=can_be_pickled, needs_names=self._is_strict,
+                                 left_out=every_unset)
+
+        def repeatable(value: Any, hint: Any) -> Any:
+            data = send(value, hint)
+            try:
+                require_repeatable(Reader(self._kind), value, data, hint)
+            except Misfit as misfit:
+                if can_be_pickled:
+                    return value
+                raise TypeError("%s cannot take these arguments: %s" % (self.name, misfit)) from None
+            return data
+        return self._each(args, named, repeatable if self._is_strict and self._has_rules else send)
 
     def as_data(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
-        """The arguments of a task or a continuation, as they are stored."""
-        return self._each(args, named, to_call) if self._converts else (args, named)
+        """The arguments of a task or a continuation, as they are stored. Their rules run now, and not again."""
+        kind = self._kind or running_class()
+        if kind is not None and rules_of(kind).is_strict and self._has_rules:
+            args, named = self._checked(args, named, kind, False)
+        return self._each(args, named, functools.partial(to_call, left_out=every_unset)) if self._converts else (
+            args, named)
 
     def received(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
-                 names: Optional[Sequence[str]] = None) -> Arguments:
+                 names: Optional[Sequence[str]] = None, has_waited: bool = True) -> Arguments:
         """The arguments as the method takes them.
 
         @param names: of the arguments by position, in the version that has made the call
+        @param has_waited: False for the call of a client, which could imitate a continuation
         @raises Mismatch: only here"""
         is_converted = ARGS in named or not self.has_forms_of_0_3
+        is_own = self._kind is None or has_waited and ARGS in named
         try:
             if ARGS in named:
                 args, named = _unpacked(dict(named))
@@ -129,7 +170,7 @@ class Method:
                 if not named and len(args) <= len(self._by_position):
                     self._counts.add(len(args))
             if is_converted:
-                args, named = self._read(args, named, reader)
+                args, named = self._read(args, named, reader, is_own)
         except Exception as error:
             why = error if type(error) in (TypeError, ValueError, Misfit) else repr(error)
             raise Mismatch("%s cannot take these arguments: %s. It did not run; pass what its signature says"
@@ -174,11 +215,13 @@ class Method:
         return [self.parameters.former.get(name, name) for name in names] == self.positional[:len(names)] or any(
             list(node.get("properties", ()))[:len(names)] == names for node in reader.others_at(self._place))
 
-    def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader) -> Arguments:
+    def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader, is_own: bool) -> Arguments:
         def read(data: Any, name: Optional[str], step: str, hint: Any) -> Any:
             field = self.parameters.fields[name] if name else None
+            if data is UNKNOWN or field and type(data) is field.hint and field.hint in PLAIN and not field.constraints:
+                return data
             place = (self._place, FIELD, field) if field else (self._place, step, 0)
-            return data if data is UNKNOWN else reader.read(data, field.hint if field else hint, place, from_call)
+            return argument(reader, data, field.hint if field else hint, place, is_own)
 
         if self._is_wrapped:
             try:
@@ -194,7 +237,9 @@ class Method:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
-        return to_call(result, self.result, not data_only and _can_be_pickled(result))
+        of_task = None if self._kind else running_class()  # any other result may go to a caller without the model
+        return to_call(result, self.result, not data_only and _can_be_pickled(result),
+                       left_out=of_task and left_out_by(of_task))
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

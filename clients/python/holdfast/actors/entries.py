@@ -9,6 +9,8 @@ from ..errors import BadArguments
 from .entry_drafts import EntryEffects
 from .entry_forms import EntryForm
 from .entry_pages import Range
+from .hints import hints_of_class
+from .unset import left_out_by
 from .values import cached, is_entries
 
 K = TypeVar("K")
@@ -241,7 +243,7 @@ class _Attribute:
 def declared(kind: Any) -> Dict[str, EntryForm]:
     """The entries of a class of actors, by name. It gets their attributes only now, because annotations may name
     classes that come later. @raises TypeError: if one is declared wrongly"""
-    forms = {name: _form(kind, name, hint) for name, hint in typing.get_type_hints(kind).items() if _mentions(hint)}
+    forms = {name: _form(kind, name, hint) for name, hint in hints_of_class(kind).items() if _mentions(hint)}
     if len(forms) > MOST_NAMES:
         raise TypeError("%s declares entries of more than %d names; put the name into the keys"
                         % (kind.__name__, MOST_NAMES))
@@ -278,13 +280,14 @@ def _form(kind: Any, name: str, hint: Any) -> EntryForm:
     if field and field.init and not isinstance(field.default, _Attribute) and kind._factory is None:
         raise refusal("are no argument of a dataclass; declare them with = field(init=False)")
     # The default of a base class does not count if that has the name in its state.
-    if not isinstance(member, _Attribute) and is_entries(typing.get_type_hints(owner).get(name)):
+    if not isinstance(member, _Attribute) and is_entries(hints_of_class(owner).get(name)):
         raise refusal("cannot have a default: they begin empty. Remove it")
     own = member if isinstance(member, _Attribute) else _Attribute(name)
     if own.downgrade and (kind._version == 1 or not has_downgrade(kind)):
         raise refusal("have a downgrade that never runs; give the class a higher version= and the classmethod "
                       "downgrade()")
-    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade)
+    return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade,
+                     left_out_by(kind))
 
 
 def has_downgrade(kind: Any) -> bool:

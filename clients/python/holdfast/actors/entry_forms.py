@@ -12,7 +12,7 @@ from typing import Any, Callable, NamedTuple, Optional, Tuple
 
 from ..errors import BadArguments, TooLarge, Unavailable
 from .entry_pages import Stored
-from .forms import PLAIN, plain_number
+from .forms import PLAIN, LeftOut, plain_number
 from .places import section
 from .reading import Misfit, Reader, reason
 from .values import Writer
@@ -32,6 +32,7 @@ class EntryForm(NamedTuple):
     values: Any  # their annotation
     upgrade: Optional[Callable[[int, Any], Any]]
     downgrade: Optional[Callable[[int, Any], Any]] = None
+    left_out: Optional[LeftOut] = None
 
     def __str__(self) -> str:
         return "'%s' of %s" % (self.name, self.owner)
@@ -63,7 +64,7 @@ class EntryForm(NamedTuple):
         if value is None:
             raise TypeError("%s cannot be None; to remove it, use del or pop()" % self.entry(key))
         try:
-            return Writer().write(value, self.values)
+            return Writer(left_out=self.left_out).write(value, self.values)
         except TypeError as error:
             raise TypeError("%s cannot be stored: %s" % (self.entry(key), error)) from None
 
@@ -102,7 +103,7 @@ class EntryForm(NamedTuple):
             value = reader.read(data, self.values, section("entries", self.name))
             if value is None:
                 raise TypeError("it has become None")
-            return value, None if is_immutable(value) else Writer().write(value, self.values)
+            return value, None if is_immutable(value) else Writer(left_out=self.left_out).write(value, self.values)
         except Exception as error:  # whatever the class does
             raise Unavailable("%s has version %d, and cannot be read (%s); run the class that has stored it, or "
                               "raise the version and convert it with Entries.upgrade_with(). It is unchanged"

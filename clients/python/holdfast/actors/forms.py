@@ -6,11 +6,14 @@ import pathlib
 import sys
 import types
 import typing
-from typing import Any, Callable, Dict, NamedTuple, Optional, Tuple
+from typing import Any, Callable, Dict, Iterable, NamedTuple, Optional, Tuple
+
+from .hints import hints_of_class
 
 PLAIN = frozenset((type(None), bool, int, float, str, bytes))
 Convert = Callable[[Any, Any], Any]  # takes a part of a value, and the annotation of that part
 Step = Callable[[Any, Convert], Any]  # converts a value, and its parts with that function
+LeftOut = Callable[[Any], Iterable[str]]  # names the fields of a model that its data need not have
 registered: Dict[Any, "Form"] = {}
 _PATHS = (pathlib.Path, pathlib.PosixPath, pathlib.WindowsPath, pathlib.PurePath, pathlib.PurePosixPath,
           pathlib.PureWindowsPath)
@@ -28,6 +31,7 @@ class Form(NamedTuple):
     is_lenient: bool = False  # it takes subclasses
     load: Optional[Step] = None  # reads a state. If there is one, `read` is for calls, and gets their instances, too
     load_own: Optional[Callable[[Any], Any]] = None  # a faster `load`, which raises unless `write` gives the same data
+    write_without: Optional[Callable[[Any, LeftOut], Any]] = None  # a `write` that can leave out fields
 
 
 def registered_form(kind: Any, to_data: Callable[[Any], Any], from_data: Callable[[Any], Any]) -> Form:
@@ -140,8 +144,8 @@ def _are_alike(one: Any, other: Any) -> bool:
 @functools.lru_cache(maxsize=None)
 def _hints(kind: Any) -> Dict[str, Any]:
     try:
-        return typing.get_type_hints(kind)
-    except (NameError, AttributeError, TypeError):  # only a type checker knows an annotation, so data stays plain
+        return hints_of_class(kind)
+    except (NameError, AttributeError, TypeError):  # an annotation may be any expression, and then data stays plain
         return {}
 
 

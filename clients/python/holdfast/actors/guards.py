@@ -9,6 +9,7 @@ import types
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from ..outages import tell
+from .hints import annotations_of
 from .rules import rules_of
 from .values import COLLECTIONS, PLAIN, attributes, cached, converts, is_mutable
 
@@ -202,7 +203,7 @@ class ClassWatch:
     def _is_watched(self, name: str) -> bool:
         """A name with _ and a ClassVar say that the program shares the attribute on purpose."""
         return not name.startswith("_") and (name in attributes(self._kind) or not any(
-            name in getattr(base, "__annotations__", ()) for base in self._bases))
+            name in annotations_of(base) for base in self._bases))
 
     def _changed_parts(self, is_thorough: bool) -> List[_Part]:
         changed = [part for part in self._small if part.has_changed(self._rules.is_strict)]

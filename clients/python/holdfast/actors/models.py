@@ -1,12 +1,70 @@
 """The plain data of pydantic's classes, which is their JSON. Only a program that has such a class imports pydantic."""
+import contextlib
+import dataclasses
+import datetime
+import functools
 import importlib
 import inspect
 import marshal
-from typing import Any, Optional
+import typing
+from collections import deque
+from typing import Any, Dict, Iterator, List, Optional, Tuple
 
 from ..outages import tell
-from .forms import Convert, Form, lost
+from .forms import PLAIN, Convert, Form, LeftOut, lost
 from .pickles import StandIn
+
+_DEEPEST = 64  # of a host's JSON
+
+
+class Invalid(TypeError):
+    """What pydantic has refused, without the input, which may be secret."""
+
+    problems: List[Tuple[List[str], str]] = []  # the path of each part, and why it was refused
+
+
+@contextlib.contextmanager
+def invalid_if_refused(name: str) -> Iterator[None]:
+    try:
+        yield
+    except importlib.import_module("pydantic_core").ValidationError as error:
+        raise _invalid(name, error) from None
+
+
+def _invalid(name: str, error: Any) -> Invalid:
+    problems = [(list(map(str, each["loc"])), each["msg"]) for each in error.errors()[:5]]
+    invalid = Invalid("%s: %s" % (name, "; ".join("%s: %s" % (".".join(path), why) for path, why in problems)))
+    invalid.problems = problems
+    return invalid
+
+
+class Constraints:
+    """An annotation with marks that pydantic checks, as in Annotated[int, Field(gt=0)], outside a model."""
+
+    def __init__(self, annotated: Any) -> None:
+        self._annotated = annotated
+
+    @functools.cached_property
+    def _adapter(self) -> Any:
+        try:
+            return importlib.import_module("pydantic").TypeAdapter(self._annotated)
+        except Exception as error:  # pydantic is not installed, or does not know a class in it
+            tell("the constraints of %s are not checked: %s", self._annotated, type(error).__name__)
+            return None
+
+    def checked(self, value: Any) -> Any:
+        """The value as the marks leave it. @raises Exception: Invalid, or whatever a validator raises"""
+        if self._adapter is None:
+            return value
+        with invalid_if_refused("the value"):
+            return self._adapter.validate_python(value)
+
+
+def constraints_in(hint: Any) -> Optional[Constraints]:
+    def has_marks(part: Any) -> bool:
+        return not isinstance(part, type) and type(part).__module__.partition(".")[0] in (
+            "annotated_types", "pydantic") or any(map(has_marks, typing.get_args(part)))
+    return Constraints(hint) if has_marks(hint) else None
 
 
 def model_form(kind: Any) -> Optional[Form]:
@@ -21,7 +79,8 @@ def model_form(kind: Any) -> Optional[Form]:
     except ImportError as missing:  # such as EmailStr without its optional package, whose values are plain text
         tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
         return None
-    return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own)
+    return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own,
+                write_without=model.write_without)
 
 
 class _Model:
@@ -31,13 +90,19 @@ class _Model:
         knows_names = "by_name" in inspect.signature(self._adapter.validate_json).parameters  # since 2.11
         self._options = {"by_name": True} if knows_names else {}
 
-    def write(self, value: Any, _: Convert) -> Any:
+    def write_without(self, value: Any, left_out: LeftOut) -> Any:
+        if excluded := _excluded(value, left_out):
+            with contextlib.suppress(TypeError):  # a validator or a union may need a field
+                return self.write(value, None, excluded)
+        return self.write(value, None)
+
+    def write(self, value: Any, _: Optional[Convert], excluded: Any = None) -> Any:
         """JSON may leave out or change a part without a word, so this reads it back."""
         why = "is not equal to it"
         for by_alias in True, False:  # an alias may be only for output
             try:
-                data = self._dumped(value, by_alias)
-                if self._validated(data) == value:
+                data = self._dumped(value, by_alias, exclude=excluded)
+                if (again := self._validated(data)) == value or _differ_only_in_zones(again, value):
                     return data
             except (TypeError, ValueError) as error:
                 why = "fails (%s)" % error
@@ -61,19 +126,62 @@ class _Model:
 
     def load_own(self, data: Any) -> Any:
         value = self._validated(data)
-        if data is None or marshal.dumps(self._dumped(value, True), 2) != marshal.dumps(data, 2):
-            raise ValueError
-        return value
+        for exclude_unset in False, True:
+            if data is not None and marshal.dumps(
+                    self._dumped(value, True, exclude_unset=exclude_unset), 2) == marshal.dumps(data, 2):
+                return value
+        raise ValueError
 
-    def _dumped(self, value: Any, by_alias: bool) -> Any:
-        return self._adapter.dump_python(value, mode="json", by_alias=by_alias, round_trip=True, warnings=False)
+    def _dumped(self, value: Any, by_alias: bool, **options: Any) -> Any:
+        return self._adapter.dump_python(value, mode="json", by_alias=by_alias, round_trip=True, warnings=False,
+                                         **options)
 
     def _validated(self, data: Any) -> Any:
         try:
             return self._adapter.validate_json(self._core.to_json(data, fallback=_parts), **self._options)
-        except self._core.ValidationError as error:  # its own text shows the input, which may be secret
-            raise TypeError("%s: %s" % (self._kind.__name__, "; ".join(
-                "%s: %s" % (".".join(map(str, each["loc"])), each["msg"]) for each in error.errors()[:5]))) from None
+        except self._core.ValidationError as error:
+            raise _invalid(self._kind.__name__, error) from None
+
+
+def _inside(value: Any) -> Optional[Dict[Any, Any]]:
+    """The parts of a model, a dataclass or a collection, by the keys that pydantic's `exclude` takes."""
+    if hasattr(value, "__pydantic_fields_set__") and not isinstance(value, type):
+        return vars(value)
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        return {each.name: getattr(value, each.name, None) for each in dataclasses.fields(value)}
+    return value if isinstance(value, dict) else dict(enumerate(value)) if isinstance(
+        value, (list, tuple, deque)) else None
+
+
+def _excluded(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:
+    if getattr(value, "__pydantic_root_model__", False):
+        return _excluded(value.root, left_out, depth + 1)
+    found: Dict[Any, Any] = dict.fromkeys(left_out(value), True) if hasattr(value, "__pydantic_fields_set__") else {}
+    for key, part in (_inside(value) or {}).items() if depth < _DEEPEST else ():
+        if type(part) not in PLAIN and key not in found and (inner := _excluded(part, left_out, depth + 1)):
+            found[key] = inner
+    return found
+
+
+def _differ_only_in_zones(one: Any, other: Any) -> bool:
+    """In the hour that a change of the clocks repeats or skips, a time is unequal to every time of another zone."""
+    def with_offsets(value: Any) -> Any:
+        if isinstance(value, datetime.datetime):
+            return value.replace(tzinfo=None), value.utcoffset()
+        if isinstance(value, (set, frozenset)):
+            return frozenset(map(with_offsets, value))
+        parts = _inside(value)
+        return value if parts is None else (
+            type(value), _Parts({with_offsets(key): with_offsets(each) for key, each in parts.items()}),
+            *(_Parts(getattr(value, name, None) or {}) for name in ("__pydantic_private__", "__pydantic_extra__")))
+    return bool(with_offsets(one) == with_offsets(other))
+
+
+class _Parts(Dict[Any, Any]):
+    """A dict that can be in a set, as its frozen model can."""
+
+    def __hash__(self) -> int:  # type: ignore[override]
+        return len(self)
 
 
 def _parts(value: Any) -> Any:

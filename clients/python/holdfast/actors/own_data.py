@@ -7,7 +7,8 @@ import functools
 from typing import Any, Callable, NoReturn
 
 from .forms import PLAIN
-from .shapes import ANYTHING, Alias, Choice, Constants, Items, Pairs, Record, Scalar, is_named_tuple, shape_of
+from .shapes import ANYTHING, Alias, Choice, Constants, Described, Items, Pairs, Record, Scalar
+from .shapes import is_named_tuple, shape_of
 from .values import TAG, cached, dependent_caches, from_state, meaning, must_fit
 
 Load = Callable[[Any], Any]
@@ -28,7 +29,7 @@ def _loader(hint: Any) -> Load:
     form, _, inner = meaning(hint)
     if isinstance(shape, Choice):
         return _of_choice(shape)
-    if shape is ANYTHING:
+    if shape is ANYTHING or isinstance(shape, Described):
         return lambda data: data if form is None and type(data) in PLAIN else _converted(data, hint)
     if form is not None and form.load_own is not None:
         return form.load_own

@@ -16,6 +16,7 @@ from typing import Any, Callable, Dict, Iterator, Optional, Set, Tuple
 
 from ..errors import Failed, RemoteTraceback
 from ..values import PROTOCOL, Find, Getattr, Opener
+from .hints import hints_of, hints_of_class
 
 Load = Callable[[Find], Any]  # opens one pickle, and finds its classes with this function
 
@@ -106,21 +107,6 @@ def _without_constructor(kind: Any) -> Any:
     return type("Maker", (), {"__new__": lambda _, *args: kind.__new__(kind, *args)})
 
 
-def hints_of(method: Any, with_marks: bool = False) -> Dict[str, Any]:
-    """Its annotations, without those that only a type checker can resolve."""
-    function, hints = inspect.unwrap(method), {}
-    for name, hint in getattr(function, "__annotations__", {}).items():
-        try:
-            one = type("One", (), {"__annotations__": {name: hint}})
-            resolved = typing.get_type_hints(one, getattr(function, "__globals__", {}), None, with_marks)[name]
-            if not with_marks:
-                hash(resolved)
-            hints[name] = resolved
-        except Exception:  # an annotation may be any expression
-            pass
-    return hints
-
-
 @functools.lru_cache(maxsize=None)
 def _known(actors: Tuple[Any, ...]) -> Dict[Any, Any]:
     """By module and name; and by name alone if that is unique, which finds a class that has moved."""
@@ -132,7 +118,7 @@ def _known(actors: Tuple[Any, ...]) -> Dict[Any, Any]:
                                                or issubclass(each, (enum.Enum, tuple, Exception))):
                     _collect(each, found)
         for method in actor._methods.values():
-            for hint in hints_of(method).values():
+            for hint in hints_of(method, imports=True).values():
                 _collect(hint, found)
     known: Dict[Any, Any] = {}
     for each in (each for each in found if isinstance(each, type)):
@@ -163,7 +149,7 @@ def _collect(hint: Any, found: Set[Any]) -> None:
     found.add(hint)
     try:
         parts = ([each.annotation for each in hint.model_fields.values()] if hasattr(hint, "model_fields")  # pydantic
-                 else list(typing.get_type_hints(hint).values()))
+                 else list(hints_of_class(hint).values()))
     except Exception:
         parts = []
     for each in parts + (hint.__subclasses__() if dataclasses.is_dataclass(hint) else []):

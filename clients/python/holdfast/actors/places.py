@@ -24,13 +24,14 @@ def section(*steps: Any) -> Place:
 STATE = section("state")
 
 
-def path_of(place: Optional[Place], shows_keys: bool = False) -> str:
+def path_of(place: Optional[Place], shows_keys: bool = False, shows_positions: bool = False) -> str:
     """Such as lines.*.price. Keys are a user's data, so by default they are left out."""
     parts = []
     while place is not None:
         place, step, detail = place
         if step not in (SECTION, MEMBER):
-            parts.append(detail.name if step == FIELD else str(detail) if shows_keys else "*")
+            is_shown = shows_keys or shows_positions and step == ITEM
+            parts.append(detail.name if step == FIELD else str(detail) if is_shown else "*")
     return ".".join(reversed(parts))
 
 

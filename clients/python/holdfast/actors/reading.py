@@ -9,18 +9,20 @@ import collections
 import contextlib
 import copy
 import enum
-from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
+import operator
+from typing import Any, Callable, Dict, FrozenSet, List, Optional, Sequence, Tuple, Type
 
 from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
 from .instances import class_name, comparable, is_set_later, needs_validation, parts_of, update, validate
+from .models import Invalid
 from .own_data import load_own
 from .pickles import StandIn
 from .places import FIELD, ITEM, KEY, MEMBER, STATE, VALUE, OtherSchemas, Place, Schema
 from .places import nodes_at, path_of, properties_named, tags_of
 from .rules import rules_of
-from .shapes import ANYTHING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
+from .shapes import ANYTHING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_model, is_named_tuple, is_typed_dict, shape_of, state_shape
 from .values import COLLECTIONS, TAG, Convert, collected, converts, from_call, from_state
 from .values import is_data, is_tagged, member_of, must_fit
@@ -28,6 +30,7 @@ from .values import is_data, is_tagged, member_of, must_fit
 Evidence = Callable[[Schema], bool]  # whether a version with this node in its schema writes such data
 _JSON_TYPES: Dict[Any, str] = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string",
                                dict: "object", **dict.fromkeys(COLLECTIONS, "array")}
+_ACCEPTS = operator.attrgetter("accepts")
 _IF_RENAMED = "If it was renamed, mark the new name with holdfast.Formerly"
 
 
@@ -37,7 +40,7 @@ class Misfit(TypeError):
 
 def reason(error: Exception) -> str:
     """Why a value could not be read. An upgrade may have raised any error."""
-    return "%s: %s" % ("TypeError" if isinstance(error, Misfit) else type(error).__name__, error)
+    return "%s: %s" % ("TypeError" if isinstance(error, (Misfit, Invalid)) else type(error).__name__, error)
 
 
 class Reader:
@@ -63,7 +66,7 @@ class Reader:
         return any({one, other} <= node.get("properties", {}).keys() for node in self.others_at(place))
 
     def read(self, data: Any, hint: Any, place: Place, convert: Convert = from_state) -> Any:
-        """@param convert: from_state for stored data, and from_call for an argument or a result
+        """@param convert: from_state for stored data, and from_call for a result
         @raises Misfit: if this version of the class has to decline the value"""
         if type(data) is hint and hint in PLAIN:
             return data
@@ -73,7 +76,11 @@ class Reader:
         shape = place[2].shape if place[1] == FIELD else shape_of(hint)
         if convert is from_call and not converts(hint) and (shape is ANYTHING or type(data) in shape.accepts):
             return data
-        fitting = _Fitting(self, convert is from_call, self.rules.is_strict)
+        return self.fitted(Fitting, data, shape, hint, place, convert)
+
+    def fitted(self, by: "Type[Fitting]", data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
+        """As `read`, without its fast paths. @param by: arguments have a subclass"""
+        fitting = by(self, convert is from_call, self.rules.is_strict)
         try:
             is_unchecked = convert is forms_0_3.read and not self.is_edit
             value = fitting.value(data, ANYTHING if is_unchecked else shape, hint, place, convert)
@@ -81,10 +88,9 @@ class Reader:
             if self.rules.is_strict or fitting.is_of_other_version:
                 raise
             # No program can rely on what 0.4 refused. The whole rule may accept it, or else names the part.
-            fitting = _Fitting(self, convert is from_call, True)
+            fitting = by(self, convert is from_call, True)
             value = fitting.value(data, shape, hint, place, convert)
-        if fitting.risk and not self.only_looks:
-            self.rules.warn("a value does not fit its annotation: " + fitting.risk)
+        fitting.warn()
         return value
 
     def state(self, state: Dict[str, Any], is_upgraded: bool = False) -> Tuple[Dict[str, Any], Dict[str, Any]]:
@@ -92,7 +98,7 @@ class Reader:
         shape, convert = state_shape(self.kind), forms_0_3.read if self.rules.has_forms_of_0_3 else from_state
         fields = shape.fields
         if not state.keys() <= fields.keys():
-            state = _Fitting(self, False, True).components(state, shape, is_upgraded)
+            state = Fitting(self, False, True).components(state, shape, is_upgraded)
         return ({name: self.read(state[name], field.hint, (STATE, FIELD, field), convert)
                  for name, field in fields.items() if name in state},
                 {name: each for name, each in state.items() if name not in fields})
@@ -112,7 +118,7 @@ class Reader:
 
     def arguments(self, named: Dict[str, Any], shape: Record, place: Place) -> Dict[str, Any]:
         """Matches the names of arguments to parameters, as those of fields are matched. It converts nothing."""
-        return _Fitting(self, True, True).names(named, shape, place)
+        return Fitting(self, True, True).names(named, shape, place)
 
 
 def _absent(data: Dict[Any, Any], shape: Record) -> List[Field]:
@@ -132,17 +138,24 @@ def _holds_default(value: Any, properties: List[Schema]) -> bool:
     return all("default" in each and comparable(each["default"]) == own for each in properties)
 
 
-class _Fitting:
+class Fitting:
     """Fits one value to its shape. Data that already fits is returned as the same object, and no data is changed."""
 
     def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
         self._reader, self._is_call, self._checks_names = reader, is_call, checks_names
         self._checks_types = reader.rules.is_strict or reader.is_edit
         self.risk: Optional[str] = None  # the first misfit that has passed
+        self.if_strict = "this is refused"
+        self._passing: Callable[[Shape], FrozenSet[type]] = _ACCEPTS  # the types that need no closer look
+        self._fits = FIT
         self.is_of_other_version = False  # then nothing may stay plain data
         self._left_to_models = 0  # counts the misfits that a model has to validate
         self._instances: Dict[int, Any] = {}  # that have been visited: a pickle may have cycles
         self._failed: Dict[Tuple[int, Shape], Any] = {}  # keeps nested unions from taking exponential time
+
+    def warn(self) -> None:
+        if self.risk and not self._reader.only_looks:
+            self._reader.rules.warn("a value does not fit its annotation: " + self.risk, self.if_strict)
 
     def value(self, data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
         fitted = data
@@ -161,13 +174,15 @@ class _Fitting:
         try:
             return self._reader.rules.apply(convert, data, hint)
         except Exception as error:  # whatever a class does
-            why = error if type(error) in (TypeError, ValueError) else repr(error)
+            why = error if type(error) in (TypeError, ValueError, Invalid) else repr(error)
             raise Misfit(self._text(place, "does not fit its annotation: %s" % why)) from error
         finally:
             must_fit.reset(token)
 
     def fit(self, data: Any, shape: Shape, place: Place) -> Any:
-        return data if type(data) in shape.accepts or shape is ANYTHING else _FIT[type(shape)](self, data, shape, place)
+        if type(data) in self._passing(shape) or shape is ANYTHING:
+            return data
+        return self._fits[type(shape)](self, data, shape, place)
 
     # ------------------------------------------------------------ what does not fit
 
@@ -291,10 +306,10 @@ class _Fitting:
             return self._other_than_dict(data, shape, place)
         if data.keys() != shape.fields.keys():
             data = self.names(data, shape, place, instance)
-        fitted, fields = data, shape.spellings
+        fitted, fields, passing = data, shape.spellings, self._passing
         for name, part in data.items():
             field = fields.get(name)
-            if field is not None and type(part) not in field.shape.accepts:
+            if field is not None and type(part) not in passing(field.shape):
                 new = self.fit(part, field.shape, (place, FIELD, field))
                 if new is not part:
                     fitted = {**fitted, name: new}
@@ -410,7 +425,7 @@ class _Fitting:
             self._doubt(self._checks_types, shape, place, "must have %d items; convert it, or change the annotation"
                         % len(shape.items))
         last = len(shape.items) - 1
-        if not last and shape.items[0].accepts.issuperset(map(type, data)):
+        if not last and self._passing(shape.items[0]).issuperset(map(type, data)):
             return data
         items = [self.fit(item, shape.items[at if at < last else last], (place, ITEM, at))
                  for at, item in enumerate(data)]
@@ -426,8 +441,8 @@ class _Fitting:
         if not is_listed and not isinstance(data, dict):
             return data if isinstance(data, shape.kind) else self._wrong_type(data, shape, place)
         keys = ANYTHING if shape.in_model and isinstance(shape.keys, Scalar) else shape.keys  # JSON makes them text
-        if not is_listed and keys.accepts.issuperset(map(type, data)) and shape.values.accepts.issuperset(
-                map(type, data.values())):
+        if not is_listed and self._passing(keys).issuperset(map(type, data)) and self._passing(
+                shape.values).issuperset(map(type, data.values())):
             return data
         before = data if is_listed else data.items()
         pairs = [[self.fit(key, keys, (place, KEY, key)), self.fit(item, shape.values, (place, VALUE, key))]
@@ -492,9 +507,10 @@ class _Fitting:
         return whole if fitted is data and tag == given else {TAG: tag, "value": fitted}
 
 
-_FIT: Dict[type, Callable[[_Fitting, Any, Any, Place], Any]] = {
-    Scalar: _Fitting._scalar, Constants: _Fitting._constant, Items: _Fitting._items, Pairs: _Fitting._pairs,
-    Alias: _Fitting._alias, Choice: _Fitting._choice, Record: _Fitting._record}
+FIT: Dict[type, Callable[[Fitting, Any, Any, Place], Any]] = {
+    Scalar: Fitting._scalar, Constants: Fitting._constant, Items: Fitting._items, Pairs: Fitting._pairs,
+    Described: lambda fitting, data, shape, place: data,
+    Alias: Fitting._alias, Choice: Fitting._choice, Record: Fitting._record}
 
 
 def _distance(data: Any, member: Shape) -> Optional[int]:

@@ -15,7 +15,7 @@ from .formerly import former_names
 from .forms import PLAIN
 from .places import Schema
 from .rules import rules_of
-from .shapes import MISSING, Alias, Choice, Constants, Field, Items, Pairs, Record, Scalar, Shape
+from .shapes import MISSING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_named_tuple, is_typed_dict, shape_of, state_shape
 from .tasks import Task
 from .values import TAG, Writer
@@ -88,6 +88,8 @@ class _Nodes:
     def of(self, shape: Shape) -> Schema:
         if isinstance(shape, Scalar):
             return {"type": shape.type, **({"format": shape.format} if shape.format else {})}
+        if isinstance(shape, Described):
+            return dict(shape.node)
         if isinstance(shape, Constants):
             return _of_constants(shape)
         if isinstance(shape, Items):

@@ -13,6 +13,8 @@ from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, O
 
 from .formerly import QUALIFIERS, former_names, former_values, names_in, successors
 from .forms import PLAIN, is_text, registered
+from .hints import annotations_of, hints_of_class
+from .models import Constraints, constraints_in
 from .values import COLLECTIONS, UNIONS, aliased, attributes, converts, dependent_caches, substituted, tag_of
 
 MISSING: Any = dataclasses.MISSING
@@ -23,7 +25,11 @@ _SCALARS: Dict[Any, Tuple[str, Optional[str], Tuple[type, ...]]] = {
     str: ("string", None, ()), bytes: ("string", "bytes", (bytearray,)), bytearray: ("string", "bytes", (bytes,)),
     decimal.Decimal: ("string", "decimal", (str, int, float)), uuid.UUID: ("string", "uuid", (str,)),
     datetime.datetime: ("string", "date-time", (str,)), datetime.date: ("string", "date", (str,)),
-    datetime.time: ("string", "time", (str,)), datetime.timedelta: ("integer", None, (int, float))}
+    datetime.time: ("string", "time", (str,)), datetime.timedelta: ("integer", "duration", (int, float))}
+# The classes with which pydantic restricts times, and what each is in a schema.
+_TIMES = {"AwareDatetime": {"format": "date-time", "x-aware": True}, "NaiveDatetime": {"format": "date-time-local"},
+          "PastDatetime": {"format": "date-time"}, "FutureDatetime": {"format": "date-time"},
+          "PastDate": {"format": "date"}, "FutureDate": {"format": "date"}}
 _REWRITING = "BeforeValidator", "PlainValidator", "WrapValidator"
 _LIBRARY = "builtins", "collections", "collections.abc"  # the parameters of their classes describe the items
 
@@ -34,6 +40,7 @@ class ModelSettings(NamedTuple):
     keeps_unknown: bool = False
     alias_of: Optional[Callable[[str], str]] = None
     rewrites_input: bool = False
+    has_iso_durations: bool = True
 
 
 InModel = Union[bool, ModelSettings]  # True stands for the default settings
@@ -43,6 +50,7 @@ class Shape:
     """This base class stands for any value. Inside a pydantic model, data is the model's JSON, which it validates."""
 
     accepts: FrozenSet[type] = frozenset()  # values of these types fit without a closer look
+    exact: FrozenSet[type] = frozenset()  # those of them that a strict class takes as an argument, as they are
 
     def __init__(self, kind: Any, in_model: InModel) -> None:
         self.kind, self.in_model, self.settings = kind, bool(in_model), in_model
@@ -50,7 +58,17 @@ class Shape:
 
 
 ANYTHING = Shape(object, False)
-ANYTHING.accepts = frozenset((*PLAIN, *COLLECTIONS, dict))
+ANYTHING.accepts = ANYTHING.exact = frozenset((*PLAIN, *COLLECTIONS, dict))
+
+
+class Described(Shape):
+    """A value that only pydantic checks. Its schema says how to write it."""
+
+    accepts = exact = ANYTHING.accepts
+
+    def __init__(self, kind: Any, in_model: InModel, node: Dict[str, Any]) -> None:
+        super().__init__(kind, in_model)
+        self.node = node
 
 
 class Scalar(Shape):
@@ -58,6 +76,7 @@ class Scalar(Shape):
         super().__init__(kind, in_model)
         self.type, self.format, made_of = _SCALARS.get(kind, ("string", None, (str, int, float)))
         self.accepts = frozenset((kind, *made_of))
+        self.exact = frozenset([kind]) if kind in (float, decimal.Decimal) and not in_model else self.accepts
 
 
 class Constants(Shape):
@@ -109,6 +128,7 @@ class Choice(Shape):
         self.members = [shape_of(each, in_model) for each in others]
         self.name = " | ".join(each.name for each in self.members)
         self.accepts = frozenset([_NONE] * self.is_nullable).union(*(each.accepts & PLAIN for each in self.members))
+        self.exact = self.accepts if len(others) != 1 else self.accepts & (self.members[0].exact | {_NONE})
         self.tagged = {tag_of(hint): shape for hint, shape in zip(others, self.members)
                        if len(others) > 1 and not in_model and converts(hint)}
         self.former = successors({tag: former_names(each.kind) for tag, each in self.tagged.items()}, self.name)
@@ -126,6 +146,7 @@ class Field(NamedTuple):
     default: Any
     factory: Optional[Callable[[], Any]]
     aliases: Tuple[str, ...] = ()  # that a model accepts, too
+    constraints: Optional[Constraints] = None
 
 
 def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_model: InModel = False) -> Field:
@@ -140,7 +161,8 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
     if default is None and _NONE not in shape.accepts:  # as in `note: str = None`
         shape = Choice((*(shape.hints if isinstance(shape, Choice) else [hint]), _NONE), in_model)
     return Field(name, name, hint, shape, names_in(annotated, default, "'%s' of %s" % (name, owner)),
-                 default is MISSING and factory is None, default, factory)
+                 default is MISSING and factory is None, default, factory,
+                 constraints=None if in_model else constraints_in(annotated))
 
 
 class Record(Shape):
@@ -201,6 +223,10 @@ def _shape_of(hint: Any, in_model: InModel) -> Shape:
 
 
 def _of_class(kind: Any, inner: Tuple[Any, ...], in_model: InModel, bound: Callable[[Any], Any]) -> Shape:
+    if kind.__module__ == "pydantic.types" and kind.__name__ in _TIMES:
+        return Described(kind, in_model, _TIMES[kind.__name__])
+    if in_model and kind is datetime.timedelta and _settings(in_model).has_iso_durations:
+        return Described(kind, in_model, {"format": "duration"})
     if in_model and kind in (bytes, bytearray, datetime.timedelta):  # the model's settings decide on their JSON
         return ANYTHING
     if kind in _SCALARS or is_text(kind):
@@ -249,8 +275,8 @@ def is_typed_dict(kind: Any) -> bool:
 
 def _fields(kind: Any, in_model: InModel, bound: Callable[[Any], Any], is_state: bool = False) -> Iterator[Field]:
     try:
-        hints, annotated = typing.get_type_hints(kind), typing.get_type_hints(kind, include_extras=True)
-    except Exception:  # only a type checker knows an annotation
+        hints, annotated = hints_of_class(kind), hints_of_class(kind, with_marks=True)
+    except Exception:  # an annotation may be any expression
         hints = annotated = {}
     if is_state:
         defaults = {name: getattr(kind, "__dataclass_fields__", {}).get(name) or getattr(kind, name, MISSING)
@@ -260,7 +286,7 @@ def _fields(kind: Any, in_model: InModel, bound: Callable[[Any], Any], is_state:
     elif is_named_tuple(kind):
         defaults = {name: getattr(kind, "_field_defaults", {}).get(name, MISSING) for name in kind._fields}
     else:
-        defaults = dict.fromkeys(kind.__annotations__, MISSING)
+        defaults = dict.fromkeys(annotations_of(kind), MISSING)
     for name, default in defaults.items():
         field = field_of(kind.__name__, name, bound(hints.get(name, Any)), annotated.get(name), default, in_model)
         if is_typed_dict(kind):  # its __required_keys__ miss the qualifiers of annotations that are text
@@ -283,7 +309,8 @@ def _settings(in_model: InModel) -> ModelSettings:
 
 def _configured(config: Any) -> ModelSettings:
     generator = config.get("alias_generator")
-    return ModelSettings(config.get("extra") == "allow", getattr(generator, "alias", generator))
+    return ModelSettings(config.get("extra") == "allow", getattr(generator, "alias", generator), False,
+                         {config.get("ser_json_timedelta"), config.get("ser_json_temporal")} <= {None, "iso8601"})
 
 
 @functools.lru_cache(maxsize=None)

@@ -5,6 +5,7 @@ from typing import Any, Dict, Optional
 from . import forms_0_3
 from .reading import Misfit, Reader
 from .rules import rules_of
+from .unset import left_out_by
 from .values import Writer, attributes, fill
 
 
@@ -42,7 +43,8 @@ def state_of(actor: Any) -> Dict[str, Any]:
 def written(kind: Any, values: Dict[str, Any]) -> Dict[str, Any]:
     """A copy, as data. @raises TypeError: names the attribute that cannot be stored"""
     rules = rules_of(kind)
-    return rules.apply(_written, kind, values, forms_0_3.write if rules.has_forms_of_0_3 else Writer().write)
+    write = forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out_by(kind)).write
+    return rules.apply(_written, kind, values, write)
 
 
 def _written(kind: Any, values: Dict[str, Any], write: Any) -> Dict[str, Any]:

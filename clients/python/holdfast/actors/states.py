@@ -11,6 +11,7 @@ from typing import Any, Callable, Dict, Mapping, Optional, Tuple
 from . import turns
 from .places import OtherSchemas
 from .reading import Reader
+from .unset import left_out_by
 from .values import Writer, attributes
 
 _COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
@@ -41,7 +42,8 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
     if kind is None and not isinstance(value, enum.Enum) and not dataclasses.is_dataclass(value):
         return value
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
-    return Writer().write(value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
+    return Writer(left_out=kind and left_out_by(kind)).write(
+        value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
 
 
 def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object],

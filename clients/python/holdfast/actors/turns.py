@@ -143,7 +143,8 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
                            if only_reads(kind._methods.get(name)) else None)
     if method is not None:
-        args, named = method.received(args, named, reader, turn.get("names"))
+        args, named = method.received(args, named, reader, turn.get("names"),
+                                      is_test or bool(turn.get("waits_for_code")))
     shared = watch_of(kind)
     is_thorough = shared.is_thorough(name) or is_test
     own = InstanceWatch(actor, is_thorough)

@@ -18,9 +18,10 @@ from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVa
 
 from ..outages import tell
 from .formerly import QUALIFIERS
-from .forms import PLAIN as PLAIN, Convert as Convert, Form, library_form, lost, mismatch, plain_number
+from .forms import PLAIN as PLAIN, Convert as Convert, Form, LeftOut, library_form, lost, mismatch, plain_number
 from .forms import registered, registered_form
-from .models import model_form
+from .hints import hints_of_class
+from .models import Invalid, model_form
 from .pickles import StandIn
 from .rules import doubt
 
@@ -35,6 +36,7 @@ _SCALARS = (decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, dateti
 _warned: Set[Any] = set()  # annotations
 TAG = "__type__"  # says which member of a union a value is
 must_fit = contextvars.ContextVar("holdfast must fit", default=False)  # then no data stays plain in place of a class
+times_plain = contextvars.ContextVar("holdfast times plain", default=0)  # counts the data that has stayed plain
 dependent_caches: List[Any] = []  # of other modules, which register_conversion outdates
 
 
@@ -158,9 +160,10 @@ def _ignored(hint: Any) -> Optional[Tuple[Any, ...]]:
 
 
 def _warn_of_plain(hint: Any, error: Exception) -> None:
+    times_plain.set(times_plain.get() + 1)
     if hint not in _warned:
         _warned.add(hint)
-        why = error if type(error) is TypeError else type(error).__name__  # the text of others may show the data
+        why = error if type(error) in (TypeError, Invalid) else type(error).__name__  # others may show the data
         tell("a value of an actor stays plain data, because it does not fit %s (%s). Pass data that fits, or convert "
              "the state in upgrade()", hint, why)
 
@@ -168,7 +171,7 @@ def _warn_of_plain(hint: Any, error: Exception) -> None:
 @cached
 def attributes(kind: Any) -> Dict[str, Any]:
     """The annotations of what is stored of an actor or a dataclass, by name. An actor's entries are stored apart."""
-    hints = {name: hint for name, hint in typing.get_type_hints(kind).items()
+    hints = {name: hint for name, hint in hints_of_class(kind).items()
              if not (is_entries(hint) and hasattr(kind, "_holdfast_method"))}
     if dataclasses.is_dataclass(kind):
         return {field.name: hints[field.name] for field in dataclasses.fields(kind) if field.name in hints}
@@ -190,8 +193,8 @@ def is_entries(hint: Any) -> bool:
 class Writer:
     """Makes data of the parts of one state, or of one value in a call."""
 
-    def __init__(self, is_call: bool = False, needs_names: bool = False) -> None:
-        self._is_call, self._needs_names, self._depth = is_call, needs_names, 0
+    def __init__(self, is_call: bool = False, needs_names: bool = False, left_out: Optional[LeftOut] = None) -> None:
+        self._is_call, self._needs_names, self._left_out, self._depth = is_call, needs_names, left_out, 0
         self.needs_data = False  # whether it has written an instance that must not travel as a pickle
 
     def write(self, value: Any, hint: Any) -> Any:
@@ -229,7 +232,8 @@ class Writer:
                 raise mismatch(value, form.kind)
             self.needs_data = self.needs_data or form.kind in registered or self._needs_names and (
                 isinstance(value, tuple) or not hasattr(value, "__dict__"))
-            data = form.write(value, self.write)
+            data = form.write_without(value, self._left_out) if form.write_without and self._left_out else (
+                form.write(value, self.write))
         finally:
             self._depth -= 1
         if data is None and form.write is not value_of:
@@ -406,14 +410,15 @@ def _unconverted(data: Any, _: Any) -> Any:
     return data
 
 
-def to_call(value: Any, hint: Any, can_be_pickled: bool = False, needs_names: bool = False) -> Any:
+def to_call(value: Any, hint: Any, can_be_pickled: bool = False, needs_names: bool = False,
+            left_out: Optional[LeftOut] = None) -> Any:
     """The data of an argument or result. What would not come back the same stays an instance, and is pickled.
 
     @param can_be_pickled: then it stays, unless a class in it is registered, whose pickle the other side may refuse
     @param needs_names: then it also becomes data if its pickle would have fields only by position"""
     if can_be_pickled and not registered and not needs_names:
         return value
-    writer = Writer(True, needs_names)
+    writer = Writer(True, needs_names, left_out)
     try:
         data = writer.write(value, hint)
     except (TypeError, NameError, AttributeError, LookupError):  # a validator may not expect its own output

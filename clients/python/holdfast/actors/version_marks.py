@@ -1,5 +1,4 @@
 """Reports the marks for versions that a class of actors has in places where they would have no effect."""
-import typing
 from typing import Any
 
 from .._operations import ObjectOperations
@@ -7,13 +6,14 @@ from . import Actor
 from .calls import renamed_methods
 from .entries import declared, has_downgrade
 from .formerly import former_names, marks_in
+from .hints import hints_of_class
 from .rules import rules_of
 from .values import attributes
 
 
 def check_marks(kind: Any) -> None:
     """@raises TypeError: for a misplaced Formerly, and in a strict class for any other such mark"""
-    ignored = [name for name, hint in typing.get_type_hints(kind, include_extras=True).items()
+    ignored = [name for name, hint in hints_of_class(kind, with_marks=True).items()
                if name not in attributes(kind) and any(marks_in(hint))]
     for base in kind.__mro__:
         for name, member in vars(base).items():

@@ -1,0 +1,358 @@
+"""Builds and validates an argument by its annotation, whoever has sent it.
+
+It adds to the rule of `reading`, because an argument is input, and no version of the class has checked it yet. A strict
+class gets a value of the annotated type, or refuses the call. Any other class gets what version 0.4 gave it, with a
+warning, unless that version refused it or turned a no into a yes."""
+import contextlib
+import copy
+import datetime
+import decimal
+import json
+import operator
+import re
+from typing import Any, Callable, Dict, List, Optional, Set
+
+from . import values
+from .constructors import built, has_constructor, input_shape
+from .instances import class_name, comparable, parts_of
+from .models import Invalid
+from .places import FIELD, ITEM, MEMBER, STATE, Place, path_of
+from .reading import FIT, Fitting, Misfit, Reader
+from .shapes import ANYTHING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
+from .shapes import is_model, shape_of
+from .values import Convert, converts, from_call, is_tagged
+
+_NO = frozenset(("false", "no", "n", "f", "off", "0", "none", "null"))
+_MOST_EXACT = 2 ** 53  # a larger float may have lost digits
+_MOST_SHAPES = 2_000  # a generic class can expand without end
+_LONGEST_KEY = 400  # characters of a key that stands for a number
+_DURATION = re.compile(r"(-?)P(?=.)(?:(\d{1,9})D)?(?:T(?=.)(?:(-?\d{1,12})H)?(?:(-?\d{1,12})M)?"
+                       r"(?:(-?\d{1,15}(?:\.\d{1,9})?)S)?)?")
+_EXAMPLES = {"decimal": 'a decimal number such as "19.90"', "uuid": "a UUID", "date": 'a date such as "2026-12-31"',
+             "time": 'a time of day such as "09:30"', "date-time": 'a time such as "2026-12-31T09:30:00+01:00"',
+             "duration": 'a duration such as "PT30S", or a number of microseconds'}
+_EXACT = operator.attrgetter("exact")
+
+
+def argument(reader: Reader, data: Any, hint: Any, place: Place, is_own: bool = False) -> Any:
+    """@param is_own: whether the actor or its task has made the data of its own values, whose rules have run then
+    @raises Misfit: names the path of the part that does not fit"""
+    field: Optional[Field] = place[2] if place[1] == FIELD else None
+    shape = field.shape if field else shape_of(hint)
+    value, is_strict = data, reader.rules.is_strict
+    if converts(hint) or shape is not ANYTHING and type(data) not in (shape.exact if is_strict else shape.accepts):
+        value = reader.fitted(_Input if not is_own else _OwnInput, data, shape, hint, place, from_call)
+    elif shape is ANYTHING and _is_not_of(data, hint):
+        problem = "'%s' must be of the type %s, not %s; pass that, or use holdfast.register_conversion" % (
+            path_of(place), hint.__name__, class_name(data))
+        reader.rules.doubt(Misfit(problem), problem)
+    if field and field.constraints and not is_own:
+        checking = _Input(reader, True, is_strict)
+        value = checking.constrained(value, field, place)
+        checking.warn()
+    return value
+
+
+def _is_not_of(data: Any, hint: Any) -> bool:
+    """Whether plain data stands for a class that nothing can make of it."""
+    return (type(hint) is type and hint not in (object, Any) and data is not None and values.is_data(data)
+            and not isinstance(data, hint))
+
+
+class _Input(Fitting):
+    def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
+        super().__init__(reader, is_call, checks_names)
+        self._builds = checks_names  # in a strict class, and in the second attempt at what 0.4 refused
+        self._fits = _FIT
+        if self._checks_types:
+            self._passing = _EXACT
+
+    def _text(self, place: Place, problem: str) -> str:
+        return "'%s' %s" % (path_of(place, shows_positions=self._builds), problem)
+
+    def _misfit(self, place: Place, problem: str) -> Misfit:
+        return Misfit("'%s' %s" % (path_of(place, shows_positions=True), problem))
+
+    def _invalid(self, place: Place, name: str, error: Exception) -> Misfit:
+        if not isinstance(error, Invalid):
+            return self._misfit(place, "is not a valid %s: %s" % (name, error if type(error) in (
+                TypeError, ValueError) else repr(error)))
+        path = path_of(place, shows_positions=True)
+        return Misfit("; ".join("'%s' is not valid: %s" % (".".join([path, *where]), why)
+                                for where, why in error.problems))
+
+    def _note(self, place: Place, problem: str, if_strict: str) -> None:
+        if self.risk is None:
+            self.risk, self.if_strict = "'%s' %s" % (path_of(place), problem), if_strict
+
+    def _converted(self, data: Any, hint: Any, place: Place, convert: Convert, may_stay_plain: bool = True) -> Any:
+        """A conversion does not know its path, so that is looked for only after it has failed."""
+        before = values.times_plain.get()
+        try:
+            value = super()._converted(data, hint, place, convert, may_stay_plain)
+        except Misfit:
+            _Probe(self._reader).fit(data, place[2].shape if place[1] == FIELD else shape_of(hint), place)
+            raise
+        if values.times_plain.get() != before:
+            probe = _Probe(self._reader)
+            try:
+                probe.fit(data, place[2].shape if place[1] == FIELD else shape_of(hint), place)
+                is_plain = value is data  # else only a member of a union was tried
+            except Misfit:
+                is_plain = True
+            if is_plain:
+                self._note(probe.place or place, "does not fit %s, so it stays plain data. Pass data that fits"
+                           % probe.name, "this is refused")
+        return value
+
+    # ------------------------------------------------------------ scalars
+
+    def _scalar(self, data: Any, shape: Scalar, place: Place) -> Any:
+        kind, given = shape.kind, type(data)
+        if shape.in_model:
+            return super()._scalar(data, shape, place)
+        if kind is bool:
+            return self._bool(data, shape, place)
+        if given is bool or kind is datetime.date and isinstance(data, datetime.datetime):
+            return self._wrong_type(data, shape, place)
+        if self._builds:
+            if kind is int and given is float and data.is_integer() and abs(data) < _MOST_EXACT:
+                return int(data)
+            if kind is float and given is int:
+                return float(data) if abs(data) <= _MOST_EXACT else data
+            if kind is datetime.timedelta and given is str:
+                return self._duration(data, place)
+            if kind is decimal.Decimal and given in (str, float) and "n" in str(data).lower():  # NaN, or Infinity
+                raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
+        return data if given in shape.accepts else super()._scalar(data, shape, place)
+
+    def _bool(self, data: Any, shape: Scalar, place: Place) -> Any:
+        """Python takes any text and any dict that has an item for True."""
+        if type(data) is dict and (place[1] == FIELD and place[2].name in data or any(map(_says_no, data.values()))):
+            raise self._misfit(place, "must be of the type bool, not dict; pass true or false itself, not in an object")
+        if not self._checks_types and type(data) is str and data.lower() in ("true", "false"):
+            self._note(place, "must be of the type bool, not str, and was converted. Pass true or false",
+                       "this is refused")
+            return data.lower() == "true"
+        if type(data) is str and _says_no(data) or type(data) is list and data and all(map(_says_no, data)):
+            raise self._misfit(place, "must be of the type bool, not %s; pass true or false" % class_name(data))
+        return super()._scalar(data, shape, place)
+
+    def _duration(self, text: str, place: Place) -> datetime.timedelta:
+        found = _DURATION.fullmatch(text)
+        with contextlib.suppress(OverflowError):
+            if found:
+                sign, days, hours, minutes, seconds = found.groups("0")
+                span = datetime.timedelta(int(days), hours=int(hours), minutes=int(minutes),
+                                          microseconds=round(decimal.Decimal(seconds) * 1_000_000))
+                return -span if sign else span
+        raise self._misfit(place, "must be " + _EXAMPLES["duration"])
+
+    def _constant(self, data: Any, shape: Constants, place: Place) -> Any:
+        if type(data) in (bool, int, float) and not shape.in_model and data in shape.values and not any(
+                each == data and (type(each) is bool) == (type(data) is bool) for each in shape.values):  # True == 1
+            self._doubt(self._checks_types, shape, place, "must be one of %.500s" % ", ".join(map(repr, shape.values)))
+        return super()._constant(data, shape, place)
+
+    # ------------------------------------------------------------ collections and records
+
+    def _pairs(self, data: Any, shape: Pairs, place: Place) -> Any:
+        """The keys of a JSON object are text."""
+        if type(data) is dict and str not in shape.keys.exact and not shape.in_model and str in map(type, data):
+            keys = [_key(each, shape.keys) if type(each) is str else each for each in data]
+            if not self._builds:
+                if any(map(operator.is_not, keys, data)):
+                    self._note(place, "has text for keys of the type %s, and they stay text" % shape.keys.name,
+                               "they are converted")
+            elif len(set(keys)) < len(keys):
+                raise self._misfit(place, "has a key twice, in different forms; remove one")
+            else:
+                data = dict(zip(keys, data.values()))
+        return super()._pairs(data, shape, place)
+
+    def _made(self, data: Any, shape: Record, place: Place) -> Any:
+        if type(data) is not dict or shape.in_model or not has_rules(shape):
+            return self._record(data, shape, place)
+        if self._builds:
+            return self._built(data, shape, place)
+        fitted = self._record(data, shape, place)
+        if self.risk is None and not _is_built_alike(self._reader, fitted, shape, place):
+            self._note(place, "is made of a dict without the rules of %s, such as its __post_init__, which would "
+                       "refuse or change it" % shape.name, "they run")
+        return fitted
+
+    def _built(self, data: Dict[Any, Any], shape: Record, place: Place) -> Any:
+        constructs, taken = has_constructor(shape.kind), input_shape(shape)
+        named = data if data.keys() == taken.fields.keys() else self.names(data, taken, place)
+        parts = {}
+        for name, part in named.items():
+            field = taken.spellings.get(name)
+            if field is None:  # a TypedDict keeps it
+                parts[name] = part
+                continue
+            at = place, FIELD, field
+            try:
+                if type(part) not in field.shape.exact or converts(field.hint):
+                    part = self._converted(self.fit(part, field.shape, at), field.hint, at, from_call)
+                part = self.constrained(part, field, at)
+            except Misfit:
+                if not taken.rewrites_input:  # else pydantic has the last word, as in a model
+                    raise
+            parts[field.name] = part
+        try:
+            return built(shape.kind, parts) if constructs else parts
+        except Exception as error:  # whatever the class does
+            raise self._invalid(place, shape.name, error) from error
+
+    def constrained(self, value: Any, field: Field, place: Place) -> Any:
+        """Applies what pydantic's marks in Annotated say, such as Field(gt=0)."""
+        if not field.constraints or value is None and field.default is None:
+            return value
+        try:
+            checked = field.constraints.checked(value if self._builds else copy.deepcopy(value))
+        except Exception as error:  # whatever a validator does
+            if self._builds:
+                raise self._invalid(place, field.shape.name, error) from error
+            self._note(place, "breaks a constraint of its annotation", "this is refused")
+        return checked if self._builds else value
+
+    def _choice(self, data: Any, shape: Choice, place: Place) -> Any:
+        fitted = super()._choice(data, shape, place)
+        if type(data) is dict and len(shape.tagged) > 1 and has_constructor(type(fitted)) and not is_tagged(data):
+            for member in shape.members:
+                if isinstance(member, Record) and member.kind is not type(fitted) and self._can_be(data, member, place):
+                    raise self._misfit(place, 'fits several of %s; write it as {"%s": NAME, "value": …}'
+                                       % (shape.name, values.TAG))
+        return fitted
+
+    def _can_be(self, data: Any, member: Record, place: Place) -> bool:
+        trial = type(self)(self._reader, True, True)
+        try:
+            trial.value(copy.deepcopy(data), member, member.kind, (place, MEMBER, ()), from_call)
+            return True
+        except Misfit:
+            return False
+
+
+class _OwnInput(_Input):
+    """A __post_init__ that runs twice may change a value twice."""
+
+    def _made(self, data: Any, shape: Record, place: Place) -> Any:
+        if type(data) is dict and data.keys() == shape.fields.keys():
+            return self._record(data, shape, place)
+        return super()._made(data, shape, place)
+
+
+class _Probe(_Input):
+    """Converts each part of fitted data alone, and raises for the first that fails."""
+
+    def __init__(self, reader: Reader) -> None:
+        super().__init__(reader, True, False)
+        self._checks_types, self._passing = False, lambda shape: shape.accepts & {shape.kind, type(None)}
+        self.place: Optional[Place] = None
+        self.name = "its annotation"
+
+    def fit(self, data: Any, shape: Shape, place: Place) -> Any:
+        if shape is ANYTHING or not values.is_data(data):
+            return data
+        if not isinstance(shape, (Scalar, Constants, Described)) and not is_model(shape.kind):
+            return FIT[type(shape)](self, data, shape, place)
+        token = values.must_fit.set(True)
+        try:
+            from_call(data, shape.kind)
+            return data
+        except Exception as error:  # whatever the class does
+            self.place, self.name = place, shape.name
+            if isinstance(shape, Constants):
+                raise self._misfit(place, "must be one of %.500s" % ", ".join(map(repr, shape.values))) from error
+            if isinstance(shape, Scalar) and shape.format in _EXAMPLES:
+                raise self._misfit(place, "must be " + _EXAMPLES[shape.format or ""]) from error
+            raise self._invalid(place, shape.name, error) from error
+        finally:
+            values.must_fit.reset(token)
+
+
+_FIT: Dict[type, Callable[[Any, Any, Any, Place], Any]] = {
+    **FIT, Scalar: _Input._scalar, Constants: _Input._constant, Pairs: _Input._pairs, Choice: _Input._choice,
+    Record: lambda fitting, data, shape, place: fitting._made(data, shape, place)}
+
+
+def _says_no(data: Any) -> bool:
+    return data is False or type(data) is str and data.strip().lower() in _NO
+
+
+def _key(text: str, shape: Shape) -> Any:
+    """The number or bool that this key stands for, or else the same text."""
+    if isinstance(shape, Alias):
+        return _key(text, shape.target)
+    if isinstance(shape, Choice):
+        return next((key for each in shape.members if (key := _key(text, each)) is not text), text)
+    if len(text) > _LONGEST_KEY or text != text.strip() or text[:1] in '"[{':
+        return text
+    try:
+        key = json.loads(text)
+    except ValueError:
+        return text
+    if isinstance(shape, Constants):
+        return key if text not in shape.values and any(
+            each == key and type(each) is type(key) for each in shape.values) else text
+    return key if str not in shape.accepts and type(key) in shape.accepts else text
+
+
+def _is_built_alike(reader: Reader, data: Any, shape: Record, place: Place) -> bool:
+    """Whether the rules of the class accept a copy of the data, and leave it as it is."""
+    try:
+        plain = from_call(copy.deepcopy(data), shape.kind)
+        made = from_call(_Input(reader, True, True).fit(copy.deepcopy(data), shape, place), shape.kind)
+        one, other = parts_of(plain) or plain, parts_of(made) or made
+        return bool(one.keys() == other.keys() and all(
+            one[name] == other[name] or name not in data and shape.fields[name].factory for name in one))
+    except Exception:  # whatever the class does
+        return False
+
+
+@values.cached
+def has_rules(shape: Record) -> bool:
+    """Whether the program's own code decides if a dict is such a record. A model is left to its conversion."""
+    return not shape.in_model and (has_constructor(shape.kind) or any(
+        each.constraints for each in shape.fields.values()))
+
+
+def has_rules_within(parameters: Record, *more: Any) -> bool:
+    """@param more: the annotations of the parameters that have no field"""
+    left: List[Shape] = [parameters, *map(shape_of, more)]
+    seen: Set[Shape] = set()
+    while left and len(seen) < _MOST_SHAPES:
+        shape = left.pop()
+        if shape in seen or shape.in_model:
+            continue
+        seen.add(shape)
+        if isinstance(shape, Record):
+            if has_rules(shape):
+                return True
+            left += [each.shape for each in shape.fields.values()]
+        else:
+            left += (shape.items if isinstance(shape, Items) else [shape.keys, shape.values] if isinstance(shape, Pairs)
+                     else shape.members if isinstance(shape, Choice) else [shape.target] if isinstance(shape, Alias)
+                     else [])
+    return bool(left)
+
+
+def require_repeatable(reader: Reader, value: Any, data: Any, hint: Any) -> None:
+    """The worker cannot tell the data of an instance from other input, so it runs the rules of the class again.
+
+    @raises Misfit: if that would give another value than the sender has"""
+    if data is value:
+        return
+    place = STATE, ITEM, 0
+    try:
+        wanted = argument(reader, copy.deepcopy(value), hint, place)
+    except Misfit:
+        return  # the worker refuses it, and names the parameter
+    with contextlib.suppress(Misfit):
+        again = argument(reader, copy.deepcopy(data), hint, place)
+        if comparable(again) == comparable(wanted) or again == wanted:
+            return
+    raise Misfit("a %s travels as its fields here, and its __post_init__ or a validator would refuse or change them "
+                 "when it runs again. Make that repeatable, or pass a dict of what its constructor takes"
+                 % class_name(value))

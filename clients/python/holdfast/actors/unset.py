@@ -1,0 +1,46 @@
+"""Decides which unset fields of a pydantic model are left out of its data, so that they stay unset.
+
+A field is left out only if it holds a default that every process has, and that a search finds in the schema."""
+from typing import Any, Dict, Iterator, Literal, get_origin
+
+from .defaults import fixed_default
+from .forms import LeftOut
+from .rules import rules_of
+from .shapes import MISSING, Record, shape_of
+from .values import cached
+
+
+def left_out_by(kind: Any) -> LeftOut:
+    """For what a class of actors stores. Programs may read the stored data of a class that is not strict without the
+    class, and expect every field. So there only a patch loses the fields that would erase something."""
+    return every_unset if rules_of(kind).is_strict else _unset_of_patch
+
+
+def every_unset(model: Any) -> Iterator[str]:
+    given, own = model.__pydantic_fields_set__, vars(model)
+    for name, default in _defaults(type(model)).items():
+        if name not in given and name in own and type(own[name]) is type(default) and own[name] == default and not (
+                getattr(own[name], "__pydantic_fields_set__", None)):  # a method may have changed it in place
+            yield name
+
+
+def _unset_of_patch(model: Any) -> Iterator[str]:
+    return (name for name in (every_unset(model) if _is_patch(type(model)) else ()) if vars(model)[name] is None)
+
+
+@cached
+def _is_patch(kind: Any) -> bool:
+    return not any(each.is_required() for each in kind.model_fields.values())
+
+
+@cached
+def _defaults(kind: Any) -> Dict[str, Any]:
+    """Without the fields that say which member of a union a model is."""
+    shape = shape_of(kind)
+    return {field.attribute: default for field in (shape.fields.values() if isinstance(shape, Record) else ())
+            if (default := fixed_default(field, kind)) is not MISSING
+            and not _is_tag(kind.model_fields[field.attribute].annotation)}
+
+
+def _is_tag(hint: Any) -> bool:
+    return get_origin(hint) is Literal and len(hint.__args__) == 1
