@@ -7,7 +7,7 @@ from types import CoroutineType
 from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
 from .._operations import HostOperations
-from ..errors import Failed, error_of
+from ..errors import Failed
 from ..proxy import HOST
 from ..remembered_schemas import OtherSchemas, schemas_from, with_schemas
 from ..values import encoded
@@ -15,6 +15,7 @@ from .arguments import argument, has_rules_within, require_repeatable
 from .context import running_class
 from .formerly import former_names, marks_in, successors
 from .hints import hints_of, signature_of
+from .own_errors import error_in
 from .pickles import StandIn, opened, own_error
 from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
@@ -295,14 +296,6 @@ def _unpacked(named: Dict[str, Any]) -> Arguments:
         error = named.pop(ERROR)
         args.append(error if error is UNKNOWN else error_in(error))
     return args, named
-
-
-def error_in(reply: Dict[str, Any]) -> BaseException:
-    """The exception for what another object has answered."""
-    error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
-    vars(error).update({name: each for name, each in (reply.get("attributes") or {}).items()
-                        if not hasattr(error, name)})
-    return error
 
 
 def _can_be_pickled(value: Any) -> bool:

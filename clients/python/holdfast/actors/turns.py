@@ -6,7 +6,7 @@ from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, O
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
 from . import Actor, Effects, Message, Take, is_marked_internal, split
-from .calls import Method, Mismatch, error_in as error_in, method_of, renamed_methods
+from .calls import Method, Mismatch, method_of, renamed_methods
 from .context import entered
 from .entries import declared
 from .entry_drafts import EntryEffects
@@ -14,6 +14,7 @@ from .entry_pages import Fetch
 from .formerly import former_names, successors
 from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
 from .late import Remains
+from .own_errors import error_in as error_in
 from .places import OtherSchemas, section
 from .reading import Reader, reason
 from .rules import rules_of
@@ -180,12 +181,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     own.check(remains.members)
     if caches is not None:
         caches.check(remains.members)
-    if effects.unset:
-        shared.warn(name + "()", "%s() has begun the reminder %r, but called no method of it, so it is not set. Write "
-                    "it as self.remind(name, when).method()" % (name, min(effects.unset)))
-    if effects.unmade:
-        raise TypeError("%s() has begun a request or a task, but made no call of it; write it as %s. The call had no "
-                        "effect" % (name, min(effects.unmade.values())))
+    effects.require_calls(name, reader.rules)
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
