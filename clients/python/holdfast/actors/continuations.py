@@ -46,9 +46,9 @@ def continuation(actor: Any, given: Optional[Callable[..., Any]], slot: str, out
         raise TypeError("%s would get plain data in place of %s; annotate its parameter for the outcome"
                         % (method.name, _shown(outcome)))
     sent, sent_named = copy.deepcopy(method.as_data(args, named))
-    method.require_readable(sent, sent_named, actor.__class__)
+    method.require_readable(sent, sent_named, actor.__class__, is_own=True)
     call = {"op": op, "names": method.names_of(len(args) + takes_outcome)}
-    if takes_outcome and (named or slot == ERROR) or method.has_forms_of_0_3:  # which converts only a call with ARGS
+    if takes_outcome and (named or slot == ERROR) or method.needs_args_key:
         return {**call, "args": {**sent_named, ARGS: list(sent)}, "slot": slot if takes_outcome else None}
     return {**call, "args": packed(sent, sent_named), "slot": len(args) if takes_outcome else None}
 

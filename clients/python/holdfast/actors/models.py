@@ -146,7 +146,7 @@ class _Model:
 def _inside(value: Any) -> Optional[Dict[Any, Any]]:
     """The parts of a model, a dataclass or a collection, by the keys that pydantic's `exclude` takes."""
     if hasattr(value, "__pydantic_fields_set__") and not isinstance(value, type):
-        return vars(value)
+        return dict(vars(value))
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         return {each.name: getattr(value, each.name, None) for each in dataclasses.fields(value)}
     return value if isinstance(value, dict) else dict(enumerate(value)) if isinstance(

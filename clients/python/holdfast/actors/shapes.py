@@ -27,9 +27,10 @@ _SCALARS: Dict[Any, Tuple[str, Optional[str], Tuple[type, ...]]] = {
     datetime.datetime: ("string", "date-time", (str,)), datetime.date: ("string", "date", (str,)),
     datetime.time: ("string", "time", (str,)), datetime.timedelta: ("integer", "duration", (int, float))}
 # The classes with which pydantic restricts times, and what each is in a schema.
-_TIMES = {"AwareDatetime": {"format": "date-time", "x-aware": True}, "NaiveDatetime": {"format": "date-time-local"},
-          "PastDatetime": {"format": "date-time"}, "FutureDatetime": {"format": "date-time"},
-          "PastDate": {"format": "date"}, "FutureDate": {"format": "date"}}
+_TIMES: Dict[str, Dict[str, Any]] = {
+    "AwareDatetime": {"format": "date-time", "x-aware": True}, "NaiveDatetime": {"format": "date-time-local"},
+    "PastDatetime": {"format": "date-time"}, "FutureDatetime": {"format": "date-time"},
+    "PastDate": {"format": "date"}, "FutureDate": {"format": "date"}}
 _REWRITING = "BeforeValidator", "PlainValidator", "WrapValidator"
 _LIBRARY = "builtins", "collections", "collections.abc"  # the parameters of their classes describe the items
 
