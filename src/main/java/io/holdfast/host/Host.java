@@ -38,6 +38,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.Names;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.Clock;
@@ -604,6 +605,12 @@ public final class Host implements Shareable {
     TypeModel ofActor = type.equals(ActorNames.type(object)) ? actors.classes().model(type) : null;
     return Optional.ofNullable(running != null ? running.runtime().type().model()
         : ofActor != null ? ofActor : service.model(type));
+  }
+
+  /** Returns the schema of the class that runs the actor of this name. Empty for any other object. */
+  @ApiStatus.Internal
+  public Optional<ClassSchema> schemaOf(String object) {
+    return Optional.ofNullable(ActorNames.type(object)).flatMap(actors.classes()::runningSchema);
   }
 
   /**

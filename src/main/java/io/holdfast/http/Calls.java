@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Makes calls of requests, and answers them. Thread-safe. */
@@ -37,10 +38,12 @@ final class Calls {
 
   private final Host host;
   private final HttpOptions options;
+  private final TypedBodies typed;
 
   Calls(Host host, HttpOptions options) {
     this.host = host;
     this.options = options;
+    typed = new TypedBodies(host, this);
   }
 
   /**
@@ -101,12 +104,22 @@ final class Calls {
   /** {@code POST api/objects/NAME/OPERATION}, and {@code POST api/host/OPERATION}. */
   void post(RoutingContext request) {
     String object = request.pathParam("name");
-    HttpAnswers.answer(request, call(request, object == null ? "" : object, request.pathParam("operation"),
-        arguments(Requests.body(request))));
+    String operation = request.pathParam("operation");
+    if (object == null && TypedBodies.MENDS.contains(operation)) {
+      typed.mend(request, operation);
+    } else if (object == null || !typed.call(request, object, operation)) {
+      HttpAnswers.answer(request, call(request, object == null ? "" : object, operation,
+          arguments(Requests.body(request))));
+    }
   }
 
   /** The arguments by name in an object, or by position in an array. */
   static Arguments arguments(byte[] body) {
+    return arguments(body, UnaryOperator.identity());
+  }
+
+  /** As above, through the parser that the function makes of the plain one. */
+  static Arguments arguments(byte[] body, UnaryOperator<JsonParser> parser) {
     if (body.length == 0) {
       return Arguments.none();
     }
@@ -116,7 +129,7 @@ final class Calls {
       if (first != JsonToken.START_OBJECT && first != JsonToken.START_ARRAY) {
         throw new BadArguments("the body must be the arguments: an object by name, or an array by position");
       }
-      fields.read("args", in);
+      fields.read("args", parser.apply(in));
       requireEnd(in);
     });
     return fields.arguments;

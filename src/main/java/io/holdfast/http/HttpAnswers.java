@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,13 +93,18 @@ final class HttpAnswers {
 
   /** Answers with the result of a call, or its error. */
   static void answer(RoutingContext request, HttpCall call) {
+    answer(request, call, UnaryOperator.identity());
+  }
+
+  /** As above. The function may replace the error of the call. */
+  static void answer(RoutingContext request, HttpCall call, UnaryOperator<Throwable> explained) {
     call.answer().onSuccess(result -> {
       try {
         json(request, 200, call.encoded(result));
       } catch (FrameOutput.FrameTooLong | MalformedValue e) { // it only read, or could not be undone
         error(request, call.tooLarge("has run", e));
       }
-    }).onFailure(e -> error(request, (HoldfastException) e));
+    }).onFailure(e -> error(request, (HoldfastException) explained.apply(e)));
   }
 
   /** The fields that an error has on the bridge. */

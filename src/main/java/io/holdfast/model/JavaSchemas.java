@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.buffer.Buffer;
@@ -16,6 +17,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.Period;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
@@ -71,6 +75,10 @@ public final class JavaSchemas {
     scalar(foreign("duration"), Duration.class);
     scalar(foreign("uuid"), UUID.class);
     scalar(foreign("bytes"), byte[].class, Buffer.class);
+    // These have no type, because their classes also read what others have stored.
+    scalar(DictValue.of("format", "date-time-zoned"), ZonedDateTime.class);
+    scalar(DictValue.of("format", "year-month"), YearMonth.class);
+    scalar(DictValue.of("format", "period"), Period.class);
   }
 
   private final Map<List<Object>, String> names = new HashMap<>(); // by the type, and whether it has a tag
@@ -84,6 +92,13 @@ public final class JavaSchemas {
 
   private static DictValue foreign(String format) {
     return DictValue.of("type", "string", "format", format, "x-foreign", true);
+  }
+
+  /** Returns the format of a decimal or a time, and null for any other class. */
+  static String formatOf(Class<?> type) {
+    return SCALARS.getOrDefault(type, ANY).get("format") instanceof StringValue format
+        && (type == BigDecimal.class || type == Date.class || type.getPackageName().equals("java.time"))
+        ? format.value() : null;
   }
 
   private static DictValue nullable(DictValue schema) {
@@ -273,6 +288,9 @@ public final class JavaSchemas {
         Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);
       }
       DictValue property = with(with(describe(field.type()), "default", absent), "x-formerly", former);
+      for (Map.Entry<String, Object> keyword : field.keywords().entrySet()) {
+        property = with(property, keyword.getKey(), keyword.getValue());
+      }
       properties.put(field.name(),
           with(with(property, "x-omitted", field.mayBeOmitted()), "x-other-names", field.otherNames()));
       if (absent == null && !field.mayBeOmitted() && !fields.isBean()) {

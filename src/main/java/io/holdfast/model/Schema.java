@@ -5,10 +5,15 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -25,10 +30,11 @@ public final class Schema {
    *
    * @param absent its default; null if it has none, or one that varies
    * @param mayBeOmitted whether its own class leaves it out of some values
+   * @param omitted what its class reads where it has left the property out; null unless that is known
    * @param otherNames empty, or its name in the plain {@link RecordForm} and then its aliases
    */
   public record Property(Value name, Schema schema, Value absent, boolean isRequired, boolean mayBeOmitted,
-      List<Value> formerly, List<Value> otherNames) {
+      Value omitted, List<Value> formerly, List<Value> otherNames) {
     /** Whether the record has it, under any name that its class reads itself. */
     public boolean isIn(Map<Value, Value> record) {
       return record.containsKey(name) || otherNames.stream().anyMatch(record::containsKey);
@@ -42,6 +48,8 @@ public final class Schema {
   String type = "";
   String format = "";
   boolean isForeign;
+  boolean isAware; // a time of Python that needs an offset
+  TimePattern pattern; // null unless a time is stored in one
   boolean isSet;
   boolean isBean;
   boolean isOpen; // arguments may have further fields on purpose
@@ -50,6 +58,7 @@ public final class Schema {
   Property tag; // null unless it is a record with a constant property
   List<Value> otherNames = List.of(); // which the class reads itself, in place of its properties
   Set<Value> keywordOnly = Set.of();
+  Map<Value, Property> byOtherName = Map.of(); // also by the name in the code
   Schema keys; // this and the next three are null if the schema does not have them
   Schema values;
   Schema items;
@@ -59,6 +68,7 @@ public final class Schema {
   Map<String, Value> constants = Map.of();
   Set<Value> storedConstants = Set.of();
   Map<Value, Value> formerConstants = Map.of();
+  private volatile Boolean hasDecimals; // null until somebody asks
 
   Schema() {
   }
@@ -90,6 +100,40 @@ public final class Schema {
   /** In their order, by their names. */
   public Map<Value, Property> properties() {
     return properties == null ? Map.of() : Collections.unmodifiableMap(properties);
+  }
+
+  /** Returns the property that has this name in values or in the code, or null. */
+  public Property property(Value name) {
+    return properties == null ? null : properties.getOrDefault(name, byOtherName.get(name));
+  }
+
+  public boolean isSet() {
+    return isSet;
+  }
+
+  /** Of a map; null if it says nothing about them. */
+  public Schema keys() {
+    return keys;
+  }
+
+  /** Of a list or a set; null for anything else. */
+  public Schema items() {
+    return items;
+  }
+
+  /** Whether a value may have a decimal at any depth. */
+  public boolean hasDecimals() {
+    if (hasDecimals == null) {
+      Set<Schema> seen = new HashSet<>(Set.of(this));
+      for (Deque<Schema> open = new ArrayDeque<>(seen); !open.isEmpty();) {
+        Schema next = open.pop();
+        Stream.of(next.positional.stream().map(Property::schema), next.members.stream(), next.prefixItems.stream(),
+            Stream.of(next.items, next.values)).flatMap(parts -> parts)
+            .filter(part -> part != null && seen.add(part)).forEach(open::push);
+      }
+      hasDecimals = seen.stream().anyMatch(each -> each.format.equals("decimal"));
+    }
+    return hasDecimals;
   }
 
   /** Whether this parameter of a Python method has no position. */
@@ -144,6 +188,21 @@ public final class Schema {
       }
     }
     return members.isEmpty() ? this : untagged == null ? ANY : untagged;
+  }
+
+  /** If all members of this union have their tag under this name, describes those tags as an enum. Else null. */
+  public Schema tags(Value name) {
+    Schema tags = new Schema();
+    tags.constants = new LinkedHashMap<>();
+    for (Schema member : members) {
+      if (member.tag == null || !member.tag.name.equals(name)
+          || !(member.tag.schema.constant instanceof StringValue tag)) {
+        return null;
+      }
+      tags.constants.put(tag.value(), tag);
+    }
+    tags.storedConstants = Set.copyOf(tags.constants.values());
+    return members.isEmpty() ? null : tags;
   }
 
   /** As a key, a record of a sealed interface is a pair of its tag and its components. Null if there is no tag. */

@@ -58,6 +58,9 @@ final class SchemaParser {
     schema.type = given.get("type") instanceof StringValue one ? one.value() : "";
     schema.format = text(given.get("format"));
     schema.isForeign = isSet(given, "x-foreign");
+    schema.isAware = isSet(given, "x-aware");
+    schema.pattern = TimePattern.of(text(given.get("x-pattern")), text(given.get("x-locale")),
+        text(given.get("x-zone")));
     schema.isSet = isSet(given, "uniqueItems");
     schema.isBean = isSet(given, "x-bean");
     schema.isOpen = isSet(given, "x-open");
@@ -80,12 +83,18 @@ final class SchemaParser {
     Set<Value> required = new HashSet<>(names(given.get("required")));
     schema.otherNames = names(given.get("x-other-names"));
     schema.keywordOnly = new HashSet<>();
+    schema.byOtherName = new HashMap<>();
     schema.properties = new LinkedHashMap<>();
     dict(given.get("properties")).entries().forEach((name, described) -> {
       DictValue its = described instanceof BoolValue ? DictValue.of() : dict(described);
       Property property = new Property(Value.of(text(name)), parse(its), its.get("default"), required.contains(name),
-          isSet(its, "x-omitted"), list(its.get("x-formerly")), names(its.get("x-other-names")));
+          isSet(its, "x-omitted"), its.get("x-omitted-as"), list(its.get("x-formerly")),
+          names(its.get("x-other-names")));
       schema.properties.put(name, property);
+      property.otherNames().forEach(other -> schema.byOtherName.put(other, property));
+      if (its.get("x-attribute") instanceof StringValue attribute) {
+        schema.byOtherName.put(attribute, property);
+      }
       if (isSet(its, "x-keyword-only")) {
         schema.keywordOnly.add(name);
       }

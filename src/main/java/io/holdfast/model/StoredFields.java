@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.value.Ordering;
 import io.holdfast.value.Value;
 import java.lang.reflect.AnnotatedElement;
@@ -31,9 +33,17 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     boolean isOpen) {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
 
-  /** Either mark may be null. The type is {@code Object} if annotations give the field a form of its own. */
+  /**
+   * Either mark may be null. The type is {@code Object} if annotations give the field a form of its own.
+   *
+   * @param keywords what its annotations add to its schema
+   */
   record StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
-      boolean isParameter, List<Value> otherNames) {
+      boolean isParameter, List<Value> otherNames, Map<String, Object> keywords) {
+    StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
+        boolean isParameter, List<Value> otherNames) {
+      this(name, type, absent, formerly, mayBeOmitted, isParameter, otherNames, Map.of());
+    }
   }
 
   static StoredFields of(OperationModel operation) {
@@ -87,6 +97,38 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     };
   }
 
+  private static Map<String, Object> keywords(AnnotatedMember member, BeanDescription owner) {
+    Map<String, Object> keywords = new LinkedHashMap<>();
+    String format = JavaSchemas.formatOf(member.getRawType());
+    if (format != null && member.hasAnnotation(JsonFormat.class) && !RecordMapper.isLeftToJackson(member)) {
+      JsonFormat.Value mark = JsonFormat.Value.from(member.getAnnotation(JsonFormat.class));
+      if (!mark.getShape().isNumeric() && !mark.getShape().isStructured()) {
+        keywords.put("format", format);
+        keywords.put("x-pattern", mark.hasPattern() ? mark.getPattern() : null);
+        keywords.put("x-locale", mark.hasLocale() ? mark.getLocale().toLanguageTag() : null);
+        keywords.put("x-zone", mark.hasTimeZone() ? mark.getTimeZone().toZoneId().getId() : null);
+      }
+    }
+    if (member.getRawType().isPrimitive() && isLeftOut(member, owner)) {
+      keywords.put("x-omitted-as", omitted(member, owner));
+    }
+    return keywords;
+  }
+
+  /** A bean keeps what its constructor has set. Returns null if it cannot be made. */
+  private static Value omitted(AnnotatedMember member, BeanDescription owner) {
+    try {
+      if (owner.isRecordType()) {
+        return JavaValues.toValue(ClassUtil.defaultValue(member.getRawType()));
+      }
+      Object bean = owner.instantiateBean(true);
+      member.fixAccess(true);
+      return bean == null ? null : JavaValues.toValue(member.getValue(bean));
+    } catch (RuntimeException fromUsersCode) {
+      return null;
+    }
+  }
+
   static boolean hasMarks(Class<?> type) {
     return Stream.<AnnotatedElement>of(type.isRecord() ? type.getRecordComponents() : type.getDeclaredFields())
         .anyMatch(each -> each.isAnnotationPresent(Formerly.class) || each.isAnnotationPresent(Default.class));
@@ -117,7 +159,8 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
           BeanProperties.isOurs(member) && !RecordMapper.isLeftToJackson(member) ? member.getType()
               : TypeFactory.unknownType(), component == null ? null : component.absent,
           component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false,
-          names.equals(List.of(Value.of(property.getName()))) ? List.of() : names));
+          names.equals(List.of(Value.of(property.getName()))) ? List.of() : names,
+          keywords(member, written)));
     }
     Set<Value> others = new TreeSet<>(Ordering.NATURAL);
     others.addAll(components.keySet());

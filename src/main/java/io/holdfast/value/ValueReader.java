@@ -33,7 +33,7 @@ final class ValueReader {
       case JsonTokenId.ID_NULL -> NoneValue.NONE;
       case JsonTokenId.ID_TRUE -> BoolValue.TRUE;
       case JsonTokenId.ID_FALSE -> BoolValue.FALSE;
-      case JsonTokenId.ID_NUMBER_FLOAT -> new FloatValue(finite(in.getDoubleValue()));
+      case JsonTokenId.ID_NUMBER_FLOAT -> real(in);
       default -> throw new MalformedValue("expected a value, found " + described(in));
     };
   }
@@ -41,6 +41,11 @@ final class ValueReader {
   private static Value integer(JsonParser in) throws IOException {
     return in.getNumberType() == JsonParser.NumberType.BIG_INTEGER ? Value.of(in.getBigIntegerValue())
         : IntValue.of(in.getLongValue());
+  }
+
+  private static Value real(JsonParser in) throws IOException {
+    FloatValue read = new FloatValue(finite(in.getDoubleValue()));
+    return in instanceof ExactJson.NotingParser exact ? exact.noted(read) : read;
   }
 
   private static double finite(double number) {

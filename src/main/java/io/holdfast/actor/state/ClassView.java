@@ -1,15 +1,14 @@
 package io.holdfast.actor.state;
 
+import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ClassSchema;
-import io.holdfast.model.Schema;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SchemaReader.ReadFor;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.Warnings;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.Value;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -34,33 +33,40 @@ public final class ClassView {
     reader = new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
   }
 
-  /**
-   * Returns the part, or null if the state does not have it.
-   *
-   * @param declared what the class says about the part
-   * @throws BadArguments if only the class itself could tell
-   */
-  Value part(StatePath path, Schema declared, StateSet stored) {
-    Value found = path.in(stored.state());
+  /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */
+  List<StatePart> parts(StatePath path, StateSet stored) {
+    List<StatePart> found = path.allIn(stored.state(), schema.state());
     if (stored.version() != schema.version()) {
       String why = "some states have version " + stored.version() + ", and their class has version " + schema.version();
-      if (schema.isStrict() || path.missingIn(stored.state(), schema.state()) != null) {
+      if (schema.isStrict() || found.stream().anyMatch(part -> part.missing() != null)) {
         throw needsMigration(path, why);
       }
-      warnings.add("A search may have found the wrong actors, because " + why + ". Run 'holdfast migrate " + type
-          + "/'. A strict class refuses such a search.");
+      warn(why + ". Run 'holdfast migrate " + type + "/'", "refuses such a search");
       return found;
-    } else if (found != null && declared.isFinal(found)) {
+    } else if (found.size() == 1 && found.get(0).value() != null
+        && found.get(0).schema().isFinal(found.get(0).value())) {
       return found;
     } else if (stored != last) {
       lastRead = (DictValue) reader.read(stored.state(), schema.state());
       last = stored;
     }
-    Schema.Property missing = path.missingIn(lastRead, schema.state());
-    if (missing != null && (schema.isStrict() || !missing.isRequired())) { // else the class reads null, too
-      throw needsMigration(path, "some states lack it, and no fixed default applies to them");
+    List<StatePart> read = path.allIn(lastRead, schema.state());
+    for (StatePart part : read) {
+      if (part.missing() != null && (schema.isStrict() || !part.missing().isRequired())) { // else the class reads null
+        throw needsMigration(path, "some states lack it, and no fixed default applies to them");
+      }
     }
-    return path.in(lastRead);
+    return read;
+  }
+
+  boolean isStrict() {
+    return schema != null && schema.isStrict();
+  }
+
+  void warn(String why, String ifStrict) {
+    if (schema != null) {
+      warnings.add("A search may have found the wrong actors, because " + why + ". A strict class " + ifStrict + ".");
+    }
   }
 
   private BadArguments needsMigration(StatePath path, String why) {

@@ -1,71 +1,58 @@
 package io.holdfast.actor.state;
 
+import io.holdfast.actor.state.ComparedValue.Outcome;
+import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.model.JavaValues;
+import io.holdfast.model.Names;
+import io.holdfast.model.ScalarKind;
 import io.holdfast.model.Schema;
-import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.FloatValue;
-import io.holdfast.value.Ordering;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Compares a part of a state with a value. The stored part decides how: a word such as {@code 12} or {@code 2026-12-01}
- * is a number or a time for one, and text for another. So a search needs no class. Serves one page, on one thread.
+ * Compares a part of a state with a value, as the type that the class declares for it. If there is no class, or the
+ * part is not what it declares, the stored part decides: a word such as {@code 12} is a number for one, and text for
+ * another. Serves one page, on one thread.
  */
 @ApiStatus.Internal
 public final class StateCondition {
   public static final int MOST = 16;
   private static final int LARGEST = 4_096;
-  private static final int MOST_NAMED = 50;
   private static final List<String> OPERATORS = List.of("=", "==", "!=", "<", "<=", ">", ">=");
   private static final Pattern WRITTEN = Pattern.compile("([^=!<>]+)(==|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
-  private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]*");
+  /** Where a further condition or change may begin inside a value. */
+  private static final Pattern FURTHER = Pattern.compile("[\\s,;&|]([\\p{L}_][\\p{L}\\d_]*+)[\\w.?]*+\\s*+(!=|[=<>])");
+  /** Quotes, patterns and nulls of other languages. */
+  private static final Pattern FOREIGN_SYNTAX =
+      Pattern.compile("(?s)['‘“„].*['’”“]|%.+|.*\\p{L}%|\\*.*|.*\\*|None|NULL");
   private static final String ADVICE = ". If only some states have it, write ? behind its name";
 
   private final StatePath path;
   private final boolean mayBeUnknown;
   private final String operator;
   private final ClassView view;
-  private final Schema ofPart;
+  private final Schema ofPart; // of an element, if the value is compared with each
   private final boolean isAsStored; // it asks for what the class does not have, or says so
-  private final Value value;
-  private final boolean isWord; // it has no quotes, so it may also mean what it spells
-  // What the value can be compared with; each may be null.
-  private final Value text;
-  private final Value lowerCase;
-  private final BigDecimal number;
-  private final Instant time;
-  private final Duration duration;
+  private final ComparedValue value;
   // What the states of this page have had.
   private boolean wasFound;
   private boolean beginningWasFound;
   private boolean wasCompared;
+  private boolean misfitWasCompared; // a part that is not what the class declares
   private boolean wasEqual;
   private Value other; // could not be compared
 
@@ -74,28 +61,22 @@ public final class StateCondition {
     path = StatePath.of(mayBeUnknown ? Value.of(((StringValue) where).value().replaceFirst("\\?$", "")) : where);
     this.operator = operator;
     this.view = view;
-    String word = isWritten ? ((StringValue) given).value() : null;
-    Value exact = !isWritten ? given : word.equals("null") ? Value.none() : StateWords.json(word);
     Schema declared = view.schema == null ? null : path.findIn(view.schema.state());
-    ofPart = declared == null ? Schema.ANY : declared;
     isAsStored = mayBeUnknown || declared == null;
-    Value constant = (exact == null ? given : exact) instanceof StringValue name
-        ? StateWords.constant(name.value(), ofPart) : null;
-    value = constant != null ? constant : exact != null ? exact : given;
-    if (Weight.of(value, LARGEST + 1) > LARGEST || !isFlat(value, StatePath.DEEPEST)) {
+    Schema whole = declared == null ? Schema.ANY : declared;
+    Schema element = whole;
+    for (int i = 0; i < StatePath.DEEPEST && element.items() != null; i++) {
+      element = element.items();
+    }
+    boolean isList = isWritten && ((StringValue) given).value().startsWith("[");
+    value = new ComparedValue(given, isWritten, isList ? whole : element, path.toString(), isByOrder(),
+        view.isStrict());
+    if (Weight.of(value.value, LARGEST + 1) > LARGEST || !isFlat(value.value, StatePath.DEEPEST)) {
       throw tooLarge();
     }
-    isWord = constant == null && exact == null;
-    Object plain = plain(value);
-    String spelled = plain instanceof String own ? own : "";
-    OffsetDateTime spelledTime = StateWords.time(spelled);
-    text = plain instanceof String ? Value.of(spelled) : null;
-    // Java stores the constants of enums in lower case, and without a schema nobody knows which texts are such.
-    lowerCase = isWord && ofPart.type().isEmpty() && ofPart.constants().isEmpty() && CONSTANT.matcher(spelled).matches()
-        ? Value.of(spelled.toLowerCase(Locale.ROOT)) : null;
-    number = plain instanceof BigDecimal own ? own : StateWords.number(spelled);
-    time = plain instanceof Instant own ? own : spelledTime == null ? null : spelledTime.toInstant();
-    duration = plain instanceof Duration own ? own : StateWords.duration(spelled);
+    ofPart = !value.isCollection() ? element
+        : whole.items() != null && value.misfit(whole) != null && value.misfit(whole.items()) == null ? whole.items()
+        : whole;
   }
 
   /**
@@ -139,113 +120,79 @@ public final class StateCondition {
     return parts == null || levels > 0 && parts.stream().allMatch(part -> isFlat(part, levels - 1));
   }
 
-  /** A BigDecimal, an Instant, a Duration or a String for what has an order; else anything. */
-  private static Object plain(Value value) {
-    Object object = value instanceof DictValue || value instanceof SetValue || StatePath.items(value) != null ? null
-        : JavaValues.toJava(value);
-    if (object instanceof Long whole) {
-      return BigDecimal.valueOf(whole);
-    } else if (object instanceof BigInteger whole) {
-      return new BigDecimal(whole);
-    } else if (object instanceof Double real && Double.isFinite(real)) {
-      return BigDecimal.valueOf(real); // as it is written: 0.1, not the binary fraction next to it
-    } else if (object instanceof OffsetDateTime aware) {
-      return aware.toInstant();
-    } else if (object instanceof LocalDateTime naive) {
-      return naive.toInstant(ZoneOffset.UTC);
-    } else if (object instanceof LocalDate date) {
-      return date.atStartOfDay().toInstant(ZoneOffset.UTC);
-    }
-    return object instanceof UUID || object instanceof LocalTime ? object.toString() : object;
+  /** Returns the name of a component that is followed by an operator inside this word, or null. */
+  static String furtherIn(String word, Predicate<Value> isComponent) {
+    return FURTHER.matcher(word).results().map(found -> found.group(1))
+        .filter(name -> isComponent.test(Value.of(name)) || isComponent.test(Value.of(Names.snakeCase(name))))
+        .findFirst().orElse(null);
   }
 
   // ---------------------------------------------------------------- states
 
-  /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#part}. */
+  /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#parts}. */
   public boolean holdsFor(StateSet state) {
-    Value found = isAsStored ? path.in(state.state()) : view.part(path, ofPart, state);
-    wasFound |= found != null;
-    beginningWasFound = beginningWasFound || found != null || path.beginsIn(state.state());
-    Value part = found == null ? Value.none() : found;
-    Integer order = order(part);
-    wasCompared = wasCompared || order != null && !isTextByMistake(part) || order == null && isOfKindOf(part);
-    wasEqual |= order != null && order == 0;
-    other = wasCompared || part == Value.none() ? other : part;
+    boolean holds = false;
+    for (StatePart part : !isAsStored ? view.parts(path, state)
+        : path.allIn(state.state(), view.schema == null ? Schema.ANY : view.schema.state())) {
+      wasFound |= part.value() != null;
+      holds |= holdsFor(part);
+    }
+    beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
+    return holds;
+  }
+
+  private boolean holdsFor(StatePart part) {
+    if (part.value() == null || part.value() == Value.none() || value.value == Value.none()) {
+      return holds(new Outcome((part.value() == null ? Value.none() : part.value()) == value.value, null));
+    } else if (StatePath.elements(part.value()) == null || part.schema().isRecord()
+        || value.isCollection() && (part.schema().items() != ofPart || ofPart == part.schema())) {
+      return holds(compare(part));
+    }
+    boolean holds = false;
+    for (StatePart element : StatePath.elementsOf(part)) {
+      holds |= holdsFor(element);
+    }
+    return holds;
+  }
+
+  private boolean holds(Outcome outcome) {
+    Integer order = outcome == null ? null : outcome.order();
     return switch (operator) {
       case "<" -> order != null && order < 0;
       case "<=" -> order != null && order <= 0;
       case ">" -> order != null && order > 0;
       case ">=" -> order != null && order >= 0;
-      default -> operator.equals("!=") != (order != null ? order == 0 : isEqual(part));
+      default -> operator.equals("!=") != (outcome != null && outcome.isEqual());
     };
   }
 
-  /** A number or a time that Python has stored as text, and a word that is neither. */
-  private boolean isTextByMistake(Value part) {
-    return isWord && isByOrder() && number == null && time == null && part instanceof StringValue stored
-        && (StateWords.number(stored.value()) != null || StateWords.time(stored.value()) != null);
-  }
-
-  /** Whether it could equal a part with which it has no order. */
-  private boolean isOfKindOf(Value part) {
-    Object stored = isByOrder() ? null : plain(part);
-    if (duration != null && stored instanceof BigDecimal) { // Python stores microseconds, and others what they like
-      return false;
+  /** Returns null if the two cannot be compared. */
+  private Outcome compare(StatePart part) {
+    ScalarKind kind = ScalarKind.of(part.schema());
+    Outcome declared = value.asDeclared(part.value(), part.schema());
+    boolean isLoose = kind == ScalarKind.TEXT && !view.isStrict();
+    Outcome outcome = declared != null && !isLoose ? declared : value.asStored(part.value(), kind == null);
+    if (declared != null && isLoose && holds(declared) != holds(outcome)) {
+      view.warn("it has compared text as a number or a time. Declare the type, or put the value in double quotes",
+          "compares text as text");
     }
-    return !isByOrder() && part != Value.none() && (!isWord || text == null || !(stored instanceof BigDecimal
-        || stored instanceof Instant || stored instanceof Duration || stored instanceof Boolean && !isFlag()));
-  }
-
-  private boolean isFlag() {
-    return value.equals(Value.of("true")) || value.equals(Value.of("false"));
+    boolean isCompared = outcome != null && (outcome.order() != null || !isByOrder())
+        && (outcome == declared || !value.isTextByMistake(part.value()));
+    misfitWasCompared |= isCompared && declared == null && outcome.order() != null
+        && (kind == null || kind.read(part.value(), part.schema()) == null) && isByOrder();
+    wasCompared |= isCompared;
+    wasEqual |= outcome != null && outcome.isEqual();
+    other = isCompared ? other : part.value();
+    return outcome;
   }
 
   private boolean isByOrder() {
     return "<>".indexOf(operator.charAt(0)) >= 0;
   }
 
-  /** Null if the two have no order. */
-  private Integer order(Value part) {
-    if (part instanceof StringValue stored) {
-      return orderOfText(stored);
-    } else if (part instanceof FloatValue real && Double.isInfinite(real.value()) && number != null) {
-      return real.value() > 0 ? 1 : -1;
-    } else if (part instanceof FloatValue real && number != null && ofPart.format().equals("float")
-        && real.value() == number.floatValue()) { // 0.1f is stored as 0.10000000149011612
-      return 0;
-    }
-    Object stored = plain(part);
-    if (stored instanceof BigDecimal own && number != null) {
-      return own.compareTo(number);
-    } else if (stored instanceof Instant own && time != null) {
-      return own.compareTo(time);
-    } else if (stored instanceof Duration own && duration != null) {
-      return own.compareTo(duration);
-    }
-    return stored instanceof String own && text != null ? Ordering.NATURAL.compare(Value.of(own), text) : null;
-  }
-
-  /** Python stores decimals and times as text. */
-  private Integer orderOfText(StringValue stored) {
-    BigDecimal storedNumber = number != null && (isWord || text == null) ? StateWords.number(stored.value()) : null;
-    OffsetDateTime storedTime = time == null ? null : StateWords.time(stored.value());
-    if (storedNumber != null) {
-      return storedNumber.compareTo(number);
-    } else if (storedTime != null) {
-      return storedTime.toInstant().compareTo(time);
-    } else if (text == null) {
-      return null;
-    }
-    return stored.equals(lowerCase) ? 0 : Ordering.NATURAL.compare(stored, text);
-  }
-
-  private boolean isEqual(Value part) {
-    return isWord && part instanceof BoolValue flag ? value.equals(Value.of(String.valueOf(flag.value())))
-        : part.equals(value);
-  }
-
   /**
-   * Refuses a condition that would find nothing because of a slip, as far as the class and the states so far tell.
+   * Refuses a condition that would find nothing or everything because of a slip, as far as the class and the states so
+   * far tell.
    *
    * @param components of those states; empty if there were none
    */
@@ -255,15 +202,37 @@ public final class StateCondition {
     } else if (!beginningWasFound && !mayBeUnknown && !components.isEmpty()) {
       throw path.unknown(components, ADVICE);
     }
-    Set<String> constants = mayBeUnknown || !isWord || text == null ? Set.of() : ofPart.constants().keySet();
-    if (!constants.isEmpty() && !wasEqual) { // states of an earlier version may have others
-      throw new BadArguments("'" + path + "' is an enum that has no " + HoldfastException.shortened(value.toString())
-          + "; it has " + constants.stream().limit(MOST_NAMED).map(name -> Value.of(name).toString())
-              .collect(Collectors.joining(", ")) + ADVICE);
+    if (value.word != null && !wasEqual) {
+      requireOneValue(components);
+    }
+    // States of an earlier version may have other types and constants.
+    String misfit = mayBeUnknown || wasEqual || misfitWasCompared ? null : value.misfit(ofPart);
+    if (misfit != null) {
+      throw new BadArguments(misfit + ". To compare what is stored whatever its type, write ? behind the name");
+    } else if (isByOrder() && value.value == Value.none()) {
+      throw new BadArguments("null is neither less nor greater than anything; write " + path + "=null or " + path
+          + "!=null");
     } else if (!wasCompared && other != null && (isByOrder() || !mayBeUnknown)) {
       throw new BadArguments("'" + path + "' has a value of the type " + other.typeName() + ", which cannot be "
-          + "compared with " + HoldfastException.shortened(value.toString()) + "; write a number as 12.5, a time as "
+          + "compared with " + value + (isByOrder() ? " by " + operator : "") + "; write a number as 12.5, a time as "
           + "2026-12-01T10:00Z, a duration as PT10M, and text in double quotes");
+    }
+  }
+
+  private void requireOneValue(Set<Value> components) {
+    String further = furtherIn(value.word, name -> components.contains(name)
+        || view.schema != null && view.schema.state().property(name) != null);
+    if (further != null) {
+      throw new BadArguments("the value " + value + " of '" + path + "' has a further condition on '" + further
+          + "'. Give each condition by itself, as in --where A --where B. All must hold, so search twice for an 'or'. "
+          + "If it is text, put it in double quotes");
+    } else if (ScalarKind.of(ofPart) == ScalarKind.TEXT && FOREIGN_SYNTAX.matcher(value.word).matches()) {
+      String cure = "Text has double quotes or none, null is in lower case, and there are no patterns";
+      if (view.isStrict()) {
+        throw new BadArguments("'" + path + "' would be compared with exactly the text " + value + ". " + cure
+            + ". If you mean this text, put it in double quotes");
+      }
+      view.warn("it has taken single quotes, a pattern or None as part of a text. " + cure, "refuses such a search");
     }
   }
 }

@@ -21,13 +21,16 @@ import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClassSchema;
+import io.holdfast.model.ScalarKind;
 import io.holdfast.model.Schema;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.Strictness;
+import io.holdfast.model.TypedInput;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ExactJson;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -55,6 +58,7 @@ public final class StateMending {
   private final ActorCode code; // null if no class is deployed
   private final long number; // of the present state
   private final ClassSchema schema; // null unless a class checks states
+  private final TypedInput input;
   private final Map<StatePath, Value> added = new LinkedHashMap<>(); // to a value of an earlier version
 
   StateMending(ActorSite home, Call call, ActorCode code, long number) {
@@ -64,6 +68,7 @@ public final class StateMending {
     this.call = call;
     data = home.data();
     schema = home.actorClass() == null ? null : home.actorClass().schema().orElse(null);
+    input = TypedInput.ofPerson(new ExactJson(), schema);
   }
 
   /** Gives no facts if the actor stays as it is. Completes on any thread. */
@@ -154,8 +159,8 @@ public final class StateMending {
   private Future<StoredValues> checked(String what, StoredValues mended) {
     return schema == null ? Future.succeededFuture(mended)
         : StateEdit.onLoop(home, code.convert(mended, 0, call.deadlineMs())).recover(why -> Future.failedFuture(
-            why instanceof Failed ? new BadArguments(refused(home, "the mended " + what + " does not fit its class. "
-                + why.getMessage().replace("the kept state", "a state"))) : why));
+            why instanceof Failed ? input.explained(new BadArguments(refused(home, "the mended " + what + " does not "
+                + "fit its class. " + why.getMessage().replace("the kept state", "a state")))) : why));
   }
 
   private void requireCurrent(long seen, List<Value> changes) {
@@ -213,9 +218,8 @@ public final class StateMending {
       }
       StatePath path = StatePath.of(parts.get(0));
       Value value = parts.size() == 2 ? parts.get(1) : written == null ? null
-          : StateWords.value(written.substring(written.indexOf('=') + 1).strip(),
-              isDescribed ? path.schemaIn(components) : StateWords.schemaOf(path.in(state)));
-      if (value != null && path.in(state) == null) {
+          : typed(written.substring(written.indexOf('=') + 1).strip(), path, state, described);
+      if (value != null && path.in(state, components).value() == null) {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
           state = (DictValue) new SchemaReader(SchemaReader.ReadFor.SEARCH, Strictness.ALWAYS,
@@ -227,6 +231,24 @@ public final class StateMending {
       state = path.with(state, value, components);
     }
     return state;
+  }
+
+  /** Reads the word of a change. If no class describes the state, text stays text. */
+  private Value typed(String word, StatePath path, DictValue state, Schema described) {
+    StatePath.StatePart part = path.in(state, described == null ? Schema.ANY : described);
+    String further = described == null || TypedInput.isJson(word, Schema.ANY) ? null
+        : StateCondition.furtherIn(word, name -> described.property(name) != null);
+    if (further != null && schema.isStrict()) {
+      throw new BadArguments(refused(home, "the value of '" + path + "' has a further change of '" + further + "'. "
+          + "Give each change by itself, as in --set A --set B. If it is text, put it in double quotes"));
+    } else if (further != null) {
+      home.actorClass().warnings().add("An edit has taken what looks like a further change as part of a text. Give "
+          + "each change by itself, or put the text in double quotes. A strict class refuses such an edit.");
+    }
+    boolean staysText = described == null && part.value() instanceof StringValue
+        && !TypedInput.isJson(word, Schema.ANY);
+    return input.word(word, staysText ? ScalarKind.schemaOf(part.value()) : part.schema(), part.value(),
+        path.toString(), input::untyped);
   }
 
   public static StateSet requireStorable(ActorSite home, StateSet state) {

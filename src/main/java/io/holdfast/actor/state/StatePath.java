@@ -4,32 +4,49 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
+import io.holdfast.model.ScalarKind;
 import io.holdfast.model.Schema;
+import io.holdfast.model.TypedInput;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. Immutable. */
+/** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. For one thread. */
 final class StatePath {
   /** The most parts of a path. */
   static final int DEEPEST = 8;
   private static final int LONGEST = 1_000;
   private static final int MOST_NAMED = 50;
 
+  /**
+   * What a path leads to in one state.
+   *
+   * @param value null if the state does not have it
+   * @param missing the field on the way that its class always writes and that this state lacks, or null
+   */
+  record StatePart(Value value, Schema schema, Schema.Property missing) {
+  }
+
   /** For each step the keys that it may mean: as written, in snake case, and as a number. */
   private final List<List<Value>> steps;
   private final String text;
+  private final List<Map<Schema, List<Value>>> keys = new ArrayList<>(); // of each step, as a schema spells them
+  private final List<Map<Schema, Schema>> tags = new ArrayList<>();
 
   private StatePath(List<String> names) {
     text = String.join(".", names);
@@ -40,6 +57,8 @@ final class StatePath {
     steps = names.stream().map(name -> name.matches("-?\\d{1,18}")
         ? List.of(Value.of(name), Value.of(Long.parseLong(name)))
         : List.of(Value.of(name), Value.of(Names.snakeCase(name)))).toList();
+    steps.forEach(step -> keys.add(new IdentityHashMap<>()));
+    steps.forEach(step -> tags.add(new IdentityHashMap<>()));
   }
 
   /** @param given text with dots, or a list of the parts for keys that have dots */
@@ -60,31 +79,113 @@ final class StatePath {
     return value instanceof ListValue list ? list.items() : value instanceof TupleValue tuple ? tuple.items() : null;
   }
 
+  /** The same, but also for a set. */
+  static List<Value> elements(Value value) {
+    return value instanceof SetValue set ? List.copyOf(set.members()) : items(value);
+  }
+
   private static String plain(Value name) {
     return name instanceof StringValue text ? text.value() : name.toString();
   }
 
-  /** Null if the state does not have it. */
-  Value in(DictValue state) {
-    Value part = state;
-    for (int i = 0; i < steps.size() && part != null; i++) {
-      part = child(part, steps.get(i));
+  /** Returns the one part that an edit would replace. */
+  StatePart in(DictValue state, Schema schema) {
+    StatePart part = new StatePart(state, schema, null);
+    for (int i = 0; i < steps.size(); i++) {
+      part = child(part, i);
     }
     return part;
   }
 
-  /** Whether the state has the component with which the path begins. */
-  boolean beginsIn(DictValue state) {
-    return child(state, steps.get(0)) != null;
+  /** Null if the state does not have it. */
+  Value in(DictValue state) {
+    return in(state, Schema.ANY).value;
   }
 
-  private static Value child(Value parent, List<Value> step) {
-    if (parent instanceof DictValue dict) {
-      Value found = dict.entries().get(step.get(0));
-      return found != null ? found : dict.entries().get(step.get(1));
+  /** Returns the parts that a condition compares. A name leads into each element of a list. */
+  List<StatePart> allIn(DictValue state, Schema schema) {
+    List<StatePart> found = new ArrayList<>(1);
+    collect(new StatePart(state, schema, null), 0, found);
+    return found;
+  }
+
+  private void collect(StatePart part, int depth, List<StatePart> found) {
+    if (depth == steps.size()) {
+      found.add(part);
+    } else if (elements(part.value) != null && !isIndex(depth) && !part.schema.isRecord()) {
+      elementsOf(part).forEach(element -> collect(element, depth, found));
+    } else {
+      StatePart child = child(part, depth);
+      Schema.Property its = child.value != null || !(part.value instanceof DictValue) ? null
+          : property(part.schema.memberFor(part.value), depth);
+      collect(its == null ? child : new StatePart(its.omitted(), child.schema, child.missing), depth + 1, found);
     }
-    int index = index(parent, step);
-    return index < 0 ? null : items(parent).get(index);
+  }
+
+  /** Takes a part that is a list, a tuple or a set. */
+  static List<StatePart> elementsOf(StatePart part) {
+    Schema schema = part.schema.memberFor(part.value);
+    List<StatePart> all = new ArrayList<>();
+    for (Value element : elements(part.value)) {
+      all.add(new StatePart(element, Objects.requireNonNullElse(schema.part(Value.of(all.size())), Schema.ANY), null));
+    }
+    return all;
+  }
+
+  private boolean isIndex(int depth) {
+    return steps.get(depth).get(1) instanceof IntValue;
+  }
+
+  /** Whether the state has the component with which the path begins. */
+  boolean beginsIn(DictValue state) {
+    return child(new StatePart(state, Schema.ANY, null), 0).value != null;
+  }
+
+  private StatePart child(StatePart parent, int depth) {
+    Schema schema = parent.value == null ? parent.schema : parent.schema.memberFor(parent.value);
+    Schema tags = tagsOf(parent.schema, depth);
+    Schema its = tags != null ? tags : Objects.requireNonNullElse(inner(schema, depth), Schema.ANY);
+    Schema.Property property = property(schema, depth);
+    if (parent.value instanceof DictValue dict) {
+      Value key = keyIn(dict, schema, depth);
+      return new StatePart(key == null ? null : dict.entries().get(key), its,
+          key == null && property != null && !property.mayBeOmitted() ? property : null);
+    }
+    List<Value> items = items(parent.value);
+    // In a set, a record is the tuple of its components.
+    int index = property != null && items != null && items.size() == schema.properties().size()
+        ? List.copyOf(schema.properties().values()).indexOf(property) : index(parent.value, steps.get(depth));
+    return new StatePart(index < 0 ? null : items.get(index), its, parent.missing);
+  }
+
+  /** Returns null if the dict has none of the keys that the step may mean. */
+  private Value keyIn(DictValue dict, Schema schema, int depth) {
+    for (Value key : keys.get(depth).computeIfAbsent(schema, first -> keysFor(schema, depth))) {
+      if (dict.entries().containsKey(key)) {
+        return key;
+      }
+    }
+    return null;
+  }
+
+  /** The first one is for a new key. */
+  private List<Value> keysFor(Schema schema, int depth) {
+    List<Value> all = new ArrayList<>();
+    Schema.Property property = property(schema, depth);
+    if (property != null) {
+      all.add(property.name());
+      all.addAll(property.otherNames());
+    } else if (schema.keys() != null) {
+      TypedInput input = TypedInput.ofPerson(new ExactJson(), null);
+      all.add(input.value(steps.get(depth).get(0), schema.keys(), null, text));
+    }
+    all.addAll(steps.get(depth));
+    return all;
+  }
+
+  private Schema.Property property(Schema schema, int depth) {
+    Schema.Property found = schema.property(steps.get(depth).get(0));
+    return found != null ? found : schema.property(steps.get(depth).get(1));
   }
 
   private static int index(Value parent, List<Value> step) {
@@ -104,21 +205,25 @@ final class StatePath {
     return (DictValue) with(state, 0, value, schema);
   }
 
-  private Value with(Value parent, int depth, Value value, Schema schema) {
+  private Value with(Value parent, int depth, Value value, Schema declared) {
     List<Value> step = steps.get(depth);
-    Value child = child(parent, step);
+    StatePart child = child(new StatePart(parent, declared, null), depth);
     boolean isLast = depth == steps.size() - 1;
-    if (child == null && !(isLast && value != null && parent instanceof DictValue)) {
+    if (child.value == null && !(isLast && value != null && parent instanceof DictValue)
+        || !(parent instanceof DictValue) && index(parent, step) < 0) {
       throw new BadArguments("the state has no '" + this + "'" + (parent instanceof DictValue dict
-          ? "; there it has " + named(dict.entries().keySet()) : "; set the whole of what it is in"));
+          ? "; there it has " + named(dict.entries().keySet())
+          : (items(parent) == null || isIndex(depth) ? "; " : "; name an element by its position, as in lines.0.sku, "
+              + "or ") + "set the whole of what it is in"));
     }
-    Value next = isLast ? value : with(child, depth + 1, value, inner(schema, step));
+    Value next = isLast ? value : with(child.value, depth + 1, value, child.schema);
     if (parent instanceof DictValue dict) {
       Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
-      Map<Value, ?> known = child == null && schema != null && schema.isRecord() ? schema.properties() : entries;
-      boolean hasNumbers = step.get(1) instanceof IntValue && !entries.isEmpty()
+      Schema schema = declared.memberFor(parent);
+      boolean hasNumbers = isIndex(depth) && !entries.isEmpty()
           && entries.keySet().stream().allMatch(IntValue.class::isInstance);
-      Value key = step.get(!known.containsKey(step.get(0)) && known.containsKey(step.get(1)) || hasNumbers ? 1 : 0);
+      Value key = child.value != null ? keyIn(dict, schema, depth)
+          : hasNumbers ? step.get(1) : keysFor(schema, depth).get(0);
       entries.compute(key, (same, before) -> next);
       return new DictValue(entries);
     }
@@ -136,48 +241,62 @@ final class StatePath {
   /** What the schema of the state says about this part; null if it rules the path out. */
   Schema findIn(Schema schema) {
     Schema part = schema;
-    for (List<Value> step : steps) {
-      part = inner(part, step);
+    for (int i = 0; i < steps.size() && part != null; i++) {
+      part = inner(holder(part, i), i);
     }
     return part;
   }
 
-  /** The same, but never null. */
-  Schema schemaIn(Schema schema) {
-    return Objects.requireNonNullElse(findIn(schema), Schema.ANY);
-  }
-
-  /** Null if the schema is null, or rules the step out. */
-  private static Schema inner(Schema schema, List<Value> step) {
-    Schema found = schema == null ? null : schema.part(step.get(0));
-    return found != null || schema == null ? found : schema.part(step.get(1));
-  }
-
-  /** Returns the field on the path that its class always writes and that this state lacks, or null. */
-  Schema.Property missingIn(DictValue state, Schema schema) {
-    Value part = state;
-    Schema its = schema;
-    for (int i = 0; i < steps.size() && part != null && its != null; i++) {
-      its = its.memberFor(part);
-      Value next = child(part, steps.get(i));
-      if (next == null && part instanceof DictValue dict) {
-        return steps.get(i).stream().map(its.properties()::get)
-            .filter(own -> own != null && !own.mayBeOmitted() && !own.isIn(dict.entries())).findFirst().orElse(null);
-      }
-      part = next;
-      its = inner(its, steps.get(i));
+  /** Returns the schema of the elements if the step leads through a list, and else the same one. */
+  private Schema holder(Schema schema, int depth) {
+    Schema part = schema;
+    for (int i = 0; i < DEEPEST && part.items() != null && !isIndex(depth); i++) {
+      part = part.items();
     }
-    return null;
+    return part;
+  }
+
+  /** Null unless the step names the tag of a union. It is kept, because a condition reads its value once for each. */
+  private Schema tagsOf(Schema union, int depth) {
+    return union.members().isEmpty() ? null
+        : tags.get(depth).computeIfAbsent(union, first -> union.tags(steps.get(depth).get(0)));
+  }
+
+  /** Null if the schema rules the step out. */
+  private Schema inner(Schema schema, int depth) {
+    Schema.Property property = property(schema, depth);
+    if (property != null) {
+      return property.schema();
+    } else if (tagsOf(schema, depth) != null) {
+      return tagsOf(schema, depth);
+    } else if (!schema.members().isEmpty() && schema.members().stream().allMatch(Schema::isRecord)) {
+      List<Schema> having = schema.members().stream().map(each -> inner(each, depth)).filter(Objects::nonNull).toList();
+      return having.isEmpty() ? null : having.size() == 1 ? having.get(0) : Schema.ANY;
+    } else if (ScalarKind.of(schema) != null) {
+      return null;
+    }
+    Schema found = schema.part(steps.get(depth).get(isIndex(depth) && !schema.isRecord() ? 1 : 0));
+    return found != null ? found : schema.part(steps.get(depth).get(1));
   }
 
   /** Throws {@link BadArguments} if the schema rules the path out, and says which components there are. */
   void requireIn(Schema schema, String advice) {
     Schema part = schema;
-    for (List<Value> step : steps) {
-      if (inner(part, step) == null) {
-        throw unknown(part.properties().keySet(), advice);
+    for (int i = 0; i < steps.size(); i++) {
+      Schema holder = holder(part, i);
+      part = inner(holder, i);
+      if (part == null) {
+        throw unknown(Stream.concat(Stream.of(holder), holder.members().stream())
+            .flatMap(each -> each.properties().keySet().stream()).distinct().toList(), advice);
       }
-      part = inner(part, step);
+      TypedInput input = TypedInput.ofPerson(new ExactJson(), null);
+      if (holder.keys() != null) {
+        input.value(steps.get(i).get(0), holder.keys(), null, "");
+      }
+      if (input.doubt().isPresent()) {
+        throw new BadArguments("the state has no '" + this + "': " + input.doubt().get().replaceFirst("the value",
+            "a key of that map") + advice);
+      }
     }
   }
 

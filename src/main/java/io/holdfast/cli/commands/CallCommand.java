@@ -3,13 +3,20 @@ package io.holdfast.cli.commands;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.ClassSchema.CallSchema;
+import io.holdfast.model.Schema;
+import io.holdfast.model.TypedInput;
 import io.holdfast.server.settings.ArgumentText;
 import io.holdfast.server.settings.Declaration;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
+import io.holdfast.value.ExactJson;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -29,7 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "call", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Call an operation of a shared object and print the result.",
-      "An ARG is JSON if it parses, else text. Give all arguments by position, or all by name: name=ARG.",
+      "An ARG of an actor is read as the type of its parameter: 19.90, false, 2026-12-15, 30s. Any other ARG is JSON "
+          + "if it parses, else text. Give all arguments by position, or all by name: name=ARG.",
       "NAME '' is the host itself.",
       "Text is printed as it is, null as nothing and any other result as JSON. --json prints everything as JSON."
     },
@@ -86,13 +94,17 @@ public final class CallCommand implements CliCommand {
       throw UsageException.of("--timeout", timeout, "use a number of seconds from 0 to "
           + (long) LONGEST_TIMEOUT_SECONDS);
     }
-    Arguments arguments = ArgumentText.arguments(texts, noOptions);
+    boolean mayBeActor = ActorNames.type(name) != null && !texts.isEmpty();
+    Arguments given = mayBeActor ? ArgumentText.arguments(texts, noOptions, Value::of)
+        : ArgumentText.arguments(texts, noOptions);
     Optional<Declaration> declared = create == null ? Optional.empty()
         : Optional.of(Declaration.ofObject(name, create, "--create"));
     if (operation.equals("describe")) {
       client.diagnosing();
     }
-    return client.converse(terminal, objects -> made(objects, declared).compose(made -> call(objects, arguments))
+    return client.converse(terminal, objects -> made(objects, declared)
+        .compose(made -> !mayBeActor ? call(objects, given) : ActorTypes.schemaOf(objects, name, 0)
+            .compose(schema -> callAsTyped(terminal, objects, given, schema)))
         .map(result -> print(terminal, result)).recover(failure -> Future.failedFuture(withAdvice(failure))));
   }
 
@@ -101,9 +113,29 @@ public final class CallCommand implements CliCommand {
         : objects.host().create(declared.get().kind(), Optional.of(declared.get().name()), declared.get().options());
   }
 
+  /** Takes the arguments as the words that were typed. The schema is null if the host has none. */
+  private Future<Value> callAsTyped(Terminal terminal, SharedObjects objects, Arguments words, ClassSchema schema) {
+    ExactJson json = new ExactJson();
+    TypedInput input = TypedInput.ofPerson(json, schema);
+    CallSchema declared = schema == null ? null : schema.call(operation);
+    return call(objects, TypedInput.arguments(words, declared == null ? Schema.ANY : declared.parameters(),
+        (word, its, parameter) -> input.word(((StringValue) word).value(), its, null, parameter,
+            text -> ArgumentText.value(text, "ARG", json)))).andThen(outcome -> {
+              if (!(outcome.cause() instanceof BadArguments)) {
+                input.doubt().ifPresent(why -> terminal.say("warning: " + Terminal.oneLine(why) + ". It was passed on "
+                    + "as it is; a strict class would refuse it"));
+              }
+            }).recover(failure -> Future.failedFuture(input.explained(failure)));
+  }
+
+  /** Null for none. */
+  private Duration timeout() {
+    return timeout == null ? null : Duration.ofMillis((long) Math.ceil(timeout * 1000));
+  }
+
   private Future<Value> call(SharedObjects objects, Arguments arguments) {
     return timeout == null ? objects.call(name, operation, arguments)
-        : objects.call(name, operation, arguments, Duration.ofMillis((long) Math.ceil(timeout * 1000)));
+        : objects.call(name, operation, arguments, timeout());
   }
 
   private int print(Terminal terminal, Value result) {

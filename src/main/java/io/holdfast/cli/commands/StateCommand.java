@@ -10,10 +10,12 @@ import io.holdfast.client.PagedStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.model.TypedInput;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ExactJson;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -97,7 +100,7 @@ public final class StateCommand implements CliCommand {
   private boolean reverse;
 
   @Option(names = "--set", paramLabel = "PATH=VALUE",
-      description = "Change a part of the state. The value is a word, or JSON.")
+      description = "Change a part of the state. The value is read as the type of that part, or is JSON.")
   private List<String> set = new ArrayList<>();
 
   @Option(names = "--unset", paramLabel = "PATH", description = "Remove a part of the state.")
@@ -117,6 +120,8 @@ public final class StateCommand implements CliCommand {
   @Option(names = "--if-number", paramLabel = "N",
       description = "Mend only if the state still has this number (default: the one that this command reads).")
   private Long number;
+
+  private final ExactJson exact = new ExactJson();
 
   @Override
   public Future<Integer> run(Terminal terminal) {
@@ -145,21 +150,33 @@ public final class StateCommand implements CliCommand {
       throw UsageException.of("--limit", limit, "give 1 or more, with a search, --follow or --entries");
     }
     if (entries != null && mends) {
-      Optional<Value> value = Optional.ofNullable(replace).map(StateCommand::valueOfEntry);
-      return client.converse(terminal,
-          objects -> read(objects).compose(now -> mendEntry(terminal, objects, now, value)));
+      Optional<Value> value = Optional.ofNullable(replace).map(this::valueOfEntry);
+      return client.converse(terminal, objects -> read(objects).compose(now -> typed(objects, now, value,
+          typed -> mendEntry(terminal, objects, now, typed))));
     }
-    Optional<DictValue> whole = Optional.ofNullable(replace).map(StateCommand::whole);
+    Optional<Value> whole = Optional.ofNullable(replace).map(this::whole);
     return client.converse(terminal, objects -> searches ? print(terminal, search(objects))
         : read(objects).compose(now -> follow ? follow(terminal, objects)
             : entries != null ? entries(terminal, objects, now)
-            : mends ? openCalls(objects).compose(open -> mend(terminal, objects, now, whole, open))
+            : mends ? openCalls(objects).compose(open -> typed(objects, now, whole,
+                typed -> mend(terminal, objects, now, typed.map(DictValue.class::cast), open)))
             : Future.succeededFuture(show(terminal, now))));
   }
 
-  private static DictValue whole(String json) {
+  /** Mends with the value of --replace, as the class declares it. */
+  private Future<Integer> typed(SharedObjects objects, ActorState<DictValue> now, Optional<Value> given,
+      Function<Optional<Value>, Future<Integer>> mend) {
+    return given.isEmpty() ? mend.apply(given)
+        : ActorTypes.schemaOf(objects, actors, version == null ? now.version() : version).compose(schema -> {
+          TypedInput input = TypedInput.ofPerson(exact, schema);
+          return mend.apply(given.map(value -> input.stored(value, schema, entries, now.state())))
+              .recover(failure -> Future.failedFuture(input.explained(failure)));
+        });
+  }
+
+  private DictValue whole(String json) {
     try {
-      if (ValueJson.fromText(json) instanceof DictValue state) {
+      if (exact.read(json) instanceof DictValue state) {
         return state;
       }
     } catch (MalformedValue e) {
@@ -225,9 +242,9 @@ public final class StateCommand implements CliCommand {
     return Stream.concat(unset.stream().map(path -> Value.list(Value.of(path))), set.stream().map(Value::of)).toList();
   }
 
-  private static Value valueOfEntry(String json) {
+  private Value valueOfEntry(String json) {
     try {
-      return Optional.of(ValueJson.fromText(json)).filter(value -> !value.equals(Value.none()))
+      return Optional.of(exact.read(json)).filter(value -> !value.equals(Value.none()))
           .orElseThrow(() -> new UsageException("--replace: an entry cannot be null; remove it with --delete"));
     } catch (MalformedValue e) {
       throw new UsageException("--replace: " + e.getMessage() + "; give the value as JSON, so text in double quotes");

@@ -1,8 +1,7 @@
 package io.holdfast.server.settings;
 
 import io.holdfast.model.Arguments;
-import io.holdfast.value.BadJson;
-import io.holdfast.value.HandwrittenJson;
+import io.holdfast.value.ExactJson;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
@@ -37,20 +37,25 @@ public final class ArgumentText {
    * @throws UsageException if the text is meant to be JSON, but is not: it must not become text silently
    */
   public static Value value(String text, String source) {
+    return value(text, source, new ExactJson());
+  }
+
+  /** As above, and the digits of floats are remembered. */
+  public static Value value(String text, String source, ExactJson json) {
     try {
-      return ValueJson.fromText(text);
+      ValueJson.fromText(text);
     } catch (MalformedValue notStrict) {
       if (LABELLED.matcher(text).matches() || !BRACKETED.matcher(text).matches() && !DATA.matcher(text).lookingAt()) {
         return Value.of(text);
       }
     }
     try {
-      return ValueJson.fromText(HandwrittenJson.read(text).toString());
-    } catch (BadJson | MalformedValue e) {
+      return json.read(text);
+    } catch (MalformedValue e) {
       if (text.indexOf('"') < 0 && !DATA.matcher(text).lookingAt()) {
         return Value.of(text);
       }
-      throw UsageException.of(source, text, "it looks like JSON, but " + e.getMessage()
+      throw UsageException.of(source, text, "it looks like JSON, but " + e.getMessage().replace("no JSON: ", "")
           + ". To give it as text, write it as JSON text, in double quotes: '\"{n: 7}\"'");
     }
   }
@@ -62,19 +67,24 @@ public final class ArgumentText {
    * @throws UsageException if they are mixed or a name comes twice
    */
   public static Arguments arguments(List<String> texts, boolean noOptions) {
+    return arguments(texts, noOptions, text -> value(text, "ARG"));
+  }
+
+  /** As above, with another reader for each value. */
+  public static Arguments arguments(List<String> texts, boolean noOptions, Function<String, Value> reader) {
     List<Value> positional = new ArrayList<>();
     Map<String, Value> byName = new LinkedHashMap<>();
     for (String text : texts) {
       Matcher named = NAMED.matcher(text);
       if (named.matches()) {
-        if (byName.put(named.group(1), value(named.group(2), "ARG")) != null) {
+        if (byName.put(named.group(1), reader.apply(named.group(2))) != null) {
           throw UsageException.of("ARG", text, "give '" + named.group(1) + "' once");
         }
       } else if (!noOptions && text.startsWith("-") && !isNumber(text)) {
         throw UsageException.of("ARG", text, "write -- before the object's name if an argument begins with -; for "
             + "options see 'holdfast call --help'");
       } else {
-        positional.add(value(text, "ARG"));
+        positional.add(reader.apply(text));
       }
       if (!byName.isEmpty() && !positional.isEmpty()) {
         throw UsageException.of("ARG", text, "give all arguments by name or none; write text that contains = as "

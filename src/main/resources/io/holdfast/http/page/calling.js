@@ -26,7 +26,8 @@ export function Calling({ name, operations }) {
     event.preventDefault();
     const given = argumentsIn(text);
     setOutcome(given ? {} : { problem: 'Write the arguments as JSON: ["tea", 2], or by name {"count": 2}.' });
-    const run = () => exactly('POST', `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(chosen.name)}`,
+    const address = `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(chosen.name)}?convert=true`;
+    const run = () => exactly('POST', address,
       compact(given)).then(answer => setOutcome({ result: readable(parse(answer).get('result') ?? 'null') }), error => {
       throw error.status || chosen.reads ? error
         : new Error(`${error.message} The call may have run: look at the state before you repeat it.`);

@@ -80,7 +80,7 @@ function Editor({ name, now, onClose }) {
       setProblem(message);
     }
   };
-  const save = state => exactly('POST', 'api/host/mend_state', compact(new Map(Object.entries({
+  const save = state => exactly('POST', 'api/host/mend_state?convert=true', compact(new Map(Object.entries({
     actor: JSON.stringify(name), number: base.number, version: base.version, state,
   })))).then(onClose, error => {
     throw error.code !== 'StaleToken' ? error : new Error('The state has changed meanwhile, so nothing was saved. '

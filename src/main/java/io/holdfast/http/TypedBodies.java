@@ -1,0 +1,111 @@
+package io.holdfast.http;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.host.Host;
+import io.holdfast.model.ActorNames;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.ClassSchema.CallSchema;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypedInput;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ExactJson;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Reads the bodies of requests for actors by the schemas of their classes. Decimals always keep their digits. With
+ * {@code ?convert=true}, the body is read as what a person has typed. Thread-safe.
+ */
+final class TypedBodies {
+  static final Set<String> MENDS = Set.of("mend_state", "mend_entry");
+  private static final String CONVERT = "convert";
+
+  private final Host host;
+  private final Calls calls;
+
+  TypedBodies(Host host, Calls calls) {
+    this.host = host;
+    this.calls = calls;
+  }
+
+  private static boolean converts(RoutingContext request) {
+    String text = request.queryParams().get(CONVERT);
+    if (text != null && !text.equals("true") && !text.equals("false")) {
+      throw new BadArguments("'" + CONVERT + "' must be true or false, not '"
+          + HoldfastException.shortened(text) + "'");
+    }
+    return "true".equals(text);
+  }
+
+  private static TypedInput input(RoutingContext request, ExactJson json, ClassSchema schema) {
+    return converts(request) ? TypedInput.ofPerson(json, schema) : TypedInput.ofProgram(json);
+  }
+
+  /** Makes a call of an actor. Returns false, and does nothing, if a schema would change nothing. */
+  boolean call(RoutingContext request, String object, String operation) {
+    ClassSchema schema = host.schemaOf(object).orElse(null);
+    CallSchema declared = schema == null ? null : schema.operations().get(operation);
+    // A refusal shows the types, so it is only for users who may make the call.
+    SignedIn known = request.get(HttpEntrance.SIGNED_IN);
+    if (declared == null || !converts(request) && !declared.parameters().hasDecimals()) {
+      return false;
+    }
+    ExactJson json = new ExactJson();
+    TypedInput input = known.who().may(object, ActorNames.type(object), operation, reads(object, operation))
+        ? input(request, json, schema) : TypedInput.ofProgram(json);
+    answer(request, input, calls.call(request, object, operation,
+        TypedInput.arguments(Calls.arguments(Requests.body(request), json::noting), declared.parameters(),
+            (given, its, name) -> input.value(given, its, null, name))));
+    return true;
+  }
+
+  private boolean reads(String actor, String operation) {
+    return host.operationsOf(actor, ActorNames.type(actor)).map(model -> model.find(operation))
+        .filter(OperationModel::reads).isPresent();
+  }
+
+  /** Makes one of {@link #MENDS}. A whole state or entry is converted if the arguments have names. */
+  void mend(RoutingContext request, String operation) {
+    ExactJson json = new ExactJson();
+    Arguments given = Calls.arguments(Requests.body(request), json::noting);
+    Map<String, Value> named = new LinkedHashMap<>();
+    for (int i = given.positionalCount(); i < given.size(); i++) {
+      named.put(given.name(i), given.value(i));
+    }
+    String whole = operation.equals("mend_state") ? "state" : "value";
+    if (!(named.get("actor") instanceof StringValue actor) || !named.containsKey(whole)
+        || named.size() != given.size()) {
+      HttpAnswers.answer(request, calls.call(request, "", operation, given));
+      return;
+    }
+    ClassSchema schema = host.schemaOf(actor.value())
+        .filter(its -> !(named.get("version") instanceof IntValue version) || version.value() == its.version())
+        .orElse(null);
+    TypedInput input = input(request, json, schema);
+    if (converts(request) && request.request().getHeader(Calls.NUMBER) != null) {
+      throw new BadArguments("an edit with '" + CONVERT + "' reads the state first, so it cannot have a request id; "
+          + "leave out " + Calls.NUMBER + ", because 'number' already lets it take effect only once");
+    }
+    Future<Value> before = !converts(request) ? Future.succeededFuture()
+        : calls.call(request, "", "actor_state", Arguments.positional(actor)).answer()
+            .map(stored -> ((DictValue) stored).get("state"));
+    before.map(state -> {
+      named.put(whole, input.stored(named.get(whole), schema,
+          named.get("name") instanceof StringValue entries ? entries.value() : null, state));
+      answer(request, input, calls.call(request, "", operation, Arguments.named(named)));
+      return null;
+    }).onFailure(request::fail);
+  }
+
+  private static void answer(RoutingContext request, TypedInput input, HttpCall call) {
+    HttpAnswers.answer(request, call, input::explained);
+  }
+}
