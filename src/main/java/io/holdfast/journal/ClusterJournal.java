@@ -167,6 +167,9 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       disk.watchRoom(() -> {
         Ownership owner = server.owner();
         if (owner != null) {
+          if (disk.retained().takeWish()) {
+            owner.snapshots().writeSoon();
+          }
           owner.snapshots().makeRoom();
         } else if (shrinkage.callsForSnapshot() && server.info().isPresent()) {
           server.shorten();
@@ -292,6 +295,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   @Override
   public Optional<Scratch> scratch() {
     return Optional.of(disk.scratch());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<LogRetention> retention() {
+    return Optional.of(disk.retained());
   }
 
   @ApiStatus.Internal

@@ -235,6 +235,9 @@ public class DiskJournal implements Journal {
     scrubber = new Scrubber(disk, replica, new LoneRepairs());
     queue = waiting;
     disk.watchRoom(() -> {
+      if (disk.retained().takeWish()) {
+        snapshots.writeSoon();
+      }
       snapshots.makeRoom();
       scrubber.look();
     });
@@ -358,6 +361,12 @@ public class DiskJournal implements Journal {
   @Override
   public Optional<Scratch> scratch() {
     return Optional.of(disk.scratch());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Optional<LogRetention> retention() {
+    return Optional.of(disk.retained());
   }
 
   @ApiStatus.Internal
