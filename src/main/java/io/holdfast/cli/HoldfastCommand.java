@@ -6,6 +6,7 @@ import io.holdfast.cli.commands.ClientsCommand;
 import io.holdfast.cli.commands.ClusterCommand;
 import io.holdfast.cli.commands.DemoCommand;
 import io.holdfast.cli.commands.EndCommand;
+import io.holdfast.cli.commands.EraseCommand;
 import io.holdfast.cli.commands.FailedCommand;
 import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
@@ -60,7 +61,7 @@ import picocli.CommandLine.Command;
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
       WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
-      StateCommand.class, MigrateCommand.class,
+      StateCommand.class, MigrateCommand.class, EraseCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
       PreflightCommand.class, DemoCommand.class, CompletionCommand.class);

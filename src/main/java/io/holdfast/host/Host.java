@@ -27,6 +27,7 @@ import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
+import io.holdfast.host.routing.Erasures;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.host.routing.ObjectsAddress;
 import io.holdfast.host.routing.Router;
@@ -193,7 +194,8 @@ public final class Host implements Shareable {
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs));
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
-        () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock);
+        () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock,
+        new Erasures(directory, partitions, overview::cluster, clock, platform::newId));
     router = new Router(objects, actors, directory, service, sessions, ledgers, audit);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);

@@ -9,6 +9,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.Erasure;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
@@ -376,6 +377,15 @@ public interface HostOperations {
       + "argument. With 'must', the batch has an effect only if the result is so: {be: '>=', value: 0}. Nothing in a "
       + "batch waits. The objects live on one host, not in workers, and the journal keeps all of them or none.")
   Future<List<Value>> batch(List<BatchedCall> calls);
+
+  @Operation("Has all hosts rewrite their files without the data that was deleted or overwritten before this call, "
+      + "while they serve. No object changes. Returns at once: call 'erase_status' at the same host until it is over. "
+      + "'holdfast erase' uses both.")
+  Future<Erasure> erase();
+
+  @Operation("Returns how far each host is with an erasure, and has those begin that have come back. The 'state' of a "
+      + "host is 'working', 'erased', 'away' or 'failed'. The erasure has succeeded when all are 'erased'.")
+  Future<Erasure> eraseStatus(String id);
 
   @Operation("Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of "
       + "sessions. Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' "

@@ -22,6 +22,7 @@ import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterRepairs;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
@@ -64,7 +65,7 @@ import org.slf4j.LoggerFactory;
  * that it has, and the last voter can be alone again.
  */
 @SuppressWarnings("deprecation") // its former name
-public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal {
+public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider permits GroupJournal {
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
   private static final String NOT_OWNER = "this host is not the leader now; try again in a moment";
   private static final long MEASURE_EVERY_MS = 3_000;
@@ -85,6 +86,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
   private volatile JournalFile file;
   private volatile long bytes;
+  private volatile Eraser eraser; // null until the start
   private Future<Void> closed; // guarded by this; null until somebody closes it
   private Replica replica;
   private volatile int port; // 0 until others can connect
@@ -164,6 +166,7 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
       setAddress(VoterIds.hostOf(id()), host, port);
       Shrinkage shrinkage = new Shrinkage(disk, System::nanoTime);
       Scrubber scrubber = new Scrubber(disk, replica, new VoterRepairs(server, repair));
+      eraser = new Eraser(disk, replica, new VoterRepairs(server, repair), checkpoints);
       disk.watchRoom(() -> {
         Ownership owner = server.owner();
         if (owner != null) {
@@ -283,6 +286,12 @@ public sealed class ClusterJournal implements ReplicatedLog permits GroupJournal
   public Optional<JournalLoad> load() {
     Ownership owner = server.owner();
     return Optional.of(owner == null ? new JournalLoad(0, 0, 0, disk.room().bytes()) : owner.journal().queue().load());
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Eraser eraser() {
+    return eraser;
   }
 
   @ApiStatus.Internal

@@ -24,6 +24,7 @@ import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.single.LogShortener;
 import io.holdfast.journal.single.LogWriter;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
@@ -57,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * shorten it. docs/durability.md describes the guarantees, docs/journal-format.md the files. Needs
  * Apache Ratis, which the dependency {@code io.holdfast:holdfast-host} brings.
  */
-public class DiskJournal implements Journal {
+public class DiskJournal implements Journal, Eraser.Provider {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
@@ -76,6 +77,7 @@ public class DiskJournal implements Journal {
   private volatile int percentRead; // until then
   private volatile Snapshots snapshots; // set before the queue
   private volatile Scrubber scrubber; // likewise
+  private volatile Eraser eraser; // likewise
   private LogWriter writer; // null until the journal has been read; used by the starting thread
   private LogReplay reading; // null once Ratis is closed; used by the starting thread
 
@@ -233,6 +235,7 @@ public class DiskJournal implements Journal {
     snapshots = new Snapshots(disk, replayed, replica, waiting, checkpoints,
         new LogShortener(disk.files(), disk.snapshotter())::run);
     scrubber = new Scrubber(disk, replica, new LoneRepairs());
+    eraser = new Eraser(disk, replica, new LoneRepairs(), checkpoints);
     queue = waiting;
     disk.watchRoom(() -> {
       if (disk.retained().takeWish()) {
@@ -244,7 +247,22 @@ public class DiskJournal implements Journal {
   }
 
   /** No other host can take over, so this one repairs its files while its objects run. */
-  private final class LoneRepairs implements Scrubber.Repairs {
+  private final class LoneRepairs implements Eraser.Repairs {
+    @Override
+    public long applied() {
+      return snapshots.stored();
+    }
+
+    @Override
+    public Future<Long> mark() {
+      return snapshots.mark();
+    }
+
+    @Override
+    public boolean rewriteScratch(Runnable nextEntry) {
+      return snapshots.rewriteScratch();
+    }
+
     @Override
     public OptionalLong stored() {
       return queue.isOpen() ? OptionalLong.of(snapshots.stored()) : OptionalLong.empty();
@@ -349,6 +367,12 @@ public class DiskJournal implements Journal {
   @Override
   public Optional<JournalLoad> load() {
     return Optional.ofNullable(queue).map(RecordQueue::load);
+  }
+
+  @ApiStatus.Internal
+  @Override
+  public Eraser eraser() {
+    return eraser;
   }
 
   @ApiStatus.Internal

@@ -95,6 +95,16 @@ public interface Replica {
     // as above
   }
 
+  /** While the objects run: rewrites all scratch files that may have removed data. Blocks, and throws if it fails. */
+  default void rewriteFiles(StoredRecords journal) {
+    // as above
+  }
+
+  /** The objects of which the latest {@link #capture} has all changes, because they are broken or lack their class. */
+  default List<String> keptAsStored() {
+    return List.of();
+  }
+
   /** The snapshot and the log of a running journal. */
   interface StoredRecords {
     /** Passes on what a start would replay, including all records that were appended before this call. Blocks. */

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -29,6 +31,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class FactPage {
   /** Begins what stands for a page among the facts of a checkpoint. No fact begins so. */
   private static final byte LINK = 0;
+  /** Stands in a file for a fact that nobody reads any more. */
+  private static final byte[] ERASED = {};
 
   final long heapBytes;
   /** Its latest read. Belongs to the pager. */
@@ -42,6 +46,7 @@ public final class FactPage {
   private Set<String> references; // likewise
   private boolean isWanted = true;
   private boolean isFree;
+  private BitSet needed; // the positions that its file has to have; null for all
 
   FactPage(List<?> facts, long heapBytes, FactCodec codec) {
     this.facts = facts;
@@ -158,7 +163,38 @@ public final class FactPage {
   void write(Scratch scratch) throws IOException {
     List<?> all = facts;
     if (awaitsWrite()) {
-      written(Set.copyOf(referencesOf(all, codec)), scratch.write(all.stream().map(codec::encode).toList()));
+      written(Set.copyOf(referencesOf(all, codec)), scratch.write(onlyNeeded(i -> codec.encode(all.get(i)))));
+    }
+  }
+
+  /** Keeps the positions, because the object finds its facts by them. */
+  private List<byte[]> onlyNeeded(IntFunction<byte[]> facts) {
+    BitSet positions;
+    synchronized (this) {
+      positions = needed;
+    }
+    return IntStream.range(0, size).mapToObj(i -> positions == null || positions.get(i) ? facts.apply(i) : ERASED)
+        .toList();
+  }
+
+  /** Replaces its file with one that has only the facts at these positions. Blocks, on the thread of the scratch. */
+  void eraseAllBut(BitSet positions, Scratch scratch) throws IOException {
+    Scratch.FactFile former;
+    synchronized (this) {
+      needed = positions;
+      former = isFree ? null : file;
+    }
+    if (former != null) {
+      replaceFile(scratch.write(onlyNeeded(former.read()::get)));
+    }
+  }
+
+  private synchronized void replaceFile(Scratch.FactFile next) {
+    if (isFree) {
+      next.delete();
+    } else {
+      file.delete();
+      file = next;
     }
   }
 
@@ -175,7 +211,7 @@ public final class FactPage {
   void load() throws IOException {
     Scratch.FactFile from = fileToLoad();
     if (from != null) {
-      loaded(from.read().stream().map(codec::decode).toList());
+      loaded(from.read().stream().map(fact -> fact.length == 0 ? null : codec.decode(fact)).toList());
     }
   }
 

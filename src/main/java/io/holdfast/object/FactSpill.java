@@ -4,6 +4,7 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.object.SpillFile.SpillPlaces;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +47,8 @@ public final class FactSpill {
   private final List<SpillableFact> loaded = new ArrayList<>(0); // for this turn
   private final Set<SpillFile> files = ConcurrentHashMap.newKeySet(0); // any thread may close
   private final Set<SpillFile> sparse = new LinkedHashSet<>(0);
+  private final Set<SpillFile> toErase = new HashSet<>(0); // also among the sparse ones
+  private volatile Promise<Void> erased; // completes when they are gone; null before the first erasure
   private long unwrittenBytes;
   private long arrangedBytes; // unwritten after the last turn: a batch must not wait for its own facts
   private long loadedBytes;
@@ -223,9 +226,35 @@ public final class FactSpill {
     writeAll();
   }
 
+  /** Moves the rest out of each file that has lost a fact. One call at a time. Completes on any thread. */
+  Future<Void> eraseRemoved() {
+    if (pager == null) {
+      return Future.succeededFuture();
+    }
+    Promise<Void> done = Promise.promise();
+    erased = done;
+    if (isWriting) { // that file may have facts that were removed meanwhile
+      writing.onComplete(over -> live.host.run(this::eraseFiles));
+    } else {
+      eraseFiles();
+    }
+    return done.future();
+  }
+
+  private void eraseFiles() {
+    files.stream().filter(file -> file.neededBytes > 0 && file.neededBytes < file.stored.bytes()).forEach(file -> {
+      toErase.add(file);
+      sparseBytes += sparse.add(file) ? file.stored.bytes() : 0;
+    });
+    if (toErase.isEmpty() || isClosed) {
+      erased.tryComplete();
+    }
+    writeAll();
+  }
+
   private void writeAll() {
-    while (!isWriting && !isClosed
-        && (unwrittenBytes > Math.max(pager.windowBytes(), retryAtBytes) || sparseBytes > pager.windowBytes())) {
+    while (!isWriting && !isClosed && (!toErase.isEmpty()
+        || unwrittenBytes > Math.max(pager.windowBytes(), retryAtBytes) || sparseBytes > pager.windowBytes())) {
       writeNext();
     }
   }
@@ -269,6 +298,10 @@ public final class FactSpill {
     if (file == null) { // they are sparse again when they lose another fact
       sparse.clear();
       sparseBytes = 0;
+      if (!toErase.isEmpty()) {
+        toErase.clear();
+        erased.tryFail(writing.cause());
+      }
       return;
     }
     for (int i = 0; i < some.size(); i++) {
@@ -316,6 +349,9 @@ public final class FactSpill {
     if (file.neededBytes == 0) {
       sparseBytes -= sparse.remove(file) ? file.stored.bytes() : 0;
       delete(file);
+      if (toErase.remove(file) && toErase.isEmpty()) {
+        erased.tryComplete();
+      }
     } else if (file.neededBytes * SPARSE < file.stored.bytes() && sparse.add(file)) {
       sparseBytes += file.stored.bytes();
     }
@@ -331,6 +367,9 @@ public final class FactSpill {
   void close() {
     isClosed = true;
     files.forEach(this::delete);
+    if (erased != null) {
+      erased.tryComplete();
+    }
   }
 
   // ---------------------------------------------------------------- the whole

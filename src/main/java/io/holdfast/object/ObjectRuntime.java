@@ -569,6 +569,11 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return state.capture();
   }
 
+  /** See {@link Pager#eraseRemoved}. Between two turns. */
+  Future<Void> eraseRemoved() {
+    return live.pager == null || live.hasEnded() ? Future.succeededFuture() : live.pager.eraseRemoved();
+  }
+
   // ---------------------------------------------------------------- its end
 
   /** Whether it has ended for good. Callable from any thread. */

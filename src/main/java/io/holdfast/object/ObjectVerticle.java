@@ -298,6 +298,12 @@ public final class ObjectVerticle implements Deployable, ObjectEnvironment, Cloc
     return ask(() -> runtime.ask(runtime::capture));
   }
 
+  /** Rewrites its scratch files without the data that it has removed. Callable from any thread. */
+  @ApiStatus.Internal
+  public Future<Void> eraseRemoved() {
+    return ask(() -> runtime.ask(runtime::eraseRemoved).compose(begun -> begun));
+  }
+
   /** About how many bytes of heap its items take, up to so many. Callable from any thread. */
   public Future<Long> heapBytes(long enough) {
     return ask(() -> Future.succeededFuture(runtime.heapBytes(enough)));

@@ -2,6 +2,8 @@ package io.holdfast.object;
 
 import io.holdfast.journal.format.FactsOnDisk;
 import io.holdfast.value.Value;
+import java.util.BitSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +29,9 @@ public interface PagedObject {
 
   /** Takes a page of a checkpoint, in the place of its facts. @param index as given to {@link FactPage#onDisk} */
   void restorePage(FactPage page, Value index);
+
+  /** Between turns: gives each page that has facts which will never be read again, and the positions of the others. */
+  void pagesWithRemoved(BiConsumer<FactPage, BitSet> taker);
 
   /** As {@link SharedObject#snapshot}, but with {@link FactsOnDisk} in place of the pages that are not in the heap. */
   Stream<?> pagedSnapshot();

@@ -12,10 +12,13 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -150,6 +153,29 @@ public final class Pager {
     next.stream().filter(page -> !wanted.contains(page)).forEach(this::fetch);
     wantsMore = false;
     write();
+  }
+
+  /**
+   * Rewrites the files that have facts which the object no longer needs. One file at a time, so that calls can read
+   * others in between. Completes on any thread.
+   */
+  Future<Void> eraseRemoved() {
+    Map<FactPage, BitSet> needed = new HashMap<>();
+    ((PagedObject) live.object).pagesWithRemoved(needed::put);
+    Future<Void> ofSpill = spill.eraseRemoved();
+    Promise<Void> ofPages = Promise.promise();
+    eraseNext(needed.entrySet().iterator(), ofPages);
+    return ofPages.future().compose(done -> ofSpill);
+  }
+
+  private void eraseNext(Iterator<Map.Entry<FactPage, BitSet>> rest, Promise<Void> done) {
+    if (!rest.hasNext()) {
+      done.complete();
+      return;
+    }
+    Map.Entry<FactPage, BitSet> page = rest.next();
+    writeLater(() -> page.getKey().eraseAllBut(page.getValue(), scratch), null).onFailure(done::fail)
+        .onSuccess(written -> scratch.thread().execute(() -> eraseNext(rest, done)));
   }
 
   /** Deletes all files. Callable from any thread. */

@@ -1,6 +1,7 @@
 package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Sender;
@@ -66,6 +67,11 @@ public interface SessionLedger {
    */
   default boolean mayRepeat(String session, long latest) {
     return Sender.of(session) instanceof Sender.OtherOutbox ? !hasRead(session, latest) : !isOver(session);
+  }
+
+  /** Whether its caller will never ask for this answer again, and nothing of it goes back. On any thread. */
+  default boolean isNeedless(Answer answer) {
+    return false;
   }
 
   /** @throws BadArguments for a late copy of a message from another partition, whose answer may be forgotten */

@@ -443,13 +443,24 @@ public final class MessageRelay {
       if (latestDelivered.isEmpty()) {
         return Map.of();
       }
-      long earliest = targets.values().stream().mapToLong(target -> target.byAge.first().first())
-          .reduce(outboxes.backlog.lowest(), Math::min);
+      long earliest = earliest();
       Map<Integer, Long> floors = new TreeMap<>();
       latestDelivered.forEach((partition, latest) -> floors.put(partition, Math.min(earliest, latest + 1)));
       latestDelivered.values().removeIf(latest -> latest < earliest);
       return floors;
     }
+  }
+
+  /** The same for the targets in this partition. It holds once a later record is durable, which has the number. */
+  public long ownFloor() {
+    synchronized (outboxes) {
+      return Math.min(earliest(), outboxes.host.journal().newNumber());
+    }
+  }
+
+  private long earliest() {
+    return targets.values().stream().mapToLong(target -> target.byAge.first().first())
+        .reduce(outboxes.backlog.lowest(), Math::min);
   }
 
   /** Whether a message for this object may still come, or come again. */

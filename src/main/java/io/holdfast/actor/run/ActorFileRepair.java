@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Rebuilds the damaged {@link ActorFile} of a running table. All methods block. */
+/** Rebuilds the {@link ActorFile} of a running table, after damage or for an erasure. All methods block. */
 @ApiStatus.Internal
 public final class ActorFileRepair {
   private static final long LONGEST_TURN_SECONDS = 30;
@@ -29,10 +29,20 @@ public final class ActorFileRepair {
    * an entry. Both take precedence over the file. For everything else, the journal has what the file had.
    */
   public static void rebuild(ActorTable table, Replica.StoredRecords journal) {
-    ActorFile file = table.file;
-    if (!file.isLost()) {
-      return;
+    if (table.file.isLost()) {
+      replace(table, journal);
     }
+  }
+
+  /** As {@link #rebuild}, also for an intact file: its free blocks and its outdated actors have removed data. */
+  public static void rewrite(ActorTable table, Replica.StoredRecords journal) {
+    if (table.file.isLost() || table.file.flushIfBegun()) {
+      replace(table, journal);
+    }
+  }
+
+  private static void replace(ActorTable table, Replica.StoredRecords journal) {
+    ActorFile file = table.file;
     ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk(), Map.of());
     try {
       file.replace(() -> {

@@ -393,6 +393,16 @@ public final class ActorShard {
     reads.changed(cell.name);
   }
 
+  /** Removes an actor that has nothing, without waiting until it has been idle for some seconds. */
+  void removeIfEmpty(ActorCell cell) {
+    if (table.isOpen() && table.isInHeap(cell) && !cell.exists()) {
+      LoadedActor actor = load(cell);
+      if (actor.isIdle()) {
+        rest(actor);
+      }
+    }
+  }
+
   /** The host is short of memory. */
   void unloadAll() {
     unloadEldest(loaded.size(), Long.MAX_VALUE);

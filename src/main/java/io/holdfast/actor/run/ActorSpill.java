@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
+import io.holdfast.object.NeededAnswers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -115,7 +116,7 @@ final class ActorSpill {
       ActorCell cell = next.getKey();
       restingBytes -= next.getValue();
       eldest.remove();
-      file.put(new IdleActor(cell.idle, cell.summary()));
+      file.put(new IdleActor(NeededAnswers.of(cell.idle, table.sessions()::isNeedless), cell.summary()));
       cell.onDisk = true;
       writing.put(cell, cell.idle);
     }

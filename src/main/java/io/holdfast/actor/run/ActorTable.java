@@ -462,6 +462,15 @@ public final class ActorTable {
     }
   }
 
+  /** Gives the journal the end of each deleted actor that it still has, unless a caller may repeat a call of it. */
+  public Future<?> removeDeleted() {
+    return Future.join(cells.values().stream().filter(cell -> cell.isStored && !cell.exists())
+        .map(cell -> on(cell.shard, () -> {
+          cell.shard.removeIfEmpty(cell);
+          return null;
+        })).toList());
+  }
+
   /** Unloads the actors that are not busy. */
   public Future<?> unloadAll() {
     return onEachShard(ActorShard::unloadAll);

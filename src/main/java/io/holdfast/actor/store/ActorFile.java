@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -388,8 +389,19 @@ public final class ActorFile {
     }
   }
 
+  /** Writes all changes so far, if there is a file or will be one. Returns whether there is. */
+  public boolean flushIfBegun() {
+    if (hasChanged) {
+      flush();
+    }
+    return isUsed;
+  }
+
   /** The other one gets the damaged file, and deletes it when it is closed. */
   private void exchange(ActorFile other) {
+    if (isClosed) { // nobody would delete the new file
+      throw new CancellationException();
+    }
     Path damaged = path;
     ActorMaps damagedMaps = maps;
     other.isClosed = true;

@@ -73,6 +73,13 @@ public final class LocalObject {
         });
   }
 
+  /** See {@link ObjectVerticle#eraseRemoved}. */
+  Future<Void> eraseRemoved() {
+    return made().transform(made -> made.failed() ? Future.succeededFuture() // it has no files then
+        : made.result().eraseRemoved().recover(e -> verticle.runtime().isClosed() ? Future.succeededFuture()
+            : Future.failedFuture(e)));
+  }
+
   /** The object as callers see it; null before it can be called. */
   public Made shown() {
     Dormant sleeper = dormant;

@@ -2,7 +2,9 @@ package io.holdfast.host.objects;
 
 import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Ledger;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.host.session.SessionRegistry;
@@ -12,6 +14,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
@@ -19,6 +22,7 @@ import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Sender;
+import io.holdfast.object.NeededAnswers;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
@@ -30,7 +34,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -44,6 +51,11 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Partition implements Replica {
+  private static final long LONGEST_QUESTION_MS = 2_000;
+  private static final long LONGEST_REWRITE_MINUTES = 30;
+  /** Earlier hosts may not read the record of a floor. */
+  private static final int FLOORS_SINCE_PROTOCOL = 4;
+
   private final int index;
   private final KnownTypes types;
   private final ObjectServices ofLog;
@@ -60,6 +72,7 @@ public final class Partition implements Replica {
   private volatile PartitionLayout layout; // while they do: the latest that the log was given
   private volatile Map<String, TypeSchemas> schemas; // all that the log has, or was given in this term
   private volatile Set<String> dormantTypes = Set.of(); // when they began to run
+  private volatile List<String> keptAsStored = List.of(); // by the latest snapshot
 
   /** @param firstLayout undivided for partition 0, whose log has the layout */
   Partition(int index, PartitionLayout firstLayout, Partitions.Shared host, ObjectServices ofLog,
@@ -248,7 +261,32 @@ public final class Partition implements Replica {
 
   @Override
   public synchronized Capture capture() {
-    return before(replayed != null ? replayed.actors().capture() : actors.tableOf(index).orElseThrow().capture());
+    Capture all = withNeededAnswers(before(replayed != null ? replayed.actors().capture()
+        : actors.tableOf(index).orElseThrow().capture()));
+    List<String> names = new ArrayList<>();
+    return () -> all.next().map(next -> {
+      if (next.isEmpty()) {
+        keptAsStored = names;
+      } else if (isAsStored(next.get())) {
+        names.add(next.get().made().object());
+      }
+      return next;
+    });
+  }
+
+  /** The facts of a whole actor are encoded, too. */
+  private static boolean isAsStored(Captured object) {
+    return object.facts() == null || object.codec() == null && !object.made().type().equals(StoredActor.type().name());
+  }
+
+  @Override
+  public List<String> keptAsStored() {
+    return keptAsStored;
+  }
+
+  private Capture withNeededAnswers(Capture all) {
+    Predicate<Answer> isNeedless = replayed != null ? replayed.sessions()::isNeedless : ledger::isNeedless;
+    return () -> all.next().map(next -> next.map(object -> NeededAnswers.of(object, isNeedless)));
   }
 
   /** The other objects, and then these actors. */
@@ -272,7 +310,7 @@ public final class Partition implements Replica {
     });
     records.addAll(sessions());
     return (replayed != null ? Optional.of(replayed.actors().inHeap()) : actors.tableOf(index).map(ActorTable::inHeap))
-        .map(ofActors -> new InHeap(records, before(ofActors.objects()), ofActors.files()));
+        .map(ofActors -> new InHeap(records, withNeededAnswers(before(ofActors.objects())), ofActors.files()));
   }
 
   @Override
@@ -293,6 +331,29 @@ public final class Partition implements Replica {
   @Override
   public void rebuildFiles(StoredRecords journal) {
     actors.tableOf(index).ifPresent(table -> ActorFileRepair.rebuild(table, journal));
+  }
+
+  @Override
+  public void rewriteFiles(StoredRecords journal) {
+    ActorTable table = actors.tableOf(index).orElseThrow(CancellationException::new);
+    objects.lasting(index).forEachRemaining(object -> object.eraseRemoved().toCompletionStage().toCompletableFuture()
+        .orTimeout(LONGEST_REWRITE_MINUTES, TimeUnit.MINUTES).join());
+    ActorFileRepair.rewrite(table, journal);
+  }
+
+  /**
+   * Before an erasure, at the leader and on the core's thread: tells the log what only the leader knows to be needless.
+   * These are received answers, and deleted actors.
+   */
+  public Future<?> storeWhatIsNeedless(Scheduler clock) {
+    Ledger ofTerm = ledger;
+    ActorTable table = actors.tableOf(index).orElse(null);
+    if (table == null) {
+      return Future.failedFuture(new Unavailable("partition " + index + " is changing its leader; try again"));
+    }
+    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors()).compose(known -> table.removeDeleted())
+        .compose(removed -> services.journal().protocol() < FLOORS_SINCE_PROTOCOL ? Future.succeededFuture()
+            : ofTerm.keepFloors(table.outboxes.messages.ownFloor()).mapEmpty());
   }
 
   private Future<Optional<Captured>> next(Iterator<LocalObject> entries) {

@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -70,6 +71,13 @@ public final class Partitions {
             () -> services.shortOfMemory().getAsBoolean() || events.hasFullFollower()), events, heap);
     copies.put(index, copy);
     return copy;
+  }
+
+  /** The log of each copy, by partition. */
+  public Map<Integer, Journal> logs() {
+    Map<Integer, Journal> logs = new TreeMap<>();
+    copies.forEach((index, copy) -> logs.put(index, copy.services().journal()));
+    return logs;
   }
 
   /** What the log of each copy has to do, by partition. */

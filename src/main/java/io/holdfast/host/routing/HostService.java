@@ -62,6 +62,7 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.Erasure;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
@@ -107,6 +108,7 @@ public final class HostService implements HostOperations {
   private final StateService states;
   private final Supplier<Stats> stats;
   private final HostOverview overview;
+  private final Erasures erasures;
   private final boolean alone; // only this host is asked, as other nodes do it
   private final Call running; // null if the host itself asks
   private final long deadlineMs; // of that call
@@ -117,17 +119,18 @@ public final class HostService implements HostOperations {
    */
   public HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory,
-      Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock) {
+      Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock,
+      Erasures erasures) {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
         new Listing(objects, actors, directory, clock), new FailedListing(actors, directory),
-        new StateService(actors, directory), stats, overview, false, null);
+        new StateService(actors, directory), stats, overview, erasures, false, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
-      FailedListing failed, StateService states, Supplier<Stats> stats, HostOverview overview, boolean alone,
-      Call running) {
+      FailedListing failed, StateService states, Supplier<Stats> stats, HostOverview overview, Erasures erasures,
+      boolean alone, Call running) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -141,6 +144,7 @@ public final class HostService implements HostOperations {
     this.states = states;
     this.stats = stats;
     this.overview = overview;
+    this.erasures = erasures;
     this.alone = alone;
     this.running = running;
     deadlineMs = running == null ? Call.NO_DEADLINE : running.deadlineMs();
@@ -149,13 +153,13 @@ public final class HostService implements HostOperations {
   /** The same operations for this host alone. */
   HostService alone() {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, true, running);
+        states, stats, overview, erasures, true, running);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, alone, call);
+        states, stats, overview, erasures, alone, call);
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -676,6 +680,16 @@ public final class HostService implements HostOperations {
   @Override
   public Future<byte[]> backupRead(String id, long from) {
     return atOwner(() -> backups.read(id, from), "backup_read", id, from);
+  }
+
+  @Override
+  public Future<Erasure> erase() {
+    return eraseStatus(erasures.newId());
+  }
+
+  @Override
+  public Future<Erasure> eraseStatus(String id) {
+    return erasures.status(id, this::clusterStatus);
   }
 
   // ---------------------------------------------------------------- other nodes

@@ -13,6 +13,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.Erasure;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
@@ -283,6 +284,19 @@ final class UserService implements HostOperations {
   public Future<byte[]> backupRead(String id, long from) {
     require("backup", false);
     return host.backupRead(id, from);
+  }
+
+  @Override
+  public Future<Erasure> erase() {
+    require("erase", false);
+    return host.erase();
+  }
+
+  /** The same permission as for {@link #erase}. */
+  @Override
+  public Future<Erasure> eraseStatus(String id) {
+    require("erase", false);
+    return host.eraseStatus(id);
   }
 
   private void require(String operation, boolean reads) {

@@ -10,6 +10,7 @@ import io.holdfast.host.session.Session.Borrowed;
 import io.holdfast.host.session.Session.Ending;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
@@ -303,6 +304,24 @@ public final class Ledger implements SessionLedger {
     return append(new SessionFloor(outbox.session(), floor));
   }
 
+  /** Learns what clients have confirmed to other partitions. On the core's thread. */
+  public Future<?> learnFloors() {
+    all().forEach(this::catchUp);
+    return partition == 0 ? Future.succeededFuture() : Future.join(all().map(Session::id).map(questions::add).toList());
+  }
+
+  /**
+   * Stores which answers were received, so that followers can forget them, too.
+   *
+   * @param ofOwnOutbox the floor of the messages within this partition
+   */
+  public Future<?> keepFloors(long ofOwnOutbox) {
+    Stream<SessionFloor> ofClients = messenger.isAlone() ? Stream.empty()
+        : floorsInLog().entrySet().stream().map(floor -> new SessionFloor(floor.getKey(), floor.getValue()));
+    return Future.all(Stream.concat(Stream.of(keepFloor(Sender.OWN_OUTBOX, ofOwnOutbox)), ofClients.map(this::append))
+        .toList());
+  }
+
   /** Whether this call has dropped its object before. */
   public boolean hasDropped(Caller caller) {
     return registry.drops(caller.session()).contains(caller.callId());
@@ -401,6 +420,13 @@ public final class Ledger implements SessionLedger {
     Session session = sessions.get(id);
     return session != null ? callId < session.floor()
         : Sender.of(id) instanceof Sender.OtherOutbox && callId < registry.floor(id);
+  }
+
+  @Override
+  public boolean isNeedless(Answer answer) {
+    String id = answer.session();
+    return Sender.of(id) instanceof Sender.Outbox ? registry.isNeedless(answer)
+        : hasRead(id, answer.callId()) || answer.removed() == null && isOver(id);
   }
 
   @Override

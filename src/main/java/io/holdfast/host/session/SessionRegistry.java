@@ -1,5 +1,6 @@
 package io.holdfast.host.session;
 
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
@@ -102,6 +103,13 @@ public final class SessionRegistry {
   /** See {@link SessionLedger#mayRepeat}. */
   public boolean mayRepeat(String id, long latest) {
     return Sender.of(id) instanceof Sender.OtherOutbox ? latest >= floor(id) : lives(id);
+  }
+
+  /** See {@link SessionLedger#isNeedless}. */
+  public boolean isNeedless(Answer answer) {
+    String id = answer.session();
+    return answer.callId() < floor(id) || answer.removed() == null && Sender.of(id) instanceof Sender.Client
+        && !lives(id) && !opened.containsKey(id);
   }
 
   /** Also of a session that has ended lately. */

@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
@@ -39,6 +41,7 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ScratchDirectory.class);
   private static final long IDLE_SECONDS = 10;
   private static final String FACTS = "facts";
+  private static final Pattern NAME = Pattern.compile("[a-z]+-(\\d{1,18})");
   /** Files are streamed: they are used when the heap is short, which may have no room for one more copy. */
   private static final int BUFFER_BYTES = 32 << 10;
 
@@ -394,6 +397,24 @@ public final class ScratchDirectory implements Scratch, AutoCloseable {
   }
 
   // ---------------------------------------------------------------- the whole directory
+
+  /** All files that are made from now on have a higher number. */
+  public long latestNumber() {
+    return names.get();
+  }
+
+  /** The files up to this number, without the files of facts that an object still needs. Blocks. */
+  public List<Path> outdated(long upTo) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(file -> {
+        Matcher name = NAME.matcher(file.getFileName().toString());
+        return name.matches() && Long.parseLong(name.group(1)) <= upTo
+            && !needed.containsKey(Long.valueOf(name.group(1)));
+      }).toList();
+    } catch (NoSuchFileException none) {
+      return List.of();
+    }
+  }
 
   /** Deletes what an earlier process has left. Blocks. */
   public void empty() throws IOException {

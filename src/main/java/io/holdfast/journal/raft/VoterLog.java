@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -69,6 +71,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final UnappliedEntries unapplied = new UnappliedEntries();
   private final AtomicLong bytesReplayed = new AtomicLong();
   private final Object replaying = new Object(); // a checkpoint of a follower has it, too
+  private final AtomicReference<CompletableFuture<Boolean>> askedReplay = new AtomicReference<>();
   private EntryReplay replay;
   private FollowerSnapshots snapshots;
   private boolean unreadable;
@@ -159,11 +162,43 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   /** Replays everything up to the last applied entry, if this host has owned the log since it was last replayed. */
   private void catchUp() throws IOException {
     CompletableFuture<Void> running = forgetting;
-    if (running == null) {
-      return;
+    if (running != null) {
+      running.join();
+      forgetting = null;
+      replayApplied();
+    } else if (askedReplay.get() != null) {
+      replayAsAsked(askedReplay.getAndSet(null));
     }
-    running.join();
-    forgetting = null;
+  }
+
+  /**
+   * Has a follower forget its objects and replay them before its next entry, which makes all scratch files anew.
+   * Callable from any thread.
+   *
+   * @return completes with false if this host may have to lead, or its log is closed
+   */
+  CompletableFuture<Boolean> replaySoon() {
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    askedReplay.set(done);
+    if (isClosed) {
+      done.complete(false);
+    }
+    return done;
+  }
+
+  private void replayAsAsked(CompletableFuture<Boolean> done) throws IOException {
+    try {
+      if (!done.isDone() && !hasOwned && !isAhead() && !server.transport().candidacy().mayLead()) {
+        replica.begin();
+        replayApplied();
+        done.complete(true);
+      }
+    } finally {
+      done.complete(false);
+    }
+  }
+
+  private void replayApplied() throws IOException {
     long last = getLastAppliedTermIndex().getIndex();
     replayAnew(true);
     RaftLog entries = division().getRaftLog();
@@ -296,6 +331,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   @Override
   public void close() throws IOException {
     isClosed = true;
+    Optional.ofNullable(askedReplay.get()).ifPresent(asked -> asked.complete(false));
     replica.logClosed();
     super.close();
   }

@@ -1,18 +1,25 @@
 package io.holdfast.journal.raft;
 
-import io.holdfast.journal.snapshot.Scrubber;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.journal.snapshot.Eraser;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Repairs the snapshot and the log of a voter from its own objects, whether it leads or follows. */
 @ApiStatus.Internal
-public final class VoterRepairs implements Scrubber.Repairs {
+public final class VoterRepairs implements Eraser.Repairs {
+  private static final long NEXT_ENTRY_S = 5;
+
   private final VoterServer server;
   private final LogRepair repair;
 
@@ -71,5 +78,37 @@ public final class VoterRepairs implements Scrubber.Repairs {
   @Override
   public void rebuildScratch() {
     // LogRepair hears of each loss, and reads the whole log again
+  }
+
+  @Override
+  public long applied() {
+    return server.info().map(DivisionInfo::getLastAppliedIndex).orElse(-1L);
+  }
+
+  @Override
+  public Future<Long> mark() {
+    Ownership owner = server.owner();
+    return owner != null ? owner.snapshots().mark()
+        : Future.failedFuture(new Unavailable("this host is not the leader now; try again in a moment"));
+  }
+
+  @Override
+  public boolean rewriteScratch(Runnable nextEntry) {
+    Ownership owner = server.owner();
+    if (owner != null) {
+      return owner.snapshots().rewriteScratch() && server.owner() == owner;
+    }
+    CompletableFuture<Boolean> replayed = server.voterLog().replaySoon();
+    try {
+      while (true) { // the entry may never arrive here, and then there has to be another
+        nextEntry.run();
+        Boolean isDone = replayed.copy().completeOnTimeout(null, NEXT_ENTRY_S, TimeUnit.SECONDS).join();
+        if (isDone != null) {
+          return isDone;
+        }
+      }
+    } finally {
+      replayed.complete(false);
+    }
   }
 }

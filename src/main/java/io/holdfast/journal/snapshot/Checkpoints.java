@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -89,6 +90,7 @@ public final class Checkpoints {
   private volatile long restUntilNs = System.nanoTime();
   private volatile boolean isOutdated; // by a snapshot
   private volatile boolean isClosed;
+  private volatile boolean isWithheld;
   private Future<Void> catchingUp = Future.succeededFuture(); // guarded by this
   private boolean hasFailed; // guarded by files
 
@@ -370,7 +372,7 @@ public final class Checkpoints {
   }
 
   private void requireWanted(Source source) {
-    if (isClosed || !source.isWanted.getAsBoolean() || !disk.room().forCalls()) {
+    if (isClosed || isWithheld || !source.isWanted.getAsBoolean() || !disk.room().forCalls()) {
       throw new CancellationException();
     }
   }
@@ -393,6 +395,31 @@ public final class Checkpoints {
       throw new CancellationException(future.cause().toString());
     }
     return future.result();
+  }
+
+  /**
+   * Deletes the checkpoint, and writes none until {@link #resume}. Blocks.
+   *
+   * @return false if it is still there
+   */
+  boolean withhold() {
+    isWithheld = true;
+    files.lock();
+    try {
+      deleteQuietly(unfinished);
+      deleteQuietly(replaced);
+      if (Files.exists(finished)) {
+        deleteUnlessNeeded();
+      }
+      return Stream.of(finished, unfinished, replaced).noneMatch(Files::exists);
+    } finally {
+      files.unlock();
+    }
+  }
+
+  void resume() {
+    isWithheld = false;
+    outdate();
   }
 
   /** Beside a damaged journal, the checkpoint may be the last good copy of some data. Returns false if it stays. */

@@ -1,5 +1,6 @@
 package io.holdfast.journal.snapshot;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Replica;
@@ -119,6 +120,12 @@ public final class Snapshots {
     return Math.max(stored, whole.getIndex());
   }
 
+  /** Stores an empty entry behind all that was appended. Returns its index, or a later one. */
+  public Future<Long> mark() {
+    String refusal = queue.isStuck() ? queue.refusal(true) : null;
+    return refusal != null ? Future.failedFuture(new Unavailable(refusal)) : queue.allStored().map(kept -> stored);
+  }
+
   /** Begins a snapshot behind a new, empty entry. Does nothing during a snapshot, or the pause after a failed one. */
   public void writeSoon() {
     if (!busy.get() && (!hasFailed || System.nanoTime() - restUntilNs >= 0)) {
@@ -133,11 +140,20 @@ public final class Snapshots {
    * @return false if it did not try, because a snapshot is being written
    */
   public boolean rebuildScratch() {
+    return withoutSnapshot(() -> replica.rebuildFiles(this::replayStored));
+  }
+
+  /** The same with {@link Replica#rewriteFiles}. */
+  public boolean rewriteScratch() {
+    return withoutSnapshot(() -> replica.rewriteFiles(this::replayStored));
+  }
+
+  private boolean withoutSnapshot(Runnable task) {
     if (!busy.compareAndSet(false, true)) {
       return false;
     }
     try {
-      replica.rebuildFiles(this::replayStored);
+      task.run();
       return true;
     } finally {
       busy.set(false);

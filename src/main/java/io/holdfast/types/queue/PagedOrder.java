@@ -8,8 +8,10 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -292,6 +294,11 @@ final class PagedOrder implements QueueOrder {
       dropped.clear();
       pager.keepOnly(window());
     }
+  }
+
+  /** See {@link io.holdfast.object.PagedObject#pagesWithRemoved}. */
+  void pagesWithRemoved(BiConsumer<FactPage, BitSet> taker) {
+    pages.forEach(page -> page.neededUnlessAll().ifPresent(needed -> taker.accept(page.stored, needed)));
   }
 
   private void makePages() {

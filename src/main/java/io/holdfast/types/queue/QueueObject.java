@@ -24,6 +24,7 @@ import io.holdfast.types.state.BuiltInObject;
 import io.holdfast.types.state.Lifetimes;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -465,6 +466,13 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   @Override
   public void restorePage(FactPage page, Value index) {
     ((PagedOrder) state.items).restore(page, index);
+  }
+
+  @Override
+  public void pagesWithRemoved(BiConsumer<FactPage, BitSet> taker) {
+    if (state.items instanceof PagedOrder paged) {
+      paged.pagesWithRemoved(taker);
+    }
   }
 
   @Override

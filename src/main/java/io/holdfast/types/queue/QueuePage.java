@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +102,16 @@ final class QueuePage {
 
   boolean isWhole() {
     return size == length;
+  }
+
+  /** The positions whose stored values still count; empty if all do. */
+  Optional<BitSet> neededUnlessAll() {
+    if (isWhole() && resident.isEmpty()) {
+      return Optional.empty();
+    }
+    BitSet needed = (BitSet) present.clone();
+    resident.keySet().forEach(needed::clear);
+    return Optional.of(needed);
   }
 
   /** About the weight of the items that are left. */

@@ -1,0 +1,185 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.cli.ServedShop.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.holdfast.overview.HostErasure;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code holdfast erase} on three hosts, each in a process of its own. */
+@ReleaseTest
+@StartsCluster(electionTimeoutMs = 2_000)
+class EraseClusterIT {
+  private static final int WRITTEN = 200;
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final List<ErasingHost> hosts = new ArrayList<>();
+  private List<String> options;
+
+  private final class ErasingHost {
+    private final String cluster = ClusterOfHosts.freeAddress();
+    private final String bridge = ClusterOfHosts.freeAddress();
+    private final Path data = Files.createDirectory(directory.resolve("host" + hosts.size()));
+    private HoldfastProcess process;
+
+    ErasingHost() throws Exception {
+      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), ServedShop.KEY),
+          PosixFilePermissions.fromString("rw-------"));
+    }
+
+    void start() throws IOException {
+      List<String> serve = new ArrayList<>(List.of("serve", "--config", "settings.json", "--data", data.toString(),
+          "--bridge", bridge, "--actors", PatientActor.class.getName(),
+          "--classpath", Path.of("target/test-classes").toAbsolutePath().toString(),
+          "--cluster", cluster, "--cluster-secret-file", "secret", "--expect", "3",
+          "--join", hosts.stream().map(each -> each.cluster).collect(Collectors.joining(","))));
+      serve.addAll(options);
+      process = HoldfastProcess.start(directory, Map.of(), serve.toArray(String[]::new));
+    }
+
+    SharedObjects connect() {
+      return SharedObjects.connect(vertx, bridge, ServedShop.KEY).await();
+    }
+
+    HoldfastProcess erase() throws IOException {
+      return HoldfastProcess.start(directory, ServedShop.WITH_KEY, "erase", "--at", bridge);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    hosts.forEach(host -> host.process.close());
+    vertx.close().await();
+  }
+
+  private void found(String... more) throws Exception {
+    options = List.of(more);
+    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
+    Files.writeString(directory.resolve("settings.json"), MarkedData.SETTINGS);
+    while (hosts.size() < 3) {
+      hosts.add(new ErasingHost());
+    }
+    start(hosts);
+  }
+
+  private static void start(List<ErasingHost> some) throws Exception {
+    for (ErasingHost host : some) {
+      host.start();
+    }
+    for (ErasingHost host : some) {
+      host.process.awaitBridge();
+    }
+  }
+
+  private MarkedData store(SharedObjects client) {
+    return new MarkedData(client).store(hosts.stream().map(host -> host.data).toList());
+  }
+
+  private static void assertErased(List<ErasingHost> some) {
+    some.forEach(host -> assertThat(MarkedData.findIn(host.data)).as("%s", host.data).isEmpty());
+  }
+
+  private void assertAllSurvivesKills() throws Exception {
+    for (ErasingHost host : hosts) {
+      assertThat(host.process.kill().ended().err()).noneMatch(line -> line.contains("ERROR"));
+    }
+    start(hosts);
+    MarkedData.assertTheRestIsWhole(hosts.get(1).connect());
+    assertErased(hosts);
+  }
+
+  /** Writes without a pause until it is told to stop, and checks each answer. Gives the number of writes. */
+  private void write(SharedObjects client, int count, AtomicBoolean stops, Promise<Integer> done) {
+    if (stops.get()) {
+      done.complete(count);
+      return;
+    }
+    client.actor(Patient.class, "busy " + count % WRITTEN).write("" + count).onSuccess(former -> {
+      if (former.equals(count < WRITTEN ? "" : "" + (count - WRITTEN))) {
+        write(client, count + 1, stops, done);
+      } else {
+        done.fail("write " + count + " has found '" + former + "'");
+      }
+    }).onFailure(done::fail);
+  }
+
+  @Test
+  void aHostThatIsAwayIsNamedAndTheNextErasureReachesIt() throws Exception {
+    found("--partitions", "4");
+    ErasingHost first = hosts.get(0);
+    ErasingHost away = hosts.get(2);
+    SharedObjects client = first.connect();
+    MarkedData marked = store(client);
+    away.process.terminate().ended();
+    marked.remove();
+
+    Ended incomplete = first.erase().ended();
+
+    assertThat(incomplete.code()).as("%s", incomplete).isEqualTo(1);
+    assertThat(String.join("\n", incomplete.out())).contains("(" + away.cluster + "): away", "on 1 of 3 hosts",
+        "(" + first.cluster + "): erased", "(" + hosts.get(1).cluster + "): erased");
+    assertErased(hosts.subList(0, 2));
+    assertThat(MarkedData.findIn(away.data)).isNotEmpty();
+
+    start(List.of(away));
+    AtomicBoolean stops = new AtomicBoolean();
+    Future<Integer> writes = Future.future(done -> write(client, 0, stops, done));
+    HoldfastProcess second = hosts.get(1).erase();
+    succeeded(first.erase().ended());
+    assertErased(hosts);
+    succeeded(second.ended());
+    stops.set(true);
+    assertThat(writes.await()).isPositive();
+    MarkedData.assertTheRestIsWhole(client);
+    assertAllSurvivesKills();
+  }
+
+  @Test
+  void theOthersFinishWhenTheLeaderIsKilledMeanwhile() throws Exception {
+    found();
+    String address = hosts.get(0).connect().host().clusterStatus().await().hosts().stream().filter(ClusterHost::owner)
+        .findAny().orElseThrow().address();
+    ErasingHost leader = hosts.stream().filter(host -> host.cluster.equals(address)).findAny().orElseThrow();
+    List<ErasingHost> others = hosts.stream().filter(host -> host != leader).toList();
+    SharedObjects client = others.get(0).connect();
+    store(client).remove();
+
+    String id = client.host().erase().await().id();
+    until("a host has come to its snapshot", () -> client.host().eraseStatus(id).await().hosts().stream()
+        .anyMatch(host -> host.percent() > 0));
+    leader.process.kill().ended();
+    until("the end of the erasure", () -> client.host().eraseStatus(id).await().over());
+
+    assertThat(client.host().eraseStatus(id).await().hosts()).allSatisfy(host -> assertThat(host.state())
+        .as("%s", host).isEqualTo(host.address().equals(address) ? HostErasure.AWAY : HostErasure.ERASED));
+    assertErased(others);
+    start(List.of(leader));
+    succeeded(leader.erase().ended());
+    assertErased(hosts);
+    MarkedData.assertTheRestIsWhole(client);
+    assertAllSurvivesKills();
+  }
+}

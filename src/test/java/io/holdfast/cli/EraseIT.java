@@ -1,0 +1,70 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.cli.ServedShop.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.journal.files.LogFiles;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code holdfast erase} on a single host, each in a process of its own. */
+class EraseIT {
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  private ServedShop serve() throws Exception {
+    Files.writeString(directory.resolve("settings.json"), MarkedData.SETTINGS);
+    return ServedShop.start(directory, "--config", "settings.json", "--actors", PatientActor.class.getName());
+  }
+
+  private SharedObjects connect(ServedShop host) throws Exception {
+    return SharedObjects.connect(vertx, host.at("bridge"), ServedShop.KEY).await();
+  }
+
+  @Test
+  void noFileHasRemovedTextAfterwardsAndAllElseIsWhole() throws Exception {
+    Path data = directory.resolve("data");
+    Path journal = data.resolve("journal");
+    try (ServedShop host = serve()) {
+      SharedObjects client = connect(host);
+      MarkedData marked = new MarkedData(client).store(List.of(data));
+      succeeded(host.run("erase")); // nothing is removed yet
+      until("a checkpoint", () -> MarkedData.findIn(data).contains("GONE-actor in journal/checkpoint/actors"));
+      marked.remove();
+      for (Path leftover : List.of(journal.resolve("recovered-1/log"), data.resolve("journal.divided/log"),
+          new LogFiles(journal).directory().resolve("current/torn-log_inprogress_0-at-8"))) {
+        Files.createDirectories(leftover.getParent());
+        Files.writeString(leftover, "GONE-leftover");
+      }
+      assertThat(String.join("\n", MarkedData.findIn(data))).contains("snapshot.", "log_inprogress", "checkpoint/heap",
+          "checkpoint/facts", "scratch/facts", "scratch/actors", "GONE-reply", "GONE-answer", "GONE-taken");
+
+      Ended erased = HoldfastProcess.start(directory, ServedShop.WITH_KEY, "erase", "--at", host.at("bridge")).ended();
+
+      assertThat(String.join("\n", succeeded(erased).out())).contains(": erased", "recovered-1", "journal.divided",
+          "torn-log");
+      assertThat(MarkedData.findIn(data)).isEmpty();
+      MarkedData.assertTheRestIsWhole(client);
+      until("the next checkpoint", () -> Files.exists(journal.resolve("checkpoint")));
+      assertThat(String.join("\n", host.kill().err())).contains("called erase").doesNotContain("WARN", "ERROR");
+    }
+    try (ServedShop host = serve()) {
+      MarkedData.assertTheRestIsWhole(connect(host));
+      assertThat(MarkedData.findIn(data)).isEmpty();
+    }
+  }
+}
