@@ -10,6 +10,7 @@ from typing import Set
 
 from . import aio_private
 from .locks import WORKERS
+from .paced import require_buffersize
 from .protocol import prefix_of
 from .times import Time, in_seconds
 from .values import encoded
@@ -163,41 +164,50 @@ class Pool:
             for task in tasks:
                 task.cancel()
 
-    async def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int = 1) -> AsyncIterator[Any]:
-        """The results one after the other, in the order of the items."""
-        async for part in self._parts(func, iterable, chunksize, True):
-            for result in part:
-                yield result
+    def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int = 1, *,
+             buffersize: Optional[int] = None) -> AsyncIterator[Any]:
+        """The results one after the other, in the order of the items. At most `buffersize` tasks are ahead of the
+        results that the program has taken, by default four for each worker."""
+        require_buffersize(buffersize)
+        return self._results(func, iterable, chunksize, buffersize, True)
 
-    async def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any],
-                             chunksize: int = 1) -> AsyncIterator[Any]:
+    def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int = 1, *,
+                       buffersize: Optional[int] = None) -> AsyncIterator[Any]:
         """The results as they come."""
-        async for part in self._parts(func, iterable, chunksize, False):
-            for result in part:
-                yield result
+        require_buffersize(buffersize)
+        return self._results(func, iterable, chunksize, buffersize, False)
 
-    async def _parts(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int,
-                     ordered: bool) -> AsyncIterator[List[Any]]:
+    async def _results(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: int,
+                       buffersize: Optional[int], ordered: bool) -> AsyncIterator[Any]:
         if chunksize < 1:
             raise ValueError("Chunksize must be 1+, not %d" % chunksize)
-        items, ahead = iter(iterable), 4 * await self._workers()
+        items, ahead = iter(iterable), buffersize or 4 * await self._workers()
         tasks: Deque["asyncio.Future[Any]"] = deque()
-        try:
-            while True:
-                while len(tasks) < ahead:
-                    chunk = tuple(itertools.islice(items, chunksize))
-                    if not chunk:
-                        break
+
+        def fill() -> Optional[Exception]:
+            """@return the error of the iterable, which comes after the results of its earlier items"""
+            try:
+                while len(tasks) < ahead and (chunk := tuple(itertools.islice(items, chunksize))):
                     tasks.append(self._begin(mapstar, ((func, chunk),)))
-                if not tasks:
-                    return
-                if not ordered:
+            except Exception as error:
+                return error
+            return None
+
+        try:
+            failure = fill()
+            while tasks:
+                if ordered:
+                    first = tasks.popleft()
+                else:
                     done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
                     first = next(iter(done))
                     tasks.remove(first)
-                else:
-                    first = tasks.popleft()
-                yield await first
+                part = await first
+                failure = failure or fill()
+                for result in part:
+                    yield result
+            if failure is not None:
+                raise failure
         finally:
             for task in tasks:
                 task.cancel()

@@ -9,7 +9,7 @@ from multiprocessing import pool
 from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Sized, Tuple, TypeVar, cast
 
 from .locks import WORKERS
-from .paced import Ordered, Unordered
+from .paced import Ordered, Unordered, require_buffersize
 from .protocol import Call, prefix_of
 from .times import in_seconds
 from .values import encoded
@@ -86,32 +86,38 @@ class Pool(pool.ThreadPool):
         worker.note_pool(self)
 
     @_with_times
-    def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1) -> Any:
-        """The results in the order of the items. Of a generator it takes a limited number ahead of them."""
-        if isinstance(iterable, Sized):
+    def imap(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1, *,
+             buffersize: Optional[int] = None) -> Any:
+        """The results in the order of the items. At most `buffersize` tasks are ahead of the results that the program
+        has taken. Without it, only a generator has such a limit."""
+        if buffersize is None and isinstance(iterable, Sized):
             return super().imap(func, iterable, chunksize)
-        return self._paced(Ordered, func, iterable, chunksize)
+        return self._paced(Ordered, func, iterable, chunksize, buffersize)
 
     @_with_times
-    def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1) -> Any:
+    def imap_unordered(self, func: Callable[[Any], Any], iterable: Iterable[Any], chunksize: Any = 1, *,
+                       buffersize: Optional[int] = None) -> Any:
         """The same, as the results come."""
-        if isinstance(iterable, Sized):
+        if buffersize is None and isinstance(iterable, Sized):
             return super().imap_unordered(func, iterable, chunksize)
-        return self._paced(Unordered, func, iterable, chunksize)
+        return self._paced(Unordered, func, iterable, chunksize, buffersize)
 
-    def _paced(self: Any, kind: Any, func: Any, iterable: Iterable[Any], chunksize: int) -> Any:
+    def _paced(self: Any, kind: Any, func: Any, iterable: Iterable[Any], chunksize: int,
+               buffersize: Optional[int]) -> Any:
         self._check_running()
         if chunksize < 1:
             raise ValueError("Chunksize must be 1+, not %r" % chunksize)
+        require_buffersize(buffersize)
         if chunksize > 1:
             func, iterable = pool.mapstar, self._get_tasks(func, iterable, chunksize)  # type: ignore[attr-defined]
         results = kind(self)
         results.begin(self._taskqueue, self._guarded_task_generation(results._job, func, iterable),
-                      max(MOST_AHEAD, 2 * self._processes))
+                      buffersize or max(MOST_AHEAD, 2 * self._processes), buffersize is not None)
         return results if chunksize == 1 else (item for chunk in results for item in chunk)
 
     def join(self) -> None:
-        """Waits for all tasks, also for those of an imap whose results nobody has taken."""
+        """Waits for all tasks, also for those of an imap whose results nobody has taken. One with a `buffersize`
+        takes no further items."""
         if self._state == pool.CLOSE:
             for results in list(self._cache.values()):
                 if isinstance(results, (Ordered, Unordered)):
