@@ -5,6 +5,8 @@ import re
 import threading
 from typing import Any, Dict, Optional, Tuple, Type
 
+from .times import in_own_units
+
 
 class HoldfastError(Exception):
     """Any error that a host reports, except those that the methods of a shared object raise themselves."""
@@ -144,7 +146,7 @@ def error_of(code: str, type: str, message: str, arguments: Tuple[Any, ...], sta
              instance: Optional[BaseException] = None) -> BaseException:
     """The exception for what a host reports. @param instance: the exception itself, if it could be opened"""
     if code != "Failed":
-        return BY_CODE.get(code, HoldfastError)(message)
+        return BY_CODE.get(code, HoldfastError)(in_own_units(message) if code == "BadArguments" else message)
     error = instance
     if error is None:
         native = _native(type)

@@ -13,6 +13,7 @@ from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Opti
 
 from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
                      Unavailable, Unknown, came_late, error_of)
+from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
@@ -426,7 +427,8 @@ class Session:
     def _checked(answer: Dict[str, Any]) -> Dict[str, Any]:
         if answer.get("type") == "err":
             error = answer.get("error") or {}
-            raise BY_CODE.get(str(error.get("code")), Unavailable)(str(error.get("message", answer.get("message"))))
+            message = in_own_units(str(error.get("message", answer.get("message"))))
+            raise BY_CODE.get(str(error.get("code")), Unavailable)(message)
         body = answer.get("body")
         if not isinstance(body, dict):
             raise ValueError("what listens at this address is no Holdfast bridge")

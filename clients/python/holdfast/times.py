@@ -1,6 +1,8 @@
 """Times: seconds or Python's own types in a program, whole milliseconds at the host."""
+import re
 import time
 from datetime import date, datetime, timedelta
+from decimal import Decimal
 from types import CoroutineType
 from typing import Any, Optional, Union, overload
 
@@ -8,6 +10,20 @@ Span = Union[float, timedelta]  # a number is in seconds
 Time = Union[float, timedelta, date]  # a datetime means the time until then; without a zone it is local
 
 _MS = timedelta(milliseconds=1)
+# How hosts refuse a time, and the same for a program. A group of digits is a time. Each pattern has enough of their
+# words that no name or key of a user is taken for it.
+_REFUSALS = (
+    (r"'(\w+)_ms' is (\d+) to (\d+)(?: milliseconds)?(, or 0 [\w ]+|), not (-?\d+)",
+     "'%s' is %s to %s seconds%s, not %s"),
+    (r"'time_ms' is in milliseconds since 1970, at most (\d+), not (-?\d+)",
+     "'time' is a datetime, a timedelta from now, or seconds since 1970, above 0 and at most %s, not %s"),
+    (r"'(?:wait|timeout_ms)' takes null \(for ever\), 0 \(not at all\) or milliseconds, not (-?\d+)",
+     "'timeout' takes None (for ever), 0 (not at all) or seconds, not %s"),
+    (r"the lease of a session must be 0 to (\d+) ms, not (-?\d+)",
+     "the lease of a session is 0 to %s seconds, not %s"),
+    (r'"(lease|idle)" must be a number of milliseconds', "'%s' must be a number of seconds"),
+    (r"permits in (\d+) ms, so nobody", "permits in %s s, so nobody"),
+    (r"'if_taken' and 'keep_key_ms'", "'if_taken' and 'keep_key'"))
 
 
 @overload
@@ -76,6 +92,16 @@ def from_ms(result: Any) -> Any:
 
 async def _awaited(result: Any) -> Any:
     return from_ms(await result)
+
+
+def in_own_units(refusal: str) -> str:
+    """A host speaks of milliseconds, and of its names for parameters. A program has given seconds."""
+    for pattern, own in _REFUSALS:
+        if found := re.search(pattern, refusal):
+            parts = tuple(format(Decimal(each + "e-3"), "f").rstrip("0").rstrip(".") if each.lstrip("-").isdecimal()
+                          else each for each in found.groups())
+            return refusal[:found.start()] + own % parts + refusal[found.end():]
+    return refusal
 
 
 def wait_of(block: bool, timeout: Optional[Time]) -> Optional[int]:

@@ -1,11 +1,14 @@
 """Programs give times as seconds, timedelta or datetime, and get seconds back."""
 import asyncio
+import inspect
 import multiprocessing
 import queue
+import re
 import time
 import unittest
 from datetime import date, datetime, timedelta, timezone
-from typing import Any
+from functools import partial
+from typing import Any, Callable, Iterator
 from unittest import mock
 
 import holdfast
@@ -120,6 +123,47 @@ class TimesTest(unittest.TestCase):
         self.assert_an_hour(plans.job("one")["next_ms"] / 1000 - time.time())
         self.assertEqual(plans.job("one")["time_limit_ms"], 3_600_000)
         self.assertRaisesRegex(TypeError, "an interval", plans.every, "tick", datetime.now(), call)
+
+    def calls_with(self, wrong: float) -> Iterator[Callable[[], Any]]:
+        """Each method of each type with this for each time that it takes. Only a negative wait is wrong."""
+        m, job = self.m, {"object": "jobs", "op": "put", "args": [1]}
+        usual = {"call": job, "items": [1], "keys": ["k"], "entries": {"k": 1}, "key": "k", "name": "n", "error": "e",
+                 "expression": "@daily"}
+        for make in (m.dict, m.Queue, m.JoinableQueue, m.Lock, m.RLock, m.RWLock, m.Semaphore, m.Event, m.Schedule,
+                     m.Topic, partial(m.Limiter, 1)):
+            for name, _ in inspect.getmembers(type(make()), inspect.isfunction):
+                parameters = list(inspect.signature(getattr(type(make()), name)).parameters.values())[1:]
+                times = [each.name for each in parameters if "timedelta" in str(each.annotation)]
+                given = {each.name: usual.get(each.name, 1) for each in parameters
+                         if each.default is each.empty and each.kind is each.POSITIONAL_OR_KEYWORD}
+                for each in times if not name.startswith(("_", "consume")) else ():
+                    if each != "timeout" or wrong < 0:
+                        waits = {"timeout": 0} if "timeout" in times else {}
+                        yield partial(getattr(make(), name), **{**given, **waits, each: wrong})
+        yield partial(m.Limiter, 1, per=wrong)
+        yield partial(m.Limiter(1).change_options, per=wrong)
+        yield partial(m.find("workers").change_options, patience=wrong)
+        yield lambda: m.named("short-lived", ttl=wrong).dict()
+        yield lambda: holdfast.Manager(HOST, KEY, lease=wrong, patience=0).dict()
+        yield partial(m.Limiter(1).acquire, 2)
+        yield partial(m.Queue().put_job, 1, keep_key=1)
+        if wrong < 0:
+            yield partial(m.Barrier, 1, timeout=wrong)
+            yield lambda: holdfast.within(m.dict(), wrong).get(1)
+
+    def test_no_refusal_of_a_time_speaks_of_milliseconds(self) -> None:
+        refusals = []
+        for wrong in -1.5, time.time() * 1000:
+            for call in self.calls_with(wrong):
+                try:
+                    call()
+                except Exception as error:
+                    refusals.append(str(error))
+        self.assertEqual(set(), {each for each in refusals if re.search(r"millisecond|_ms\b|\bms\b", each)})
+        self.assertGreater(sum("seconds" in each for each in refusals), 60)
+        self.assertIn("'delay' is 0 to 31536000 seconds, not -1.5", refusals)
+        self.assertRaisesRegex(holdfast.BadArguments, "'time' is a .* seconds since 1970, .*, not 1900000000000$",
+                               self.m.Schedule().at, "job", 1.9e12, {"object": "jobs", "op": "put", "args": [1]})
 
     def test_times_are_rounded_up_and_other_types_are_named(self) -> None:
         self.assertEqual([in_ms(timedelta(microseconds=1)), in_ms(datetime(2000, 1, 1))], [1, 0])
