@@ -79,6 +79,11 @@ def start_actors(spec: str, name: str, host: Host, user, failed=give_up):
     return actors
 
 
+def tell_if_empty(spec: str, *offers: object) -> None:
+    if not any(offers):
+        say("holdfast worker: " + without_offers(spec))
+
+
 def run_as_user(actors, name: str) -> None:
     """Only the bridge has users, and only actors are served there."""
     stops = queue.SimpleQueue()
@@ -92,7 +97,7 @@ def run_as_user(actors, name: str) -> None:
 
 def run_for_development(about: tuple, name: str) -> None:
     """What started() spreads over several processes."""
-    _, spec, _, at, authkey, _, user = about
+    _, spec, _, at, authkey, _, user = about[:7]
     take_terminal(int(sys.argv.pop()))
     host, sources = Host(at, authkey), Sources()
     try:
@@ -106,6 +111,7 @@ def run_for_development(about: tuple, name: str) -> None:
     if user:
         sources.finish = actors.leave
         run_as_user(actors, name)
+    tell_if_empty(spec, actors, classes, functions)
     worker = OneProcess(Objects(host, name, registry, classes, alone), functions)
     worker.objects.actors, sources.finish = actors, worker.finish
     threading.Thread(target=lend, args=(worker, lambda: start(("functions",) + about[1:])), daemon=True).start()
@@ -115,7 +121,7 @@ def run_for_development(about: tuple, name: str) -> None:
 
 def started():
     """The main function of a process that supervise() has started."""
-    about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
+    about = kind, spec, title, at, authkey, sys.path[:], user, *is_first = pickle.load(sys.stdin.buffer)
     handle_here(signal.SIGINT, lambda: None)  # Ctrl-C ends the parent, and that ends this process
     end_with_input(take_input())
     allow_many_connections()
@@ -135,6 +141,8 @@ def started():
     elif kind == "objects":
         worker = Objects(host, name, registry, classes, alone)
         worker.actors = start_actors(spec, name, host, None)
+        if any(is_first):
+            tell_if_empty(spec, worker.actors, classes, functions)
     else:
         worker = Functions(host, name, functions)
         threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
@@ -191,7 +199,7 @@ def main():
     # what a manager class returns may be one object for all clients, so one process has it
     count = os.cpu_count() if options.processes is None else options.processes
     kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if options.user else count)
-    supervise([(kind,) + about for kind in (["dev"] if options.dev else kinds)],
+    supervise([(kind,) + about + (number == 0,) for number, kind in enumerate(["dev"] if options.dev else kinds)],
               Stop(options.grace, options.end_with_input))
 
 

@@ -1017,6 +1017,7 @@ _MODULES["holdfast_worker.offers"] = 1014, r'''
 import functools
 import importlib
 import inspect
+import pkgutil
 import sys
 from multiprocessing import managers
 
@@ -1070,6 +1071,21 @@ def code_of(host, spec):
     return with_pool(host, registry), classes, set(classes), functions
 
 
+def without_offers(spec: str) -> str:
+    """What to tell of code that has no actors, classes or functions. It may be meant only for the tasks of pools."""
+    name, _, manager = spec.partition(":")
+    inside = [each.name for each in pkgutil.iter_modules(getattr(sys.modules[name], "__path__", []), name + ".")
+              if not each.name.rpartition(".")[2].startswith("_")]
+    if manager:
+        step = "Register your classes with %s.register() when the module is imported" % manager
+    elif inside:
+        step = ("Name the module that defines them, or import the modules of your actors in the __init__.py of the "
+                "package. It has %s" % ", ".join(inside[:5] + ["more"] * (len(inside) > 5)))
+    else:
+        step = "Name the module that defines them: what a module only imports, or names with _ first, is not offered"
+    return "'%s' offers no actors, classes or functions, so this worker runs only the tasks of pools. %s" % (spec, step)
+
+
 def with_pool(host, registry):
     """Also what every worker has: the types of multiprocessing that run functions."""
     standard = dict(managers.SyncManager._registry)
@@ -1077,7 +1093,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1080, r'''
+_MODULES["holdfast_worker.pickles"] = 1096, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1246,7 +1262,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1249, r'''
+_MODULES["holdfast_worker.pools"] = 1265, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1378,7 +1394,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1381, r'''
+_MODULES["holdfast_worker.stops"] = 1397, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1417,7 +1433,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1420, r'''
+_MODULES["holdfast_worker.supervisor"] = 1436, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import os
@@ -1517,7 +1533,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1520, r'''
+_MODULES["holdfast_worker.tasks"] = 1536, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1694,7 +1710,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1697, r'''
+_MODULES["holdfast_worker.backoff"] = 1713, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -1754,6 +1770,11 @@ def start_actors(spec: str, name: str, host: Host, user, failed=give_up):
     return actors
 
 
+def tell_if_empty(spec: str, *offers: object) -> None:
+    if not any(offers):
+        say("holdfast worker: " + without_offers(spec))
+
+
 def run_as_user(actors, name: str) -> None:
     """Only the bridge has users, and only actors are served there."""
     stops = queue.SimpleQueue()
@@ -1767,7 +1788,7 @@ def run_as_user(actors, name: str) -> None:
 
 def run_for_development(about: tuple, name: str) -> None:
     """What started() spreads over several processes."""
-    _, spec, _, at, authkey, _, user = about
+    _, spec, _, at, authkey, _, user = about[:7]
     take_terminal(int(sys.argv.pop()))
     host, sources = Host(at, authkey), Sources()
     try:
@@ -1781,6 +1802,7 @@ def run_for_development(about: tuple, name: str) -> None:
     if user:
         sources.finish = actors.leave
         run_as_user(actors, name)
+    tell_if_empty(spec, actors, classes, functions)
     worker = OneProcess(Objects(host, name, registry, classes, alone), functions)
     worker.objects.actors, sources.finish = actors, worker.finish
     threading.Thread(target=lend, args=(worker, lambda: start(("functions",) + about[1:])), daemon=True).start()
@@ -1790,7 +1812,7 @@ def run_for_development(about: tuple, name: str) -> None:
 
 def started():
     """The main function of a process that supervise() has started."""
-    about = kind, spec, title, at, authkey, sys.path[:], user = pickle.load(sys.stdin.buffer)
+    about = kind, spec, title, at, authkey, sys.path[:], user, *is_first = pickle.load(sys.stdin.buffer)
     handle_here(signal.SIGINT, lambda: None)  # Ctrl-C ends the parent, and that ends this process
     end_with_input(take_input())
     allow_many_connections()
@@ -1810,6 +1832,8 @@ def started():
     elif kind == "objects":
         worker = Objects(host, name, registry, classes, alone)
         worker.actors = start_actors(spec, name, host, None)
+        if any(is_first):
+            tell_if_empty(spec, worker.actors, classes, functions)
     else:
         worker = Functions(host, name, functions)
         threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
@@ -1866,7 +1890,7 @@ def main():
     # what a manager class returns may be one object for all clients, so one process has it
     count = os.cpu_count() if options.processes is None else options.processes
     kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if options.user else count)
-    supervise([(kind,) + about for kind in (["dev"] if options.dev else kinds)],
+    supervise([(kind,) + about + (number == 0,) for number, kind in enumerate(["dev"] if options.dev else kinds)],
               Stop(options.grace, options.end_with_input))
 
 

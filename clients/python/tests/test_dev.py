@@ -73,3 +73,14 @@ class DevTest(unittest.TestCase):
             worker.until("prices.py has changed")
             worker.until("READY")
             self.assertEqual(9, basket.add()[0])
+
+    def test_a_worker_that_offers_nothing_says_so_once(self) -> None:
+        for options in ("--processes", "2"), ("--dev",):
+            with attached(self.host, "from os import getpid", *options) as worker:
+                said = "".join(worker.until("READY") for _ in range(1 if "--dev" in options else 4))
+                self.assertEqual(1, said.count("'shop' offers no actors, classes or functions"), said)
+        for shop in "def tea(): pass", "import holdfast\nclass Cup(holdfast.Actor, type='cup'): pass":
+            with attached(self.host, shop, "--processes", "1") as worker:
+                self.assertNotIn("offers no", worker.until("READY") + worker.until("READY"))
+        with attached(self.host, "__path__ = __import__('json').__path__", "--processes", "1") as package:
+            package.until("import the modules of your actors in the __init__.py of the package. It has shop.decoder, ")

@@ -3,6 +3,7 @@
 import functools
 import importlib
 import inspect
+import pkgutil
 import sys
 from multiprocessing import managers
 
@@ -54,6 +55,21 @@ def code_of(host, spec):
         return with_pool(host, registry), classes, (), {}
     registry, classes, functions = of_module(module)
     return with_pool(host, registry), classes, set(classes), functions
+
+
+def without_offers(spec: str) -> str:
+    """What to tell of code that has no actors, classes or functions. It may be meant only for the tasks of pools."""
+    name, _, manager = spec.partition(":")
+    inside = [each.name for each in pkgutil.iter_modules(getattr(sys.modules[name], "__path__", []), name + ".")
+              if not each.name.rpartition(".")[2].startswith("_")]
+    if manager:
+        step = "Register your classes with %s.register() when the module is imported" % manager
+    elif inside:
+        step = ("Name the module that defines them, or import the modules of your actors in the __init__.py of the "
+                "package. It has %s" % ", ".join(inside[:5] + ["more"] * (len(inside) > 5)))
+    else:
+        step = "Name the module that defines them: what a module only imports, or names with _ first, is not offered"
+    return "'%s' offers no actors, classes or functions, so this worker runs only the tasks of pools. %s" % (spec, step)
 
 
 def with_pool(host, registry):
