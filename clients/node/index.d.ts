@@ -301,9 +301,10 @@ export interface LeasedJob<V = any> {
 export interface Followed<V> {
   /**
    * The messages from this number on; by default those that are published from now on. With the name of a subscription
-   * it begins at its position, which moves past a message when the loop asks for the next one.
+   * it begins at its position, which moves past a message when the loop asks for the next one. It fails with Gap if the
+   * topic has dropped messages that it has not read; with `skipLost` it goes on with the oldest that is kept.
    */
-  follow(from?: number | string): AsyncGenerator<V, never>;
+  follow(from?: number | string, options?: { skipLost?: boolean }): AsyncGenerator<V, never>;
 }
 
 /** Offers classes and functions of this program to all clients of a host. */

@@ -1610,8 +1610,8 @@ export interface TopicOptions extends CommonOptions {
  * A log of messages that any number of readers follow, each at its own pace. Messages are numbered from 1; reading
  * does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000;
  * history_bytes, how many bytes they may take together, roughly. The oldest are dropped first; reading one that
- * was dropped fails with Gap, which names the oldest that is kept. A subscription is a named position. The topic
- * keeps it when the reader's session ends, and it does not keep messages from being dropped.
+ * was dropped fails with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps
+ * it when the reader's session ends, and it does not keep messages from being dropped.
  */
 export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
   /**
@@ -1624,9 +1624,11 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
   /**
    * Returns the messages from the subscription's position on, as read does. The position stays until acknowledge
    * moves it, so messages that a reader did not finish are read again. Fails with KeyError if there is no such
-   * subscription, and with Gap if the message at its position was dropped: acknowledge what is lost to go on.
+   * subscription, and with Gap if the message at its position was dropped. With skip_lost it then begins at the
+   * oldest message that is kept.
    */
-  next(name: string, most?: Integer, wait?: number | null): Promise<{ first: number; messages: V[]; next: number }>;
+  next(name: string, most?: Integer, wait?: number | null, skipLost?: boolean | null): Promise<{ first: number;
+      messages: V[]; next: number }>;
 
   /**
    * Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
@@ -1646,17 +1648,19 @@ export interface SharedTopic<V = any> extends SharedObject, Followed<V> {
   /**
    * Returns the messages from this number on, up to most. Waits until there is one; returns no messages if the
    * wait ends first. Returns at most 10,000, and fewer if they are large. Fails with Gap if the message was
-   * dropped already, and with BadArguments for a number after the next one to be published.
+   * dropped already, and with BadArguments for a number after the next one to be published. With skip_lost it
+   * begins at the oldest message that is kept instead of failing with Gap; 'first' shows how many were lost.
    */
-  read(from: Integer, most?: Integer, wait?: number | null): Promise<{ first: number; messages: V[]; next: number
-      }>;
+  read(from: Integer, most?: Integer, wait?: number | null, skipLost?: boolean | null): Promise<{ first: number;
+      messages: V[]; next: number }>;
 
   /**
    * Creates a subscription that reads from this message number on, or from the next message if from is null.
    * Returns the number. An existing subscription stays where it is. A name has 1 to 255 characters. Fails with
-   * TooLarge above 10,000 subscriptions.
+   * TooLarge above 10,000 subscriptions, and with Gap if the message was dropped already. With skip_lost it then
+   * begins at the oldest message that is kept.
    */
-  subscribe(name: string, from?: Integer | null): Promise<number>;
+  subscribe(name: string, from?: Integer | null, skipLost?: boolean | null): Promise<number>;
 
   /** Returns the subscriptions by name, oldest first, each with the number that it reads next. */
   subscriptions(): Promise<any>;

@@ -33,7 +33,7 @@ SHAPES = {  # the dicts that operations return
     ("name", "type", "incarnation", "created"): "Created",
 }
 TIMES = {"time_ms": ("Time", "moment_ms"), "every_ms": ("Span", "interval_ms")}  # no plain durations
-LATER = {"time_limit_ms"}  # last parameters that the hosts of an earlier version lack
+LATER = {"time_limit_ms", "skip_lost"}  # last parameters that the hosts of an earlier version lack
 KINDS = {"value": "Any", "integer": "int", "float": "float", "bool": "bool", "text": "str", "bytes": "bytes",
          "null": "None", "list": "List[Any]", "dict": "Dict[Any, Any]", "tuple": "Tuple[Any, ...]", "set": "Set[Any]",
          "wait": "Optional[float]", "iterable": "Iterable[Any]"}

@@ -73,12 +73,14 @@ for (const type of ['queue', 'joinable_queue']) {
 
 /**
  * The messages of a topic from that number on, or those that are published from now on. With the name of a subscription
- * those after its position, which moves past a message when the loop asks for the next one.
+ * those after its position, which moves past a message when the loop asks for the next one. With `skipLost` it
+ * goes on after messages that the topic has dropped.
  */
-define('topic', 'follow', async function* follow(from) {
+define('topic', 'follow', async function* follow(from, { skipLost } = {}) {
+  const rest = skipLost ? [undefined, undefined, true] : []; // an earlier host lacks the parameter
   let next = from ?? (await this.range()).next;
   for (;;) {
-    const page = await (typeof from === 'string' ? this.next(from) : this.read(next));
+    const page = await (typeof from === 'string' ? this.next(from, ...rest) : this.read(next, ...rest));
     let done;
     try {
       for (const [i, message] of page.messages.entries()) {

@@ -215,6 +215,14 @@ test('a subscription moves past a message when the loop asks for the next one', 
   assert.deepEqual(calls.at(-1).args, ['reader', 8]);
 });
 
+test('a follower that may skip lost messages says so in each call', async () => {
+  answers.next = answers.read = { first: 7, messages: ['a'], next: 8 };
+  for (const [from, args] of [['reader', { name: 'reader', skip_lost: true }], [1, { from: 1, skip_lost: true }]]) {
+    assert.equal((await holdfast.topic('news').follow(from, { skipLost: true }).next()).value, 'a');
+    assert.deepEqual(calls.at(-1).args, args);
+  }
+});
+
 test('a watch begins with the state and continues where it was', async () => {
   answers.facts = ({ args: [from] }) => (from === 0
     ? { facts: [], next: 3, gap: { number: 2, state: [{ fact: 'became', parts: { value: 5 } }] } }

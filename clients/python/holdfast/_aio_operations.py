@@ -2149,8 +2149,8 @@ class TopicOperations(ObjectOperations, Generic[V]):
     """A log of messages that any number of readers follow, each at its own pace. Messages are numbered from 1; reading
     does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000; history_bytes,
     how many bytes they may take together, roughly. The oldest are dropped first; reading one that was dropped fails
-    with Gap, which names the oldest that is kept. A subscription is a named position. The topic keeps it when the
-    reader's session ends, and it does not keep messages from being dropped."""
+    with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps it when the reader's
+    session ends, and it does not keep messages from being dropped."""
 
     def acknowledge(self, name: str, number: int) -> Answer[int]:
         """Moves a subscription past the message with this number. Returns the number that it reads next; it never moves
@@ -2158,11 +2158,13 @@ class TopicOperations(ObjectOperations, Generic[V]):
         published yet."""
         return self._call("acknowledge", name, number)
 
-    def next(self, name: str, most: int = 100, timeout: Optional[Time] = None) -> Answer[Messages]:
+    def next(self, name: str, most: int = 100, timeout: Optional[Time] = None,
+             skip_lost: Optional[bool] = None) -> Answer[Messages]:
         """Returns the messages from the subscription's position on, as read does. The position stays until acknowledge
         moves it, so messages that a reader did not finish are read again. Fails with KeyError if there is no such
-        subscription, and with Gap if the message at its position was dropped: acknowledge what is lost to go on."""
-        return self._call("next", name, most, in_ms(timeout))
+        subscription, and with Gap if the message at its position was dropped. With skip_lost it then begins at the
+        oldest message that is kept."""
+        return self._call("next", name, most, in_ms(timeout), *if_given(skip_lost))
 
     def publish(self, message: V) -> Answer[int]:
         """Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
@@ -2178,17 +2180,20 @@ class TopicOperations(ObjectOperations, Generic[V]):
         """Returns the number of the oldest message that is kept, and the number that the next message will get."""
         return self._call("range")
 
-    def read(self, from_: int, most: int = 100, timeout: Optional[Time] = None) -> Answer[Messages]:
+    def read(self, from_: int, most: int = 100, timeout: Optional[Time] = None,
+             skip_lost: Optional[bool] = None) -> Answer[Messages]:
         """Returns the messages from this number on, up to most. Waits until there is one; returns no messages if the
         wait ends first. Returns at most 10,000, and fewer if they are large. Fails with Gap if the message was dropped
-        already, and with BadArguments for a number after the next one to be published."""
-        return self._call("read", from_, most, in_ms(timeout))
+        already, and with BadArguments for a number after the next one to be published. With skip_lost it begins at the
+        oldest message that is kept instead of failing with Gap; 'first' shows how many were lost."""
+        return self._call("read", from_, most, in_ms(timeout), *if_given(skip_lost))
 
-    def subscribe(self, name: str, from_: Optional[int] = None) -> Answer[int]:
+    def subscribe(self, name: str, from_: Optional[int] = None, skip_lost: Optional[bool] = None) -> Answer[int]:
         """Creates a subscription that reads from this message number on, or from the next message if from is null.
         Returns the number. An existing subscription stays where it is. A name has 1 to 255 characters. Fails with
-        TooLarge above 10,000 subscriptions."""
-        return self._call("subscribe", name, from_)
+        TooLarge above 10,000 subscriptions, and with Gap if the message was dropped already. With skip_lost it then
+        begins at the oldest message that is kept."""
+        return self._call("subscribe", name, from_, *if_given(skip_lost))
 
     def subscriptions(self) -> Answer[Dict[Any, Any]]:
         """Returns the subscriptions by name, oldest first, each with the number that it reads next."""

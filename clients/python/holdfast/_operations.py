@@ -35,25 +35,25 @@ insert.index insert.item intersection.others intersection_update.others invoke.a
 invoke.object isdisjoint.other issubset.other issuperset.other job.key_or_id job.name jobs.after jobs.most join.wait
 lease.lease_ms lease.permits lease.wait lease_many.lease_ms lease_many.most lease_many.wait lease_read.lease_ms
 lease_read.wait lease_write.lease_ms lease_write.wait leave.wait leave.worker lost.token lost.wait lost.worker make.args
-make.named make.typeid merge.other merge_over.other next.most next.name next.wait offer_actor.described offer_actor.type
-offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key pop_or.default_value pop_or.key
-publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value put.wait put_back.call
-put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group put_job.if_taken put_job.item
-put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries put_many.items put_many.ttl_ms
-put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms put_many_unique.keys
-put_many_unique.wait put_nowait.item put_unique.delay_ms put_unique.item put_unique.keep_key_ms put_unique.key
-put_unique.wait range.most range.offset range_after.key range_after.most range_before.keys_only range_before.most
-range_before.offset read.from read.most read.wait release.delay_ms release.id release.permits release_untried.ids
-remove.item remove.member remove.name remove_if.expected remove_if.key remove_if_present.member remove_many.keys
-renew.lease_ms repeat.times repeat_in_place.times replace.key replace.value requeue_dead_letter.id
-requeue_dead_letters.most resume.name run.args run.code run.named run.tries run_now.key_or_id set.index set.item set.key
-set.name set.value set_aside_one.error set_aside_one.id set_aside_one.position set_many.attributes set_range.items
-set_range.start set_slice.items set_slice.start set_slice.step set_slice.stop setdefault.default_value setdefault.key
-setdefault.name shutdown.immediate signal.condition signal.n signal_all.condition sort.reverse subscribe.from
-subscribe.name symmetric_difference.other symmetric_difference_update.other take.done take.most take.thread take.wait
-take.worker take_dead_letter.id task_reports.first task_reports.reports task_reports.task task_reports.worker
-trace_of.id trim.start trim.stop try_acquire.permits ttl.key union.others unsubscribe.name update.entries
-update.keywords update.others who.most
+make.named make.typeid merge.other merge_over.other next.most next.name next.skip_lost next.wait offer_actor.described
+offer_actor.type offer_actor.worker pause.name peek_many.most persist.key pop.index pop.key pop_or.default_value
+pop_or.key publish.message publish_many.messages put.delay_ms put.item put.key put.ttl_ms put.value put.wait
+put_back.call put_if_absent.key put_if_absent.ttl_ms put_if_absent.value put_job.delay_ms put_job.group put_job.if_taken
+put_job.item put_job.keep_key_ms put_job.key put_job.wait put_many.delay_ms put_many.entries put_many.items
+put_many.ttl_ms put_many.wait put_many_unique.delay_ms put_many_unique.items put_many_unique.keep_key_ms
+put_many_unique.keys put_many_unique.wait put_nowait.item put_unique.delay_ms put_unique.item put_unique.keep_key_ms
+put_unique.key put_unique.wait range.most range.offset range_after.key range_after.most range_before.keys_only
+range_before.most range_before.offset read.from read.most read.skip_lost read.wait release.delay_ms release.id
+release.permits release_untried.ids remove.item remove.member remove.name remove_if.expected remove_if.key
+remove_if_present.member remove_many.keys renew.lease_ms repeat.times repeat_in_place.times replace.key replace.value
+requeue_dead_letter.id requeue_dead_letters.most resume.name run.args run.code run.named run.tries run_now.key_or_id
+set.index set.item set.key set.name set.value set_aside_one.error set_aside_one.id set_aside_one.position
+set_many.attributes set_range.items set_range.start set_slice.items set_slice.start set_slice.step set_slice.stop
+setdefault.default_value setdefault.key setdefault.name shutdown.immediate signal.condition signal.n
+signal_all.condition sort.reverse subscribe.from subscribe.name subscribe.skip_lost symmetric_difference.other
+symmetric_difference_update.other take.done take.most take.thread take.wait take.worker take_dead_letter.id
+task_reports.first task_reports.reports task_reports.task task_reports.worker trace_of.id trim.start trim.stop
+try_acquire.permits ttl.key union.others unsubscribe.name update.entries update.keywords update.others who.most
 """.split())
 
 
@@ -2034,8 +2034,8 @@ class TopicOperations(ObjectOperations, Generic[V]):
     """A log of messages that any number of readers follow, each at its own pace. Messages are numbered from 1; reading
     does not remove them. Options: history, how many of the latest messages are kept, at most 1,000,000; history_bytes,
     how many bytes they may take together, roughly. The oldest are dropped first; reading one that was dropped fails
-    with Gap, which names the oldest that is kept. A subscription is a named position. The topic keeps it when the
-    reader's session ends, and it does not keep messages from being dropped."""
+    with Gap, unless the call has skip_lost. A subscription is a named position. The topic keeps it when the reader's
+    session ends, and it does not keep messages from being dropped."""
 
     def acknowledge(self, name: str, number: int) -> int:
         """Moves a subscription past the message with this number. Returns the number that it reads next; it never moves
@@ -2043,11 +2043,13 @@ class TopicOperations(ObjectOperations, Generic[V]):
         published yet."""
         return self._call("acknowledge", name, number)
 
-    def next(self, name: str, most: int = 100, timeout: Optional[Time] = None) -> Messages:
+    def next(self, name: str, most: int = 100, timeout: Optional[Time] = None,
+             skip_lost: Optional[bool] = None) -> Messages:
         """Returns the messages from the subscription's position on, as read does. The position stays until acknowledge
         moves it, so messages that a reader did not finish are read again. Fails with KeyError if there is no such
-        subscription, and with Gap if the message at its position was dropped: acknowledge what is lost to go on."""
-        return self._call("next", name, most, in_ms(timeout))
+        subscription, and with Gap if the message at its position was dropped. With skip_lost it then begins at the
+        oldest message that is kept."""
+        return self._call("next", name, most, in_ms(timeout), *if_given(skip_lost))
 
     def publish(self, message: V) -> int:
         """Publishes a message and returns its number. Fails with TooLarge if the message alone is larger than
@@ -2063,17 +2065,20 @@ class TopicOperations(ObjectOperations, Generic[V]):
         """Returns the number of the oldest message that is kept, and the number that the next message will get."""
         return self._call("range")
 
-    def read(self, from_: int, most: int = 100, timeout: Optional[Time] = None) -> Messages:
+    def read(self, from_: int, most: int = 100, timeout: Optional[Time] = None,
+             skip_lost: Optional[bool] = None) -> Messages:
         """Returns the messages from this number on, up to most. Waits until there is one; returns no messages if the
         wait ends first. Returns at most 10,000, and fewer if they are large. Fails with Gap if the message was dropped
-        already, and with BadArguments for a number after the next one to be published."""
-        return self._call("read", from_, most, in_ms(timeout))
+        already, and with BadArguments for a number after the next one to be published. With skip_lost it begins at the
+        oldest message that is kept instead of failing with Gap; 'first' shows how many were lost."""
+        return self._call("read", from_, most, in_ms(timeout), *if_given(skip_lost))
 
-    def subscribe(self, name: str, from_: Optional[int] = None) -> int:
+    def subscribe(self, name: str, from_: Optional[int] = None, skip_lost: Optional[bool] = None) -> int:
         """Creates a subscription that reads from this message number on, or from the next message if from is null.
         Returns the number. An existing subscription stays where it is. A name has 1 to 255 characters. Fails with
-        TooLarge above 10,000 subscriptions."""
-        return self._call("subscribe", name, from_)
+        TooLarge above 10,000 subscriptions, and with Gap if the message was dropped already. With skip_lost it then
+        begins at the oldest message that is kept."""
+        return self._call("subscribe", name, from_, *if_given(skip_lost))
 
     def subscriptions(self) -> Dict[Any, Any]:
         """Returns the subscriptions by name, oldest first, each with the number that it reads next."""

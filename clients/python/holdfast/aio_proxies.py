@@ -12,6 +12,7 @@ from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
+from .options import if_given
 from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
@@ -394,12 +395,13 @@ class Topic(operations.TopicOperations[V]):
 
     __slots__ = ()
 
-    async def follow(self, name: str, timeout: Optional[Time] = None) -> AsyncIterator[V]:
+    async def follow(self, name: str, timeout: Optional[Time] = None, *, skip_lost: bool = False) -> AsyncIterator[V]:
         """The messages for this subscription, which is made if it does not exist. A message is acknowledged when the
-        next one is asked for. Ends when none comes for so many seconds."""
+        next one is asked for. Ends when none comes for so many seconds. Raises Gap if the topic has dropped messages
+        that it has not read; with `skip_lost=True` it goes on with the oldest that is kept."""
         await self._call("subscribe", name)
         while True:
-            page = await self._call("next", name, 100, in_ms(timeout))
+            page = await self._call("next", name, 100, in_ms(timeout), *if_given(skip_lost or None))
             if not page["messages"]:
                 return
             for number, message in enumerate(page["messages"], page["first"]):

@@ -11,6 +11,7 @@ from .arguments import entries_of, items_of, value_of
 from .consumer import Consumer
 from .errors import NoSuchOperation
 from .locks import Barrier, BoundedSemaphore, Condition, Event, Latch, Limiter, Lock, RLock, RWLock, Semaphore
+from .options import if_given
 from .proxy import Proxy, classes
 from .times import Span, Time, in_ms, wait_of
 from .unreadable import error_text
@@ -395,12 +396,13 @@ class Topic(operations.TopicOperations[V]):
 
     __slots__ = ()
 
-    def follow(self, name: str, timeout: Optional[Time] = None) -> Iterator[V]:
+    def follow(self, name: str, timeout: Optional[Time] = None, *, skip_lost: bool = False) -> Iterator[V]:
         """The messages for this subscription, which is made if it does not exist. A message is acknowledged when the
-        next one is asked for. Ends when none comes for so many seconds."""
+        next one is asked for. Ends when none comes for so many seconds. Raises Gap if the topic has dropped messages
+        that it has not read; with `skip_lost=True` it goes on with the oldest that is kept."""
         at = self._call("subscribe", name)
         while True:
-            page = self._call("next", name, 100, in_ms(timeout))
+            page = self._call("next", name, 100, in_ms(timeout), *if_given(skip_lost or None))
             if not page["messages"]:
                 return
             for number, message in enumerate(page["messages"], page["first"]):

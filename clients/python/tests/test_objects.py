@@ -239,6 +239,25 @@ class ObjectsTest(unittest.TestCase):
         self.assertEqual([0, 1, 2], list(news.follow("me", timeout=0.05)))
         self.assertEqual([], list(news.follow("me", timeout=0.01)))
 
+    def test_a_slow_reader_of_a_busy_topic_follows_the_advice_of_the_gap(self):
+        news = self.m.Topic(history=1)
+        news.subscribe("me")
+        news.publish_many([1, 2])
+        self.assertRaisesRegex(holdfast.Gap, "repeat the call with skip_lost", next, news.follow("me"))
+        reader = news.follow("me", skip_lost=True)
+        for number in 4, 6, 8:
+            news.publish_many([number - 1, number])
+            self.assertEqual(number, next(reader))
+        self.assertEqual([8], news.read(1, skip_lost=True)["messages"])
+
+        async def follow():
+            async with aio.Manager(HOST, KEY) as m:
+                topic = await m.Topic(history=1)
+                await topic.subscribe("me")
+                await topic.publish_many([1, 2])
+                return [each async for each in topic.follow("me", 0, skip_lost=True)]
+        self.assertEqual([2], asyncio.run(follow()))
+
     def test_what_cannot_be_opened_stays_where_it_is(self):
         jobs = self.m.Queue()
         jobs.put(Own())

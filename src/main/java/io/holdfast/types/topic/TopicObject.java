@@ -107,30 +107,30 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   // ---------------------------------------------------------------- read
 
   @Override
-  public Future<Messages<Value>> read(long from, int most, Wait wait) {
+  public Future<Messages<Value>> read(long from, int most, Wait wait, Optional<Boolean> skipLost) {
     Bulk.requireMost(most);
-    requireKept(from, "read");
+    long first = firstKept(from, skipLost, "read");
     if (from < 1 || from > nextNumber()) {
       throw new BadArguments("'from' is " + oldestNumber() + " to " + nextNumber()
           + ", the number of the next message, not " + from);
     }
-    return messages(from, most, wait);
+    return messages(first, most, wait, skipLost);
   }
 
   @Override
-  public Future<Messages<Value>> next(String name, int most, Wait wait) {
+  public Future<Messages<Value>> next(String name, int most, Wait wait, Optional<Boolean> skipLost) {
     Bulk.requireMost(most);
     long from = requireSubscription(name);
-    requireKept(from, "acknowledge " + (oldestNumber() - 1) + " to go on, or read");
-    return messages(from, most, wait);
+    long first = firstKept(from, skipLost, "acknowledge " + (oldestNumber() - 1) + " to go on, or read");
+    return messages(first, most, wait, skipLost);
   }
 
   /** All callers that wait here wait for the next message, and go on together. */
-  private Future<Messages<Value>> messages(long from, int most, Wait wait) {
+  private Future<Messages<Value>> messages(long from, int most, Wait wait, Optional<Boolean> skipLost) {
     long position = numbers.positionOf(from);
     return readers.enterOr(wait, () -> position < log.next(), () -> new Messages<>(from, List.of(), from), () -> {
-      requireKept(from, "read"); // more may have come at once than are kept
-      return kept(position, most);
+      long first = firstKept(from, skipLost, "read"); // more may have come at once than are kept
+      return kept(first == from ? position : log.oldest(), most);
     });
   }
 
@@ -153,11 +153,17 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     return numbers.at(log.next());
   }
 
-  private void requireKept(long from, String toGoOn) {
-    if (from >= 1 && numbers.positionOf(from) < log.oldest()) {
-      throw new Gap("message " + from + " is no longer kept; " + toGoOn + " from " + oldestNumber()
-          + ", the oldest there is");
+  /** A full topic drops its oldest message with each new one, so only the host can tell where a slow reader goes on. */
+  private long firstKept(long from, Optional<Boolean> skipLost, String toGoOn) {
+    if (from < 1 || numbers.positionOf(from) >= log.oldest()) {
+      return from;
     }
+    if (!skipLost.orElse(false)) {
+      throw new Gap("message " + from + " is no longer kept; repeat the call with skip_lost set to true, which goes on "
+          + "with the oldest message that is kept by then. Only while nobody publishes can you also " + toGoOn
+          + " from " + oldestNumber() + ", the oldest there is");
+    }
+    return oldestNumber();
   }
 
   @Override
@@ -168,7 +174,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
   // ---------------------------------------------------------------- subscriptions
 
   @Override
-  public Future<Long> subscribe(String name, Optional<Long> from) {
+  public Future<Long> subscribe(String name, Optional<Long> from, Optional<Boolean> skipLost) {
     Long there = subscriptions.get(name);
     if (there != null) {
       return Future.succeededFuture(there);
@@ -179,8 +185,7 @@ public final class TopicObject extends BuiltInObject<TopicObject.TopicFact> impl
     if (subscriptions.size() >= MOST_SUBSCRIPTIONS) {
       throw new TooLarge("the topic has " + subscriptions.size() + " subscriptions, its limit; unsubscribe some");
     }
-    long next = from.orElse(nextNumber());
-    requireKept(next, "subscribe");
+    long next = firstKept(from.orElse(nextNumber()), skipLost, "subscribe");
     if (next < 1 || next > nextNumber()) {
       throw new BadArguments("'from' is " + oldestNumber() + " to " + nextNumber()
           + ", the number of the next message, not " + next);

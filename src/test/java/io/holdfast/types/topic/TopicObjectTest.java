@@ -136,7 +136,7 @@ class TopicObjectTest {
   void theOldestAreDroppedFirstAndAskingForThemIsAGap() {
     publish(1, 2, 3, 4, 5);
     assertThat(failure("read", 2)).isInstanceOf(Gap.class)
-        .hasMessage("message 2 is no longer kept; read from 3, the oldest there is");
+        .hasMessageContainingAll("message 2 is no longer kept;", "skip_lost", "read from 3, the oldest there is");
     assertThat(call("read", 3)).isEqualTo(messages(3, 3, 4, 5));
     assertThat(kit.facts()).hasSize(5);
   }
@@ -226,7 +226,8 @@ class TopicObjectTest {
     call("subscribe", "slow");
     publish(1, 2, 3, 4, 5);
     assertThat(failure("next", "slow")).isInstanceOf(Gap.class)
-        .hasMessage("message 1 is no longer kept; acknowledge 2 to go on, or read from 3, the oldest there is");
+        .hasMessageContainingAll("message 1 is no longer kept;",
+            "acknowledge 2 to go on, or read from 3, the oldest there is");
     assertThat(call("acknowledge", "slow", 2)).isEqualTo(Value.of(3));
     assertThat(call("next", "slow")).isEqualTo(messages(3, 3, 4, 5));
   }
