@@ -48,6 +48,7 @@ def _class_named(name: str, origin: Optional[str]) -> Optional[type]:
 def _subclasses() -> Iterator[type]:
     seen = {id(Exception)}
     waiting: List[type] = [Exception]
+    each: type
     for base in waiting:
         for each in type.__subclasses__(base):
             if id(each) not in seen:
@@ -63,7 +64,7 @@ def _can_stand_for(kind: Any, name: str) -> bool:
             and (name in _PUBLIC or kind.__module__.partition(".")[0] not in ("holdfast", "holdfast_worker")))
 
 
-def _also_of(kind: type, error: BaseException) -> BaseException:
+def _also_of(kind: Any, error: Any) -> BaseException:
     """No constructor of the class runs."""
     both = _both(type(error), kind)
     new = next(base.__new__ for base in kind.__mro__ if not inspect.isfunction(base.__new__))

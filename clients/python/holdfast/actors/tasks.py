@@ -18,6 +18,7 @@ from ..values import encoded
 from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
 from .formerly import former_names
+from .hints import signature_of
 from .rules import Rules
 from .uses import require_called, use_of_attribute
 
@@ -218,7 +219,7 @@ def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60
         if not callable(marked) or not re.fullmatch(r"\w{1,200}", own):
             raise TypeError("%r cannot be a task with the name %r; mark a function, or pass name= with up to 200 "
                             "letters, digits and underscores" % (marked, own))
-        if inspect.isfunction(marked) and next(iter(inspect.signature(marked).parameters), "") == "self":
+        if inspect.isfunction(marked) and next(iter(signature_of(marked).parameters), "") == "self":
             raise TypeError("the task %s takes self, but a task has only its arguments; define it outside the class"
                             % own)
         earlier = defined_tasks.get(own)
