@@ -38,6 +38,9 @@ final class OpenApi {
   private static final JsonObject FLOOR = new JsonObject().put("name", Calls.FLOOR).put("in", "header")
       .put("description", "You have the answers of all calls below this number.")
       .put("schema", new JsonObject().put("type", "integer").put("minimum", 1));
+  private static final JsonObject CONVERT = new JsonObject().put("name", "convert").put("in", "query")
+      .put("description", "Reads the arguments of an actor as what a person has typed, by their declared types.")
+      .put("schema", new JsonObject().put("type", "boolean"));
   private static final JsonObject TIMEOUT = new JsonObject().put("name", "timeout").put("in", "query")
       .put("description", "How long the call may wait, in milliseconds; at most 60000, which is the default.")
       .put("schema", new JsonObject().put("type", "integer").put("minimum", 0));
@@ -70,7 +73,7 @@ final class OpenApi {
     ObjectOperations.MODEL.operations().forEach(common ->
         owners.put(common.name(), List.of(ObjectOperations.MODEL)));
     owners.forEach((operation, having) -> page.call("/api/objects/{name}/" + operation, operation, having,
-        new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR)));
+        new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR).add(CONVERT)));
     return new JsonObject().put("openapi", "3.1.0")
         .put("info", new JsonObject().put("title", "Holdfast").put("version", HttpEntrance.version())
             .put("description", "Calls on shared objects. docs/http.md says how to sign in."))

@@ -231,8 +231,8 @@ public enum ScalarKind {
           ? Value.of(number.toBigInteger()) : null;
       case REAL -> read instanceof BigDecimal number && Double.isInfinite(number.doubleValue()) ? null
           : Value.of(((Number) read).doubleValue());
-      case DECIMAL -> !schema.isForeign ? Value.of(read.toString())
-          : read instanceof BigDecimal number ? PythonLiteral.of(number) : null;
+      case DECIMAL -> !(read instanceof BigDecimal number) ? null
+          : schema.isForeign ? PythonLiteral.of(number) : Value.of(number.toString());
       case MOMENT, ZONED, LOCAL, DATE, TIME, MONTH -> time(fitted((Temporal) read, schema, before), schema);
       case DURATION -> isCounted(schema) ? Spellings.valid((Duration) read, span ->
           Value.of(span.dividedBy(ChronoUnit.MICROS.getDuration())))

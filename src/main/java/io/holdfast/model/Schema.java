@@ -50,6 +50,7 @@ public final class Schema {
   boolean isForeign;
   boolean isAware; // a time of Python that needs an offset
   TimePattern pattern; // null unless a time is stored in one
+  String collection = ""; // the class of Python as which an array is stored, unless that is a list
   boolean isSet;
   boolean isBean;
   boolean isOpen; // arguments may have further fields on purpose

@@ -61,6 +61,7 @@ final class SchemaParser {
     schema.isAware = isSet(given, "x-aware");
     schema.pattern = TimePattern.of(text(given.get("x-pattern")), text(given.get("x-locale")),
         text(given.get("x-zone")));
+    schema.collection = text(given.get("x-collection"));
     schema.isSet = isSet(given, "uniqueItems");
     schema.isBean = isSet(given, "x-bean");
     schema.isOpen = isSet(given, "x-open");

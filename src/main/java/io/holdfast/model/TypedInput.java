@@ -15,7 +15,6 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
-import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
@@ -264,7 +263,7 @@ public final class TypedInput {
           : value(name, schema.keys, null, path + " (its keys)");
       Property property = schema.property(name);
       Schema part = property != null ? property.schema() : schema.values != null ? schema.values : Schema.ANY;
-      if (read.put(key, value(item, part, old.get(key), its)) != null) {
+      if (read.put(isHashable(key) ? key : name, value(item, part, old.get(key), its)) != null) {
         throw new BadArguments("'" + HoldfastException.shortened(its) + "' is given twice; keep one of them");
       }
     });
@@ -280,12 +279,18 @@ public final class TypedInput {
       read.add(value(item, schema.part(Value.of(index)), old.isEmpty() ? null
           : old.get(Math.min(index, old.size() - 1)), path + "." + index));
     }
-    try {
-      return given instanceof SetValue set ? new SetValue(new LinkedHashSet<>(read), set.frozen())
-          : given instanceof TupleValue ? new TupleValue(read) : new ListValue(read);
-    } catch (UnsuitableValue noMember) {
-      return given;
-    }
+    // JSON has only lists, and a class of Python takes no list in place of a stored set or tuple.
+    String collection = onlyDecimals || !(given instanceof ListValue) ? given.typeName()
+        : schema.collection.isEmpty() && before != null && schema.type.equals("array") ? before.typeName()
+        : schema.collection;
+    return collection.endsWith("set") && read.stream().allMatch(TypedInput::isHashable)
+        ? new SetValue(new LinkedHashSet<>(read), collection.equals("frozenset"))
+        : collection.equals("tuple") ? new TupleValue(read) : new ListValue(read);
+  }
+
+  private static boolean isHashable(Value value) {
+    return value instanceof TupleValue tuple ? tuple.items().stream().allMatch(TypedInput::isHashable)
+        : value instanceof SetValue set ? set.frozen() : !(value instanceof ListValue || value instanceof DictValue);
   }
 
   // ---------------------------------------------------------------- arguments
@@ -318,7 +323,7 @@ public final class TypedInput {
 
   // ---------------------------------------------------------------- refusals
 
-  /** Any text would be true, and no class means to take a number without a unit as a duration. */
+  /** No class is asked about a flag, which any text makes true, or about a count, which has no unit. */
   private Value unfit(Value passed, Value typed, Schema schema, String path) {
     if (!onlyDecimals) {
       String why = misfit(typed, schema, path);

@@ -68,15 +68,16 @@ public final class StateCondition {
     for (int i = 0; i < StatePath.DEEPEST && element.items() != null; i++) {
       element = element.items();
     }
-    boolean isList = isWritten && ((StringValue) given).value().startsWith("[");
+    boolean isList = isWritten && ((StringValue) given).value().matches("(?s)(\\[|\\{\\s*\"\\$).*");
     value = new ComparedValue(given, isWritten, isList ? whole : element, path.toString(), isByOrder(),
         view.isStrict());
     if (Weight.of(value.value, LARGEST + 1) > LARGEST || !isFlat(value.value, StatePath.DEEPEST)) {
       throw tooLarge();
     }
+    Schema inner = whole.items();
     ofPart = !value.isCollection() ? element
-        : whole.items() != null && value.misfit(whole) != null && value.misfit(whole.items()) == null ? whole.items()
-        : whole;
+        : inner != null && inner.type().equals("array")
+            && value.misfit(whole) != null && value.misfit(inner) == null ? inner : whole;
   }
 
   /**
