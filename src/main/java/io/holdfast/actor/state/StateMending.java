@@ -218,7 +218,8 @@ public final class StateMending {
       }
       StatePath path = StatePath.of(parts.get(0));
       Value value = parts.size() == 2 ? parts.get(1) : written == null ? null
-          : typed(written.substring(written.indexOf('=') + 1).strip(), path, state, described);
+          : typed(written.substring(written.indexOf('=') + 1).strip(), path, state,
+              isDescribed ? described : remembered(version, place));
       if (value != null && path.in(state, components).value() == null) {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
@@ -233,6 +234,12 @@ public final class StateMending {
     return state;
   }
 
+  /** What the latest class of this earlier version has said about the place; null if none is known. */
+  private Schema remembered(long version, Function<ClassSchema, Schema> place) {
+    return schema == null ? null : home.knownSchemas().stream().filter(each -> each.version() == version)
+        .reduce((earlier, later) -> later).map(place).orElse(null);
+  }
+
   /** Reads the word of a change. If no class describes the state, text stays text. */
   private Value typed(String word, StatePath path, DictValue state, Schema described) {
     StatePath.StatePart part = path.in(state, described == null ? Schema.ANY : described);
@@ -245,7 +252,7 @@ public final class StateMending {
       home.actorClass().warnings().add("An edit has taken what looks like a further change as part of a text. Give "
           + "each change by itself, or put the text in double quotes. A strict class refuses such an edit.");
     }
-    boolean staysText = described == null && part.value() instanceof StringValue
+    boolean staysText = (described == null || path.findIn(described) == null) && part.value() instanceof StringValue
         && !TypedInput.isJson(word, Schema.ANY);
     return input.word(word, staysText ? ScalarKind.schemaOf(part.value()) : part.schema(), part.value(),
         path.toString(), input::untyped);

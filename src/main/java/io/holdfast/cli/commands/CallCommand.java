@@ -103,7 +103,7 @@ public final class CallCommand implements CliCommand {
       client.diagnosing();
     }
     return client.converse(terminal, objects -> made(objects, declared)
-        .compose(made -> !mayBeActor ? call(objects, given) : ActorTypes.schemaOf(objects, name, 0)
+        .compose(made -> !mayBeActor ? call(objects, given) : DeclaredTypes.schemaOf(objects, name, 0)
             .compose(schema -> callAsTyped(terminal, objects, given, schema)))
         .map(result -> print(terminal, result)).recover(failure -> Future.failedFuture(withAdvice(failure))));
   }

@@ -167,7 +167,7 @@ public final class StateCommand implements CliCommand {
   private Future<Integer> typed(SharedObjects objects, ActorState<DictValue> now, Optional<Value> given,
       Function<Optional<Value>, Future<Integer>> mend) {
     return given.isEmpty() ? mend.apply(given)
-        : ActorTypes.schemaOf(objects, actors, version == null ? now.version() : version).compose(schema -> {
+        : DeclaredTypes.schemaOf(objects, actors, version == null ? now.version() : version).compose(schema -> {
           TypedInput input = TypedInput.ofPerson(exact, schema);
           return mend.apply(given.map(value -> input.stored(value, schema, entries, now.state())))
               .recover(failure -> Future.failedFuture(input.explained(failure)));

@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Asks the host which types the class of an actor declares. */
-final class ActorTypes {
+final class DeclaredTypes {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private ActorTypes() {
+  private DeclaredTypes() {
   }
 
   /**
