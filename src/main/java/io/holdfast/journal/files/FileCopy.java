@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -29,24 +30,25 @@ public final class FileCopy implements JournalCopy {
   private static final int ATTEMPTS = 500;
   private static final long PAUSE_MS = 10;
 
+  /** @param channel null for a retained segment: there may be hundreds, so each is opened only for a read */
   private record Source(Part part, FileChannel channel) {
   }
 
-  private final Executor reader;
+  private final JournalDisk disk;
   private final List<Source> sources = new ArrayList<>();
 
-  private FileCopy(Executor reader) {
-    this.reader = reader;
+  private FileCopy(JournalDisk disk) {
+    this.disk = disk;
   }
 
   /**
    * Copies what a journal has stored, everything included that was appended before and finds room on the disk.
    *
    * @param barrier completes when that is stored
-   * @param last the last entry that is known to be stored
+   * @param last the last entry that is known to be stored. The copy ends with it, because another leader may replace
+   *     later ones
    */
   public static Future<JournalCopy> of(JournalDisk disk, Future<Void> barrier, LongSupplier last) {
-    disk.faults().checkSoon(); // if the backup meets damage, the next one will find it repaired
     return barrier.compose(stored -> attempt(disk, last, ATTEMPTS));
   }
 
@@ -55,7 +57,7 @@ public final class FileCopy implements JournalCopy {
       disk.faults().journalDamage().ifPresent(damage -> {
         throw damaged(damage);
       });
-      FileCopy copy = new FileCopy(disk.snapshotter());
+      FileCopy copy = new FileCopy(disk);
       try {
         if (copy.openAll(disk.files(), disk.options().getDirectory(), last)) {
           return Future.<JournalCopy>succeededFuture(copy);
@@ -95,7 +97,7 @@ public final class FileCopy implements JournalCopy {
     long next = 0;
     if (snapshot != null) {
       next = LogFiles.at(snapshot).getIndex() + 1;
-      add(directory, snapshot, WHOLE);
+      addWhole(directory, snapshot);
     }
     long least = last.getAsLong(); // a snapshot in use contains nothing later
     boolean isFirst = true;
@@ -104,25 +106,40 @@ public final class FileCopy implements JournalCopy {
         return false;
       }
       isFirst = false;
-      if (segment.isOpen()) { // more is being written to its end
-        SegmentFile.Scan scan = segment.scan(entry -> { });
-        add(directory, segment.path(), scan.end());
-        next = scan.lastIndex() + 1;
+      if (segment.first() > least) {
+        break;
+      } else if (segment.isOpen() || segment.last() > least) { // more is being written to its end
+        long[] end = {SegmentFile.HEADER_BYTES};
+        long found = segment.scan(entry -> end[0] = entry.index() <= least ? entry.end() : end[0]).lastIndex();
+        add(directory, segment.path(), SegmentFile.openName(segment.first()), end[0]);
+        next = Math.min(found, least) + 1;
+        break;
       } else {
-        add(directory, segment.path(), WHOLE);
+        addWhole(directory, segment.path());
         next = segment.last() + 1;
       }
     }
-    add(directory, directory.resolve(JournalFile.NAME), WHOLE);
-    add(directory, directory.resolve(SchemaFile.NAME), WHOLE);
+    addWhole(directory, directory.resolve(JournalFile.NAME));
+    addWhole(directory, directory.resolve(SchemaFile.NAME));
+    for (SegmentFile segment : disk.retained().segments()) {
+      sources.add(new Source(new Part(pathOf(directory, segment.path()), Files.size(segment.path())), null));
+    }
     return next > least;
   }
 
   /** @param bytes the number of bytes to copy; {@link #WHOLE} for all */
-  private void add(Path directory, Path file, long bytes) throws IOException {
+  private void add(Path directory, Path file, String name, long bytes) throws IOException {
     FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-    String path = directory.relativize(file).toString().replace('\\', '/');
-    sources.add(new Source(new Part(path, bytes == WHOLE ? channel.size() : bytes), channel));
+    sources.add(new Source(new Part(pathOf(directory, file.resolveSibling(name)),
+        bytes == WHOLE ? channel.size() : bytes), channel));
+  }
+
+  private void addWhole(Path directory, Path file) throws IOException {
+    add(directory, file, file.getFileName().toString(), WHOLE);
+  }
+
+  private static String pathOf(Path directory, Path file) {
+    return directory.relativize(file).toString().replace('\\', '/');
   }
 
   @Override
@@ -132,21 +149,17 @@ public final class FileCopy implements JournalCopy {
 
   @Override
   public Future<byte[]> read(long from) {
-    return on(reader, () -> readNow(from));
+    if (from == 0) { // a backup of everything: if it meets damage, the next one will find that repaired
+      disk.faults().checkSoon();
+    }
+    return on(disk.snapshotter(), () -> readNow(from));
   }
 
   private byte[] readNow(long from) throws IOException {
     long at = from;
     for (Source source : sources) {
       if (at < source.part.bytes()) {
-        ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_BYTES, source.part.bytes() - at));
-        while (bytes.hasRemaining() && source.channel.read(bytes, at + bytes.position()) >= 0) {
-          // a read may return less than was asked for
-        }
-        if (bytes.hasRemaining()) {
-          throw new IOException(source.part.path() + " has become shorter; begin another backup");
-        }
-        return bytes.array();
+        return source.channel != null ? read(source.part, source.channel, at) : readRetained(source.part, at);
       }
       at -= source.part.bytes();
     }
@@ -156,10 +169,31 @@ public final class FileCopy implements JournalCopy {
     return new byte[0];
   }
 
+  private byte[] readRetained(Part part, long at) throws IOException {
+    try (FileChannel channel = FileChannel.open(disk.options().getDirectory().resolve(part.path()))) {
+      return read(part, channel, at);
+    } catch (NoSuchFileException deleted) {
+      throw new Unavailable("the host has had to delete " + part.path() + "; begin another backup");
+    }
+  }
+
+  private static byte[] read(Part part, FileChannel channel, long at) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(MOST_BYTES, part.bytes() - at));
+    while (bytes.hasRemaining() && channel.read(bytes, at + bytes.position()) >= 0) {
+      // a read may return less than was asked for
+    }
+    if (bytes.hasRemaining()) {
+      throw new IOException(part.path() + " has become shorter; begin another backup");
+    }
+    return bytes.array();
+  }
+
   @Override
   public void close() throws IOException {
     for (Source source : sources) {
-      source.channel.close();
+      if (source.channel != null) {
+        source.channel.close();
+      }
     }
   }
 }
