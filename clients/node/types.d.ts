@@ -1766,11 +1766,23 @@ export interface Host {
    */
   backup(): Promise<{ id: string; files: ({ path: string; bytes: number })[] }>;
 
+  /** Has all hosts forget an archive that gets no more backups. Returns the ids of those that did not answer. */
+  backupForget(archive: string): Promise<string[]>;
+
   /**
    * Returns up to 256 KiB of a backup. 'from' is an offset into all its files, one after another. The last answer
    * is empty and ends the backup. A backup also ends when nobody has read it for a minute.
    */
   backupRead(id: string, from: Integer): Promise<Uint8Array>;
+
+  /**
+   * Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of the last
+   * good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0. After a good
+   * backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each partition. The partitions
+   * in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.
+   */
+  backupReport(archive: string, everyMs: Integer, ageMs?: Integer | null, copied?: readonly Integer[], snapshots?:
+      readonly Integer[], problem?: string): Promise<void>;
 
   /**
    * Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take effect
@@ -1853,6 +1865,21 @@ export interface Host {
   endSession(client: string): Promise<{ client: string; name: string; freed: string[]; waits: number }>;
 
   /**
+   * Has all hosts rewrite their files without the data that was deleted or overwritten before this call, while
+   * they serve. No object changes. Returns at once: call 'erase_status' at the same host until it is over.
+   * 'holdfast erase' uses both.
+   */
+  erase(): Promise<{ id: string; over: boolean; hosts: ({ host: string; address: string; state: string; percent:
+      number; detail: string; deleted: string[] })[] }>;
+
+  /**
+   * Returns how far each host is with an erasure, and has those begin that have come back. The 'state' of a host
+   * is 'working', 'erased', 'away' or 'failed'. The erasure has succeeded when all are 'erased'.
+   */
+  eraseStatus(id: string): Promise<{ id: string; over: boolean; hosts: ({ host: string; address: string; state:
+      string; percent: number; detail: string; deleted: string[] })[] }>;
+
+  /**
    * Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most
    * 'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may be short or even
    * empty although 'next' says that more follow. Like the next three operations, a user needs the permission for
@@ -1924,7 +1951,9 @@ export interface Host {
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
       text: string } | null })[]; warnings: string[]; versions?: { version: number; downgraded: boolean; other_states:
       number; other_entries: number } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
-      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null }>;
+      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups:
+      ({ archive: string; age_ms: number | null; every_ms: number; silent_ms: number; problem: string; late_ms: number
+      })[] }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

@@ -79,3 +79,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: holdfast, instance: b}
             exp_annotations: {summary: "The disk of b is full within a day if this goes on"}
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_backup_age_seconds{job="stalled", instance="a"}', values: '0+60x70'}
+      - {series: 'holdfast_backup_late_archives{job="stalled", instance="a"}', values: '0x3 1x70'}
+      - {series: 'holdfast_backup_age_seconds{job="stalled", instance="new"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+      - {series: 'holdfast_backup_late_archives{job="stalled", instance="new"}', values: '0x70'}
+      - {series: 'holdfast_backup_age_seconds{job="fine", instance="b"}', values: '30x70'}
+      - {series: 'holdfast_backup_late_archives{job="fine", instance="b"}', values: '0x70'}
+      - {series: 'holdfast_backup_age_seconds{job="fine", instance="was-away"}', values: '9000+60x70'}
+      - {series: 'holdfast_backup_late_archives{job="fine", instance="was-away"}', values: '1x70'}
+      - {series: 'holdfast_backup_late_archives{job="never", instance="c"}', values: '0x70'}
+    alert_rule_test:
+      - alertname: HoldfastBackupLate
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: stalled}
+            exp_annotations: {summary: "The last good backup is 10m 0s old: run 'holdfast top'"}
+      - alertname: HoldfastHasNoBackup
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: never}
+            exp_annotations: {summary: "No backup has succeeded: start 'holdfast backup run', or read its log"}

@@ -61,6 +61,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of the heap that objects may fill"
 
+      - alert: HoldfastBackupLate
+        # A host that was away may have an old report, so the hosts must agree. One that has none takes no part.
+        expr: >-
+          min by (job) (holdfast_backup_age_seconds >= 0) and on (job)
+          min by (job) (holdfast_backup_late_archives and holdfast_backup_age_seconds >= 0) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The last good backup is {{ $value | humanizeDuration }} old: run 'holdfast top'"
+
+      - alert: HoldfastHasNoBackup
+        expr: count by (job) (holdfast_backup_late_archives) unless count by (job) (holdfast_backup_age_seconds >= 0)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup has succeeded: start 'holdfast backup run', or read its log"
+
       - alert: HoldfastVoterLost
         expr: max by (job) (holdfast_cluster_voters{state="missing"}) > 0
         for: 2m

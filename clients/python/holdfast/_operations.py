@@ -168,10 +168,24 @@ class HostOperations(Proxy):
         both."""
         return self._call("backup")
 
+    def backup_forget(self, archive: str) -> List[str]:
+        """Has all hosts forget an archive that gets no more backups. Returns the ids of those that did not answer."""
+        return self._call("backup_forget", archive)
+
     def backup_read(self, id: str, from_: int) -> bytes:
         """Returns up to 256 KiB of a backup. 'from' is an offset into all its files, one after another. The last answer
         is empty and ends the backup. A backup also ends when nobody has read it for a minute."""
         return self._call("backup_read", id, from_)
+
+    def backup_report(self, archive: str, every: Span, age: Optional[Time] = None,
+                      copied: Optional[List[int]] = None, snapshots: Optional[List[int]] = None,
+                      problem: str = '') -> None:
+        """Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of the
+        last good one, and keep the log that is not copied yet. 'every' is the planned interval, or 0. After a good
+        backup, 'age' is its age, and 'copied' has the index of its last entry for each partition. The partitions in
+        'snapshots' write a new snapshot. 'problem' says why an attempt has failed."""
+        return self._call("backup_report", archive, interval_ms(every), in_ms(age), [] if copied is None else copied,
+                          [] if snapshots is None else snapshots, problem)
 
     def batch(self, calls: List[Dict[str, Any]]) -> List[Any]:
         """Runs up to 1,000 calls of several objects as one, and returns their results in order. Either all take effect
@@ -241,6 +255,17 @@ class HostOperations(Proxy):
         with owned=false that it acquired last, and ends its waiting calls. The client is disconnected and told why.
         Fails with BadArguments if there is no such client."""
         return self._call("end_session", client)
+
+    def erase(self) -> Dict[str, Any]:
+        """Has all hosts rewrite their files without the data that was deleted or overwritten before this call, while
+        they serve. No object changes. Returns at once: call 'erase_status' at the same host until it is over. 'holdfast
+        erase' uses both."""
+        return self._call("erase")
+
+    def erase_status(self, id: str) -> Dict[str, Any]:
+        """Returns how far each host is with an erasure, and has those begin that have come back. The 'state' of a host
+        is 'working', 'erased', 'away' or 'failed'. The erasure has succeeded when all are 'erased'."""
+        return self._call("erase_status", id)
 
     def failed_messages(self, prefix: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most

@@ -4,6 +4,7 @@ import io.holdfast.access.Principal;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.backup.BackupReports;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.cluster.LocalParts;
@@ -181,10 +182,12 @@ public final class Host implements Shareable {
     });
     StandIns standIns = new StandIns(objects, directory, platform::newId, clock);
     partitions = new Partitions(new Partitions.Shared(types, objects, standIns, actors, ledgers), shared, directory);
+    BackupReports archives = new BackupReports(directory, partitions, clock);
     if (journal.durable()) {
       JournalMeter ofAll = new JournalMeter();
       metrics.journal(() -> layout().isDivided() ? ofAll.sum(partitions.loads()) : journal.load());
       metrics.disk(partitions::health);
+      metrics.backups(archives::statuses);
       metrics.gauge("holdfast.queues.on.disk.bytes", "Scratch files of long queues on this host",
           partitions::spilledBytes);
     }
@@ -192,10 +195,10 @@ public final class Host implements Shareable {
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
-        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs));
+        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses);
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock,
-        new Erasures(directory, partitions, overview::cluster, clock, platform::newId));
+        new Erasures(directory, partitions, overview::cluster, clock, platform::newId), archives);
     router = new Router(objects, actors, directory, service, sessions, ledgers, audit);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);

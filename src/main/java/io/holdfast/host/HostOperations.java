@@ -395,4 +395,14 @@ public interface HostOperations {
   @Operation("Returns up to 256 KiB of a backup. 'from' is an offset into all its files, one after another. The last "
       + "answer is empty and ends the backup. A backup also ends when nobody has read it for a minute.")
   Future<byte[]> backupRead(String id, long from);
+
+  @Operation("Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of "
+      + "the last good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0. After a "
+      + "good backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each partition. The "
+      + "partitions in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.")
+  Future<Void> backupReport(String archive, long everyMs, @Default("null") Optional<Long> ageMs,
+      @Default("[]") List<Long> copied, @Default("[]") List<Integer> snapshots, @Default("\"\"") String problem);
+
+  @Operation("Has all hosts forget an archive that gets no more backups. Returns the ids of those that did not answer.")
+  Future<List<String>> backupForget(String archive);
 }

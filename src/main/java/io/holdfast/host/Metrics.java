@@ -9,6 +9,7 @@ import io.holdfast.journal.JournalLoad;
 import io.holdfast.object.CallMeter;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.BackupStatus;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.micrometer.core.instrument.Counter;
@@ -95,6 +96,14 @@ public final class Metrics {
         .description("Files that were found damaged").register(registry);
     gauge("holdfast.journal.failed.snapshots", "Snapshots that have failed since the last one that was written",
         () -> health.get().failedSnapshots());
+  }
+
+  void backups(Supplier<List<BackupStatus>> archives) {
+    gauge("holdfast.backup.age.seconds", "Age of the last good backup; with several archives, the highest",
+        () -> archives.get().stream().flatMap(archive -> archive.ageMs().stream()).mapToDouble(ms -> ms / 1000.0).max()
+            .orElse(Double.NaN));
+    gauge("holdfast.backup.late.archives", "Archives whose last good backup is older than two intervals and a minute",
+        () -> archives.get().stream().filter(archive -> archive.lateMs() > 0).count());
   }
 
   private void count(String meter, String description, String entrance, ToLongFunction<EntranceStats> count) {

@@ -13,11 +13,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
  * @param largest the objects that may not grow because they fill its heap, and the problems of its disk
  * @param actorWaits which operations wait for its actors; hosts before version 0.5 tell none
+ * @param backups what it has heard of each archive; likewise
  */
 @ApiStatus.Internal
 public record NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
     List<Overview.Event> lately, List<QuotaUse> quotas, List<ActorUse> actors, List<String> problems,
-    List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits) {
+    List<Loss> losses, List<Overview.Stuck> largest, List<ActorWait> actorWaits, List<BackupStatus> backups) {
 
   /** Hosts of version 0.2 tell no actors, problems, losses or largest objects. */
   public NodeView {
@@ -26,13 +27,14 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
     losses = losses == null ? List.of() : losses;
     largest = largest == null ? List.of() : largest;
     actorWaits = actorWaits == null ? List.of() : actorWaits;
+    backups = backups == null ? List.of() : backups;
   }
 
   /** Of a host without quotas and actors. */
   public NodeView(Overview.Node node, double calls, double failures, List<InUse> objects, List<Client> clients,
       List<Overview.Event> lately) {
     this(node, calls, failures, objects, clients, lately, List.of(), List.of(), List.of(), List.of(), List.of(),
-        List.of());
+        List.of(), List.of());
   }
 
   /**
@@ -52,6 +54,6 @@ public record NodeView(Overview.Node node, double calls, double failures, List<I
       left -= 1 + who.holders().size() + who.waiting().size();
     }
     return new NodeView(node, calls, failures, telling, clients, lately, quotas, actors, problems, losses, largest,
-        actorWaits.stream().limit(most).toList());
+        actorWaits.stream().limit(most).toList(), backups);
   }
 }

@@ -21,17 +21,27 @@ import org.jetbrains.annotations.ApiStatus;
  * @param actors by type: first those whose messages wait or have failed, then those with most actors
  * @param losses what objects have dropped or failed to do in the last day, the latest first
  * @param partitions how many the cluster has; empty if it was not divided
+ * @param backups the archives that {@code holdfast backup run} writes to
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
     Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses,
-    @AbsentIfEmpty Optional<Integer> partitions) {
+    @AbsentIfEmpty Optional<Integer> partitions, List<BackupStatus> backups) {
 
-  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
+  /** Hosts of version 0.1 tell no quotas, those before 0.3 no actors or losses, and those before 0.5 no backups. */
   public Overview {
     quotas = quotas == null ? List.of() : quotas;
     actors = actors == null ? List.of() : actors;
     losses = losses == null ? List.of() : losses;
+    backups = backups == null ? List.of() : backups;
+  }
+
+  /** Without backups. */
+  public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
+      List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
+      List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses, Optional<Integer> partitions) {
+    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, actors,
+        losses, partitions, List.of());
   }
 
   /** Without actors and losses. */
@@ -72,7 +82,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     FULL,
     /**
      * A queue has new dead letters, an object has a new {@link Loss}, or a message or reminder of an actor failed.
-     * Or a host has found a damaged file, or its snapshots fail.
+     * Or a host has found a damaged file, or its snapshots fail. Or a backup is late.
      */
     DEAD_LETTERS,
     /** Callers wait at a barrier or latch, and nobody else comes. */
@@ -98,6 +108,17 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
     public static Stuck ofDisk(Node host, String problem) {
       return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(),
           OF_DISK + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
+    }
+
+    /** A backup that is late. It has the same reason. */
+    @ApiStatus.Internal
+    public static Stuck ofBackup(BackupStatus backup) {
+      return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.text(), backup.lateMs(), 0);
+    }
+
+    @ApiStatus.Internal
+    public boolean concernsBackup() {
+      return objects.isEmpty() && text.startsWith(BackupStatus.BEGINNING);
     }
 
     @ApiStatus.Internal

@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -29,6 +32,7 @@ public final class OverviewBuilder {
   private final List<InUse> objects;
   private final Map<String, Client> clients;
   private final List<Loss> losses;
+  private final List<BackupStatus> backups;
   private final List<Stuck> stuck = new ArrayList<>();
   private final Set<String> stuckNames = new HashSet<>();
   private Optional<Integer> partitions = Optional.empty();
@@ -55,6 +59,12 @@ public final class OverviewBuilder {
         .toList();
     losses.stream().filter(loss -> loss.agoMs() < Use.NEW_DEATH_MS).forEach(loss -> stuck.add(
         new Stuck(Reason.DEAD_LETTERS, List.of(loss.object()), List.of(), loss.text(), loss.agoMs(), 0)));
+    // a host that was away has an old report
+    backups = List.copyOf(views.stream().flatMap(view -> view.backups().stream())
+        .collect(Collectors.toMap(BackupStatus::archive, backup -> backup,
+            BinaryOperator.minBy(Comparator.comparing((BackupStatus one) -> one.ageMs().orElse(Long.MAX_VALUE))),
+            TreeMap::new)).values());
+    backups.stream().filter(backup -> backup.lateMs() > 0).map(Stuck::ofBackup).forEach(stuck::add);
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
   }
@@ -136,7 +146,7 @@ public final class OverviewBuilder {
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
             .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList(),
-        partitions);
+        partitions, backups);
   }
 
   private List<ActorUse> actors(int most) {

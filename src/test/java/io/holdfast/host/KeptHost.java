@@ -23,17 +23,19 @@ public final class KeptHost implements AutoCloseable {
   private static final long DEADLINE_S = 60;
 
   private final Vertx vertx = Vertx.vertx();
+  private final DiskJournal journal;
   private final Host host;
 
   private KeptHost(JournalOptions options) {
-    host = await(Host.start(vertx, new HostOptions().setJournal(DiskJournal.open(options,
-        DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { })))));
+    journal = DiskJournal.open(options,
+        DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
+    host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
   }
 
   /** A host whose wall clock stands at this time, so that nothing expires while stored files grow old. */
   KeptHost(Path data, long wallMs) {
     JournalOptions options = new JournalOptions(data.resolve("journal"));
-    DiskJournal journal = DiskJournal.open(options,
+    journal = DiskJournal.open(options,
         DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
     Platform real = Platform.of(vertx, journal);
     Scheduler clock = (Scheduler) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Scheduler.class},
@@ -83,6 +85,10 @@ public final class KeptHost implements AutoCloseable {
 
   public Host host() {
     return host;
+  }
+
+  public DiskJournal journal() {
+    return journal;
   }
 
   public KeptHost make(String type, String name, Object... options) {

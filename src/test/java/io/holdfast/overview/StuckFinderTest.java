@@ -73,7 +73,8 @@ class StuckFinderTest {
   private static List<Stuck> ofActors(long waitedMs, String... waits) {
     return new OverviewBuilder(Stream.of(waits).map(wait -> new NodeView(new Node(wait, "", true, 0, 0, true, ""), 0, 0,
         List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-        List.of(new ActorWait(wait.substring(0, 2), wait.substring(3), wait.substring(3, 4), "run", waitedMs)))
+        List.of(new ActorWait(wait.substring(0, 2), wait.substring(3), wait.substring(3, 4), "run", waitedMs)),
+        List.of())
         .shortened(10)).toList(), new Thresholds(5_000, 60_000)).stuck();
   }
 

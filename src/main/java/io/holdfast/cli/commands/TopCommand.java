@@ -101,6 +101,8 @@ public final class TopCommand implements CliCommand {
     out.println(hosts + (hosts == 1 ? " host  " : " hosts  ") + overview.clientsTotal() + " clients  "
         + decimal(overview.rates().calls()) + " calls/s  " + decimal(overview.rates().failures()) + " failures/s  "
         + overview.rates().waiting() + " waiting");
+    overview.backups().stream().filter(backup -> backup.lateMs() == 0)
+        .forEach(backup -> out.println(TextTable.plain(backup.text())));
     out.println();
     if (overview.stuck().isEmpty()) {
       out.println("Nothing is stuck.");
@@ -159,6 +161,8 @@ public final class TopCommand implements CliCommand {
     Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
     if (stuck.concernsDisk()) {
       return "DISK";
+    } else if (stuck.concernsBackup()) {
+      return "BACKUP LATE for " + age;
     } else if (loss.isPresent()) {
       return loss.get().outcome() + " " + age + " ago";
     } else if (overview.actors().stream().flatMap(use -> use.stalls().stream())

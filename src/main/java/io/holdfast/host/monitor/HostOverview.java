@@ -23,6 +23,7 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectsInUse;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UsedObject;
+import io.holdfast.overview.BackupStatus;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.History;
 import io.holdfast.overview.InUse;
@@ -95,6 +96,7 @@ public final class HostOverview {
   private final Supplier<String> refusal;
   private final Supplier<DiskHealth> disk;
   private final LargestObjects largest;
+  private final Supplier<List<BackupStatus>> backups;
   private final History history = new History();
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
   private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
@@ -116,7 +118,9 @@ public final class HostOverview {
   /** @param refusal says why calls that write are refused now; null if they are not */
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
       LocalObjects objects, HostedActors actors, Connections sessions, SessionLedger ledger, CallRates rates,
-      Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest) {
+      Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
+      Supplier<List<BackupStatus>> backups) {
+    this.backups = backups;
     this.ledger = ledger;
     this.largest = largest;
     this.actors = actors;
@@ -181,7 +185,7 @@ public final class HostOverview {
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.concat(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)))
-            .toList(), actors.tables().stream().flatMap(ActorTable::waits).toList());
+            .toList(), actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

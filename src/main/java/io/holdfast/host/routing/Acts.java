@@ -41,6 +41,7 @@ final class Acts {
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
       case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry" ->
           List.of(new Act(operation, subjectOf(call, "actor")));
+      case "backup_forget" -> List.of(new Act(operation, subjectOf(call, "archive")));
       case "erase" -> List.of(new Act(operation, ""));
       case "begin_migration" -> List.of(new Act(operation, subjectOf(call, "type")));
       default -> List.of();

@@ -27,6 +27,7 @@ import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.backup.BackupReports;
 import io.holdfast.host.backup.Backups;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.Peer;
@@ -109,6 +110,7 @@ public final class HostService implements HostOperations {
   private final Supplier<Stats> stats;
   private final HostOverview overview;
   private final Erasures erasures;
+  private final BackupReports archives;
   private final boolean alone; // only this host is asked, as other nodes do it
   private final Call running; // null if the host itself asks
   private final long deadlineMs; // of that call
@@ -120,17 +122,17 @@ public final class HostService implements HostOperations {
   public HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory,
       Supplier<String> ids, StandIns standIns, Supplier<Stats> stats, HostOverview overview, Clock clock,
-      Erasures erasures) {
+      Erasures erasures, BackupReports archives) {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
         new Listing(objects, actors, directory, clock), new FailedListing(actors, directory),
-        new StateService(actors, directory), stats, overview, erasures, false, null);
+        new StateService(actors, directory), stats, overview, erasures, archives, false, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
       FailedListing failed, StateService states, Supplier<Stats> stats, HostOverview overview, Erasures erasures,
-      boolean alone, Call running) {
+      BackupReports archives, boolean alone, Call running) {
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -145,6 +147,7 @@ public final class HostService implements HostOperations {
     this.stats = stats;
     this.overview = overview;
     this.erasures = erasures;
+    this.archives = archives;
     this.alone = alone;
     this.running = running;
     deadlineMs = running == null ? Call.NO_DEADLINE : running.deadlineMs();
@@ -153,13 +156,13 @@ public final class HostService implements HostOperations {
   /** The same operations for this host alone. */
   HostService alone() {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, erasures, true, running);
+        states, stats, overview, erasures, archives, true, running);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, erasures, alone, call);
+        states, stats, overview, erasures, archives, alone, call);
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -680,6 +683,17 @@ public final class HostService implements HostOperations {
   @Override
   public Future<byte[]> backupRead(String id, long from) {
     return atOwner(() -> backups.read(id, from), "backup_read", id, from);
+  }
+
+  @Override
+  public Future<Void> backupReport(String archive, long everyMs, Optional<Long> ageMs, List<Long> copied,
+      List<Integer> snapshots, String problem) {
+    return archives.report(new BackupReports.Report(archive, everyMs, ageMs.orElse(-1L), copied, snapshots, problem));
+  }
+
+  @Override
+  public Future<List<String>> backupForget(String archive) {
+    return archives.forget(archive);
   }
 
   @Override

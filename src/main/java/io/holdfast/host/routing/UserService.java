@@ -287,6 +287,19 @@ final class UserService implements HostOperations {
   }
 
   @Override
+  public Future<Void> backupReport(String archive, long everyMs, Optional<Long> ageMs, List<Long> copied,
+      List<Integer> snapshots, String problem) {
+    require("backup", false);
+    return host.backupReport(archive, everyMs, ageMs, copied, snapshots, problem);
+  }
+
+  @Override
+  public Future<List<String>> backupForget(String archive) {
+    require("backup", false);
+    return host.backupForget(archive);
+  }
+
+  @Override
   public Future<Erasure> erase() {
     require("erase", false);
     return host.erase();

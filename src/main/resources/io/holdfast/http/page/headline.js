@@ -32,6 +32,7 @@ function oneThing({ reason, objects, clients }, names) {
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
     case 'disk': return 'The disk of a host needs attention';
+    case 'backup': return 'A backup is late';
     case 'no_class': return 'The host lacks the right class for some objects';
     default: return '1 thing is stuck';
   }

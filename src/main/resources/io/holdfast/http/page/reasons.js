@@ -2,11 +2,14 @@
 
 /**
  * The reason, or `actor_hangs`, `actors_wait`, `actors_failed`, `no_class`, `partitions_stopped`, `dropped`,
- * `failed` or `disk`.
+ * `failed`, `disk` or `backup`.
  */
 export function reasonOf({ reason, objects, text }, { nodes, losses, actors }) {
   if (objects.length === 0 && /^(Disk of host|Idle actors and entries cannot) /.test(text)) {
     return 'disk';
+  }
+  if (objects.length === 0 && text.startsWith('Backup to ')) {
+    return 'backup';
   }
   if (actors.some(({ stalls }) => stalls.some(({ actor }) => actor === objects[0]))) {
     return 'actor_hangs';

@@ -19,6 +19,7 @@ const LABELS = {
   actors_wait: 'not delivered',
   actors_failed: 'since it failed',
   disk: 'disk',
+  backup: 'late',
   no_class: 'no class',
   partitions_stopped: 'stopped',
   dropped: 'since it dropped',
@@ -27,7 +28,7 @@ const LABELS = {
 /** What stands in the place of objects, if there are none to name. */
 const SUBJECTS = {
   actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host',
-  partitions_stopped: 'Partitions', disk: 'Host',
+  partitions_stopped: 'Partitions', disk: 'Host', backup: 'Backup',
 };
 const UNTIMED = new Set(['no_class', 'disk']);
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);

@@ -49,10 +49,14 @@ class MessageTest {
         actors.offered(version)
         actors.states(query)
         backup.end(backup, partition)
+        backup.forget(archive)
         backup.hold(backup, partition) [(path, bytes)]
         backup.keep(backup, partition)
         backup.read(backup, partition, offset)
         backup.release(backup, partition)
+        backup.report(archive, everyMs, ageMs, copied[], snapshots[], problem)
+        erase.copies(id) (state, percent, detail, deleted[])
+        erase.mark(isFirst)
         found.accept(proposal[]) []
         found.prepare(ballot, quorum[], seeds[]) []
         layout.actors(type)

@@ -1,0 +1,30 @@
+package io.holdfast.overview;
+
+import java.util.Optional;
+
+/**
+ * How the backups to one archive go, as {@code holdfast backup run} has told the hosts.
+ *
+ * @param archive its location
+ * @param ageMs the age of the last good backup; empty if none has succeeded yet
+ * @param everyMs the planned time between two backups; 0 if none was given
+ * @param silentMs for how long the backup process has not reported
+ * @param problem why the latest attempt has failed; empty if it has not
+ * @param lateMs for how long a backup has been overdue; 0 if none is
+ */
+public record BackupStatus(String archive, Optional<Long> ageMs, long everyMs, long silentMs, String problem,
+    long lateMs) {
+  static final String BEGINNING = "Backup to ";
+
+  /** Says it in a sentence, with what to do if a backup is late. */
+  public String text() {
+    String last = BEGINNING + archive + ": " + ageMs.map(age -> "the last good one is " + Ages.text(age) + " old")
+        .orElse("none has succeeded yet");
+    if (!problem.isEmpty()) {
+      return last + ". The latest attempt failed " + Ages.text(silentMs) + " ago: " + problem;
+    }
+    return lateMs == 0 ? last : last + ", and the backup process has not reported for " + Ages.text(silentMs)
+        + ". Check that 'holdfast backup run' runs, and read its log. If this archive is no longer used, run "
+        + "'holdfast backup forget' with its location";
+  }
+}
