@@ -32,6 +32,7 @@
     <ratis.version>3.3.0</ratis.version>
     <micrometer.version>1.16.9</micrometer.version>
     <mvstore.version>2.4.240</mvstore.version>
+    <aws.version>2.59.7</aws.version>
     <picocli.version>4.7.7</picocli.version>
     <htm.version>3.1.1</htm.version>
     <junit.version>5.13.4</junit.version>
@@ -170,6 +171,34 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- For backups to S3. Only the commands use it, so holdfast-host does not bring it. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- the smallest of the SDK's HTTP clients -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+      <version>${aws.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.cli.commands.AbortCommand;
+import io.holdfast.cli.commands.BackupCommand;
 import io.holdfast.cli.commands.CallCommand;
 import io.holdfast.cli.commands.ClientsCommand;
 import io.holdfast.cli.commands.ClusterCommand;
@@ -64,7 +65,7 @@ public final class HoldfastCommand {
       StateCommand.class, MigrateCommand.class, EraseCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
-      PreflightCommand.class, DemoCommand.class, CompletionCommand.class);
+      BackupCommand.class, PreflightCommand.class, DemoCommand.class, CompletionCommand.class);
 
   /** The command line with all commands. */
   static CommandLine line() {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The release archive, unpacked where its user can write nothing. */
 @ReleaseTest
@@ -181,12 +183,13 @@ class ArchiveIT {
     }
   }
 
-  @Test
-  void systemdAcceptsTheUnit() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"holdfast.service", "holdfast-backup.service"})
+  void systemdAcceptsTheUnit(String name) throws Exception {
     assumeTrue(Terminal.ofProcess().program("systemd-analyze").isPresent(), "systemd-analyze is not installed");
-    String unit = Files.readString(release.resolve("examples/systemd/holdfast.service"));
+    String unit = Files.readString(release.resolve("examples/systemd/" + name));
     assertThat(unit).contains("ExecStart=/opt/holdfast/holdfast ");
-    Path installed = Files.writeString(directory.resolve("holdfast.service"),
+    Path installed = Files.writeString(directory.resolve(name),
         unit.replace("/opt/holdfast/", release + "/"));
     Ended ended = HoldfastProcess.startCommand(directory, Map.of(), List.of("systemd-analyze", "verify",
         installed.toString())).ended();

@@ -47,6 +47,15 @@ class KubernetesManifestTest {
   }
 
   @Test
+  void theBackupProcessHasRightOptionsAndIsNoHost() {
+    Object pod = at(resource("Deployment", "holdfast-backup"), "spec", "template");
+    ParseResult run = HoldfastCommand.line().parseArgs(((List<?>) at(pod, "spec", "containers", 0, "args")).stream()
+        .map(String.class::cast).toArray(String[]::new)).subcommand().subcommand();
+    assertThat(run.matchedOptionValue("--at", "")).isEqualTo("holdfast:" + port("--bridge"));
+    assertThat(at(pod, "metadata", "labels")).isNotEqualTo(at(resource("Service", "holdfast"), "spec", "selector"));
+  }
+
+  @Test
   void thePodMayHaveAnAddressOfEitherFamily() {
     assertThat(List.of("10.0.0.1", "fd00::7")).allSatisfy(address -> assertThat(Endpoint.connecting(
         option("--cluster").replace("$(POD_IP)", address), "--cluster").host()).isEqualTo(address));

@@ -15,6 +15,7 @@ import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.system.WorkDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -135,17 +137,105 @@ class TicketsIT {
     }
   }
 
+  @Test
+  void restoresToThreeTimesAgreeAfterAllDisksAreLost() throws Exception {
+    Path classes = directory.resolve("classes");
+    TicketsExample.compile(classes);
+    List<String> times = new ArrayList<>();
+    Map<String, Object> formerBooks;
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory); HoldfastProcess bank = startBank(classes)) {
+      String url = bank.awaitLine("http://");
+      start(cluster, classes, url);
+      for (HostProcess host : cluster.hosts()) {
+        try (HoldfastProcess backup = startBackup(cluster)) {
+          awaitBackup(backup, placeOrders());
+          List<Future<Void>> placed = placeOrders();
+          host.kill();
+          times.add(awaitBackup(backup, placed)); // of orders that are still under way
+          host.start().awaitReady();
+          Calls.await(Future.all(placeOrders()), "the orders");
+          backup.kill();
+        }
+      }
+      awaitEnds();
+      formerBooks = books(url);
+    }
+    for (int host = 0; host < 3; host++) {
+      WorkDirectory.deleteAll(directory.resolve("host" + host));
+    }
+    assertThat(run("backup", "check", "archive")).contains("no problems").doesNotContain("gap");
+    Map<String, Wish> all = Map.copyOf(wishes);
+    for (int each = 0; each < times.size(); each++) {
+      wishes.clear();
+      IntStream.range(0, (3 * each + 2) * ORDERS_OF_ROUND).mapToObj(String::valueOf)
+          .forEach(key -> wishes.put(key, all.get(key)));
+      auditRestore(Files.createDirectory(directory.resolve("restore" + each)), times.get(each), classes, formerBooks);
+    }
+  }
+
+  private HoldfastProcess startBackup(ClusterOfHosts cluster) throws IOException {
+    return HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY, "HOLDFAST_JAVA_OPTS",
+        HostJvm.SHORT_LIVED + " -Xmx128m"), List.of(HostProcess.LAUNCHER, "backup", "run", "archive", "--every=300ms",
+        "--at", String.join(",", cluster.hosts().stream().map(host -> cluster.placeOf(host).bridge()).toList())));
+  }
+
+  /** The time of a backup that has these orders: the second after them, because the first may have begun before. */
+  private String awaitBackup(HoldfastProcess backup, List<Future<Void>> placed) throws Exception {
+    Calls.await(Future.all(placed), "the orders");
+    Instant acknowledged = Instant.now();
+    for (int later = 0; ; ) {
+      Calls.await(objects.counter("changes").add(1), "a change"); // without one, there would be no backup
+      String time = backup.awaitLine("20").split(" ")[0];
+      if (Instant.parse(time).isAfter(acknowledged) && ++later == 2) {
+        return time;
+      }
+    }
+  }
+
+  /** The bank is a new one, because the former knows what happened after that time. */
+  private void auditRestore(Path into, String time, Path classes, Map<String, Object> formerBooks) throws Exception {
+    run("backup", "restore", "archive", "--time", time, "--hosts", "3", "--data", into.resolve("new").toString());
+    try (ClusterOfHosts cluster = new ClusterOfHosts(into); HoldfastProcess bank = startBank(classes)) {
+      for (int host = 0; host < 3; host++) {
+        Files.move(into.resolve("new/host-" + (host + 1)),
+            Files.createDirectory(into.resolve("host" + host)).resolve("data"));
+      }
+      String url = bank.awaitLine("http://");
+      startHosts(cluster, classes, url);
+      Map<String, String> ends = awaitEnds();
+      assertThat(ends.keySet()).as("the orders at %s", time).isEqualTo(wishes.keySet());
+      Map<String, Object> books = new HashMap<>(formerBooks);
+      books.keySet().removeIf(key -> !"CONFIRMED".equals(ends.get(key)) && books.get(key).equals("charged"));
+      books.putAll(books(url));
+      audit(ends, books);
+      Calls.await(objects.close(), "the end of the client");
+    }
+  }
+
+  private String run(String... arguments) throws Exception {
+    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, Map.of(),
+        Stream.concat(Stream.of(HostProcess.LAUNCHER), Stream.of(arguments)).toList())) {
+      HoldfastProcess.Ended ended = run.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+      return ended.toString();
+    }
+  }
+
   private HoldfastProcess startBank(Path classes) throws IOException {
     return HoldfastProcess.startCommand(directory, Map.of(), List.of("java", "-XX:TieredStopAtLevel=1", "-cp",
         classes + File.pathSeparator + HostJvm.CLASS_PATH, "tickets.Bank"));
   }
 
-  private void start(ClusterOfHosts cluster, Path classes, String bank) throws Exception {
+  private void startHosts(ClusterOfHosts cluster, Path classes, String bank) throws Exception {
     cluster.add(3, "--expect", "3", "--partitions", "6", "--classpath", install(classes).toString(), "--actors",
         ACTORS, "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
     cluster.hosts().forEach(host -> host.byLauncher(HostJvm.SHORT_LIVED + " -Xmx256m -Dtickets.bank=" + bank));
     cluster.startAll();
     objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
+  }
+
+  private void start(ClusterOfHosts cluster, Path classes, String bank) throws Exception {
+    startHosts(cluster, classes, bank);
     for (int first = BLOCK; first < ALL_SEATS; first += BLOCK) { // of one event, only the first block is left
       Calls.await(objects.actor(Event.class, "e0").reserve("club", IntStream.range(first, first + BLOCK).boxed()
           .toList()), "a block of seats");
@@ -228,9 +318,12 @@ class TicketsIT {
   }
 
   private void audit(String bank) throws Exception {
-    Map<String, String> ends = awaitEnds();
+    audit(awaitEnds(), books(bank));
+  }
+
+  private static Map<String, Object> books(String bank) throws IOException {
     try (InputStream books = URI.create(bank + "/books").toURL().openStream()) {
-      audit(ends, new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap());
+      return new JsonObject(new String(books.readAllBytes(), StandardCharsets.UTF_8)).getMap();
     }
   }
 

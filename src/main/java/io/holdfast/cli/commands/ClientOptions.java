@@ -17,8 +17,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -38,7 +43,8 @@ final class ClientOptions {
   private CommandSpec command;
 
   @Option(names = "--at", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:7870",
-      description = "The address of the host's bridge (default ${DEFAULT-VALUE}).")
+      description = "The address of the host's bridge (default ${DEFAULT-VALUE}), or those of several hosts of a "
+          + "cluster, separated by commas.")
   private String at;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",
@@ -107,7 +113,31 @@ final class ClientOptions {
 
   /** The same for a conversation that needs timers. */
   Future<Integer> converse(Terminal terminal, BiFunction<Vertx, SharedObjects, Future<Integer>> conversation) {
-    Endpoint host = Endpoint.connecting(at, "--at");
+    Function<Vertx, Future<SharedObjects>> connection = connection(terminal, 0);
+    Vertx vertx = Vertx.vertx(CommandLoop.options());
+    return connection.apply(vertx)
+        .compose(objects -> conversation.apply(vertx, objects).eventually(objects::close))
+        .eventually(vertx::close)
+        .recover(failure -> failure instanceof HoldfastException refused
+            ? Future.succeededFuture(say(terminal, refused)) : Future.failedFuture(failure));
+  }
+
+  /**
+   * Connects, for a command that outlives its connections. Fails with {@link NoConnection}.
+   *
+   * @param earlier how often it has connected before: each time, another of the hosts is tried first
+   */
+  Future<SharedObjects> connect(Terminal terminal, Vertx vertx, int earlier) {
+    return connection(terminal, earlier).apply(vertx);
+  }
+
+  /** Checks the options, and returns what connects. */
+  private Function<Vertx, Future<SharedObjects>> connection(Terminal terminal, int earlier) {
+    List<Endpoint> hosts = new ArrayList<>(Stream.of(at.split(",", -1))
+        .map(each -> Endpoint.connecting(at.contains(",") ? each.strip() : each, "--at")).toList());
+    Collections.rotate(hosts, -earlier);
+    Endpoint host = hosts.get(0);
+    String all = hosts.stream().map(Endpoint::toString).collect(Collectors.joining(","));
     requireReadable(terminal, "--trust", trust);
     requireReadable(terminal, "--certificate", certificate);
     requireReadable(terminal, "--certificate-key", certificateKey);
@@ -119,6 +149,7 @@ final class ClientOptions {
     }
     AuthKey key = AuthKey.ofClient(terminal, authkeyFile, data, user);
     BridgeAddress address = BridgeAddress.of(host.host(), host.port(), key.bytes()).withLeaseMs(LEASE_MS)
+        .withOthers(hosts.stream().skip(1).map(other -> new BridgeAddress.Other(other.host(), other.port())).toList())
         .withName(command.qualifiedName() + " " + ProcessHandle.current().pid());
     if (user != null) {
       address = address.withUser(user);
@@ -130,17 +161,13 @@ final class ClientOptions {
       address = address.withCertificate(terminal.resolve(certificate).toString(),
           terminal.resolve(certificateKey).toString());
     }
-    Vertx vertx = Vertx.vertx(CommandLoop.options());
-    return connect(vertx, address, attempts)
+    BridgeAddress complete = address;
+    return vertx -> connect(vertx, complete, attempts)
         .recover(failure -> Future.failedFuture(new NoConnection(failure instanceof Denied
-            ? host + " denies this client: " + failure.getMessage() + " (" + key + "; give the "
+            ? all + " denies this client: " + failure.getMessage() + " (" + key + "; give the "
                 + (user == null ? "host's" : "user's") + " key file with --authkey-file)"
-            : "cannot connect to " + host + " (" + failure.getMessage()
-                + "); start a host there with 'holdfast serve', or give another address with --at HOST:PORT")))
-        .compose(objects -> conversation.apply(vertx, objects).eventually(objects::close))
-        .eventually(vertx::close)
-        .recover(failure -> failure instanceof HoldfastException refused
-            ? Future.succeededFuture(say(terminal, refused)) : Future.failedFuture(failure));
+            : "cannot connect to " + all + " (" + failure.getMessage()
+                + "); start a host there with 'holdfast serve', or give another address with --at HOST:PORT")));
   }
 
   private static Future<SharedObjects> connect(Vertx vertx, BridgeAddress address, int attempts) {

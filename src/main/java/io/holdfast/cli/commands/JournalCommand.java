@@ -6,17 +6,12 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
-import io.holdfast.host.backup.JournalImport;
-import io.holdfast.host.backup.NumberFloor;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.FactCodec;
-import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.BadExport;
-import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine.EndLine;
-import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.JournalCheck;
 import io.holdfast.journal.tools.JournalCut;
 import io.holdfast.journal.tools.JournalInspection;
@@ -27,25 +22,18 @@ import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Declaration;
 import io.holdfast.server.settings.DeployedClasses;
 import io.holdfast.server.settings.ExitCode;
-import io.holdfast.server.settings.PrivateFiles;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -55,7 +43,6 @@ import java.util.stream.StreamSupport;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(name = "journal", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
@@ -63,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "docs/journal-format.md describes the files."
     },
     subcommands = {JournalCommand.Inspect.class, JournalCommand.Verify.class, JournalCommand.Recover.class,
-        ExportCommand.class, JournalCommand.Import.class},
+        ExportCommand.class, ImportCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -167,7 +154,7 @@ public final class JournalCommand implements CliCommand {
     return partitions.get(0);
   }
 
-  private static String named(List<Integer> partitions) {
+  static String named(List<Integer> partitions) {
     return (partitions.size() == 1 ? "partition " : "the partitions ")
         + String.join(", ", partitions.stream().map(String::valueOf).toList());
   }
@@ -365,107 +352,6 @@ public final class JournalCommand implements CliCommand {
         lost.facts().forEach((object, facts) -> terminal.out().println(object + "\t" + facts));
       }
       return ExitCode.OK;
-    }
-  }
-
-  @Command(name = "import", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
-      description = {"Restore an export into a data directory that has no journal yet.",
-          "If any line is invalid, nothing is written."})
-  static final class Import extends OfTypes {
-    @Parameters(index = "0", paramLabel = "FILE", description = "The exported file, or - for standard input.")
-    private String file;
-
-    @Option(names = "--partitions", paramLabel = "N", defaultValue = "1", description = "Divide the objects among N "
-        + "partitions (default 1). Without --hosts, start the host with --cluster then, and let the others join it.")
-    private int partitions;
-
-    @Option(names = "--hosts", paramLabel = "N", description = "Write the data directories of a new cluster of N "
-        + "hosts, each with its share of the copies: DIR/host-1, DIR/host-2 and so on.")
-    private Integer hosts;
-
-    @Option(names = "--keep-numbers", description = "Let the numbers of states, facts, messages and deliveries go on "
-        + "without a jump. Only for a planned move: the export has every change, and is imported once.")
-    private boolean keepNumbers;
-
-    private Optional<NumberFloor> floor = Optional.empty();
-
-    @Override
-    int work(Terminal terminal) throws IOException {
-      if (partitions < 1 || partitions > JournalImport.MOST_PARTITIONS) {
-        throw UsageException.of("--partitions", partitions, "use 1 to " + JournalImport.MOST_PARTITIONS
-            + ", because an import writes all of them at once");
-      } else if (hosts != null && (hosts < 2 || hosts > ClusterDirectories.COPIES * partitions)) {
-        throw UsageException.of("--hosts", hosts, "use 2 to " + ClusterDirectories.COPIES * partitions + ", because "
-            + "each partition (--partitions) has " + ClusterDirectories.COPIES + " copies. More hosts can join later");
-      }
-      List<ObjectType> types = types(terminal);
-      Path path = terminal.resolve(file);
-      if (!file.equals("-") && !Files.isReadable(path)) {
-        throw UsageException.unusable("FILE", file, "no such file, or it cannot be read; give an exported file");
-      }
-      PrivateFiles.directory(data(terminal), "--data");
-      try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(path);
-          ClusterDirectories cluster = hosts == null ? null : new ClusterDirectories(data(terminal), hosts)) {
-        Path into = cluster == null ? directory(terminal) : cluster.whole();
-        EndLine end = partitions == 1 ? restore(types, new ExportReader(in), into, PartitionLayout.UNDIVIDED)
-            : divide(terminal, types, in, into, cluster == null ? null : cluster.id());
-        if (cluster == null) {
-          terminal.say("imported " + counted(end) + " into " + into + (partitions == 1 ? ""
-              : ", in " + partitions + " partitions; start this host with --cluster, then the others"));
-        } else {
-          cluster.finish(partitions).forEach((host, its) -> terminal.say(host + " has " + named(its)));
-          terminal.say("imported " + counted(end) + "; move each directory to a machine of its own, and start all "
-              + hosts + " hosts with the options of their cluster");
-        }
-        floor.ifPresent(raised -> tell(terminal, raised));
-      } catch (BadExport bad) {
-        throw new UsageException((file.equals("-") ? "standard input" : file) + ", " + bad.getMessage());
-      }
-      return ExitCode.OK;
-    }
-
-    private EndLine restore(List<ObjectType> types, ExportReader in, Path into, PartitionLayout layout)
-        throws IOException {
-      JournalImport reader = new JournalImport(types, in,
-          keepNumbers ? OptionalLong.empty() : OptionalLong.of(System.currentTimeMillis()));
-      EndLine end = reader.run(into, layout);
-      floor = reader.floor();
-      return end;
-    }
-
-    private static void tell(Terminal terminal, NumberFloor floor) {
-      terminal.say("numbers go on from " + floor.value() + "; if a table follows the states of actors, fill it again "
-          + "(docs/states.md, 'After a restore')");
-      if (!floor.isFromClock()) {
-        terminal.say("warning: the numbers in the export are ahead of this machine's clock, so a second import of it "
-            + "could repeat numbers; check the clock, and make a new backup when the host runs");
-      }
-    }
-
-    /** Reads the export twice, so a pipe is copied first. */
-    private EndLine divide(Terminal terminal, List<ObjectType> types, InputStream in, Path into, String cluster)
-        throws IOException {
-      Path path = !file.equals("-") && Files.isRegularFile(terminal.resolve(file)) ? terminal.resolve(file) : null;
-      try (FileChannel export = path != null ? FileChannel.open(path) : FileChannel.open(
-          Files.createTempFile(data(terminal), ".holdfast-import-", ""), StandardOpenOption.READ,
-          StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) { // with mode 0600
-        if (path == null) {
-          in.transferTo(Channels.newOutputStream(export));
-        }
-        PartitionLayout layout = JournalImport.layoutOf(fromStart(export), partitions, cluster);
-        EndLine end = restore(types, fromStart(export), into, layout);
-        layout.actorTypes().forEach((type, spreads) -> {
-          if (!spreads) {
-            terminal.say("note: the actors of the type " + type + " stay in partition 0, because the name of another "
-                + "object begins with " + type + "/");
-          }
-        });
-        return end;
-      }
-    }
-
-    private static ExportReader fromStart(FileChannel export) throws IOException {
-      return new ExportReader(Channels.newInputStream(export.position(0)));
     }
   }
 

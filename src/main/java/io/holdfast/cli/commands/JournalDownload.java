@@ -1,18 +1,16 @@
 package io.holdfast.cli.commands;
 
+import io.holdfast.cli.archive.HostFiles;
+import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.host.HostOperations;
-import io.holdfast.host.HostOperations.Backup;
-import io.holdfast.host.HostOperations.BackupFile;
+import io.holdfast.journal.JournalCopy;
 import io.holdfast.server.settings.Terminal;
-import io.vertx.core.Future;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.CompletionException;
-import java.util.function.LongConsumer;
+import java.util.List;
 
 /** Copies the journal of a running host to this machine, one piece after another. */
 final class JournalDownload {
@@ -27,46 +25,30 @@ final class JournalDownload {
 
   /** Blocks, so it must not run on an event loop. */
   void run(Terminal terminal) throws IOException {
-    Backup backup = get(host.backup());
-    LongConsumer progress = JournalCommand.progress(terminal,
-        backup.files().stream().mapToLong(BackupFile::bytes).sum());
-    long at = 0;
-    for (BackupFile file : backup.files()) {
-      long end = at + file.bytes();
-      try (FileChannel out = create(file.path())) {
-        while (at < end) {
-          byte[] bytes = get(host.backupRead(backup.id(), at));
-          if (bytes.length == 0 || bytes.length > end - at) {
-            throw new IOException("the host sent " + bytes.length + " bytes of " + file.path() + ", but " + (end - at)
-                + " are left");
-          }
-          at += bytes.length;
-          progress.accept(bytes.length);
-          ByteBuffer left = ByteBuffer.wrap(bytes);
-          while (left.hasRemaining()) {
-            out.write(left);
+    try (HostFiles source = new HostFiles(host)) {
+      List<HostFiles.File> files = source.all().stream().filter(file -> !file.isRetained()).toList();
+      try (ReadingProgress progress = JournalCommand.progress(terminal,
+          files.stream().mapToLong(HostFiles.File::bytes).sum())) {
+        for (HostFiles.File file : files) {
+          try (OutputStream out = create(file.path())) {
+            for (long at = 0; at < file.bytes(); at += JournalCopy.MOST_BYTES) {
+              byte[] bytes = source.read(file, at, JournalCopy.MOST_BYTES);
+              out.write(bytes);
+              progress.accept(bytes.length);
+            }
           }
         }
       }
     }
-    get(host.backupRead(backup.id(), at)); // ends the backup
   }
 
-  private FileChannel create(String name) throws IOException {
+  private OutputStream create(String name) throws IOException {
     Path path = directory.resolve(name).normalize();
     if (!path.startsWith(directory)) {
       throw new IOException("the host sent a file named '" + Terminal.oneLine(name) + "', which is outside of "
           + "a journal");
     }
     Files.createDirectories(path.getParent());
-    return FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-  }
-
-  private static <T> T get(Future<T> answer) {
-    try {
-      return answer.toCompletionStage().toCompletableFuture().join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException known ? known : e;
-    }
+    return Files.newOutputStream(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.cli.commands;
 
 import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
 import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.JavaValues;
@@ -35,7 +36,6 @@ import picocli.CommandLine.Parameters;
     })
 @ApiStatus.Internal
 public final class MigrateCommand implements CliCommand {
-  private static final int BAR = 28;
   private static final long REDRAW_MS = 200;
   private static final long LINE_EVERY_MS = 5_000;
 
@@ -80,8 +80,7 @@ public final class MigrateCommand implements CliCommand {
 
   /** The total is 0 for a user who may not see the overview. */
   private static void show(Terminal terminal, MigrationCounts counts, long total) {
-    int filled = total == 0 ? 0 : (int) Math.min(BAR, BAR * counts.actors() / total);
-    String line = (total == 0 ? "" : "[" + "#".repeat(filled) + "-".repeat(BAR - filled) + "]  ") + counts.actors()
+    String line = (total == 0 ? "" : ReadingProgress.bar(counts.actors(), total)) + counts.actors()
         + (total == 0 ? "" : "/" + Math.max(total, counts.actors())) + " actors"
         + (counts.entriesRead() == 0 ? "" : ", " + counts.entriesRead() + " entries read")
         + (counts.failed() == 0 ? "" : ", " + counts.failed() + " failed");

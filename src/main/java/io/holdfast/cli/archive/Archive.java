@@ -1,0 +1,237 @@
+package io.holdfast.cli.archive;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.holdfast.cli.archive.Round.Log;
+import io.holdfast.journal.format.PastEntries;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Reads the backups in a store, as they were listed at one moment. No file is returned without its checksum. */
+@ApiStatus.Internal
+public final class Archive implements Closeable {
+  private final Store store;
+  private final NavigableMap<Long, RoundName> rounds = new TreeMap<>();
+  private Round latest; // that can be read; null if there is none
+
+  /**
+   * What one round has copied.
+   *
+   * @param bytes how much it has added to the archive
+   * @param snapshots how many partitions got a new snapshot
+   * @param gap whether log entries are missing before it, which history and revert would need
+   * @param begins whether it is the first backup of its cluster
+   */
+  public record Summary(String time, long number, String cluster, int partitions, long bytes, int snapshots,
+      boolean gap, boolean begins) {
+    static Summary of(RoundName name, Round round) {
+      return new Summary(name.time(), round.number(), round.cluster(), round.logs().size(),
+          round.blobs().mapToLong(Blob::bytes).sum(),
+          (int) round.logs().stream().filter(log -> log.snapshot() != null).count(),
+          round.logs().stream().anyMatch(Log::gap), round.history() == round.number());
+    }
+  }
+
+  private Archive(Store store) {
+    this.store = store;
+  }
+
+  /** Lists the store. The archive closes it. */
+  public static Archive in(Store store) throws IOException {
+    Archive archive = new Archive(store);
+    archive.load();
+    return archive;
+  }
+
+  private void load() throws IOException {
+    List<RoundName> all = listed(0);
+    for (int i = all.size() - 1; i >= 0; i--) {
+      RoundName name = all.get(i);
+      // A writer that has lost a race may have died before it took its manifest back.
+      if (rounds.putIfAbsent(name.number(), name) != null && isParentOfNext(name)) {
+        rounds.put(name.number(), name);
+      }
+    }
+    for (RoundName name : rounds.descendingMap().values()) {
+      latest = intact(name).orElse(null);
+      if (latest != null) {
+        return;
+      }
+    }
+  }
+
+  private boolean isParentOfNext(RoundName name) throws IOException {
+    RoundName next = rounds.get(name.number() + 1);
+    return next != null && intact(next).filter(round -> name.file().equals(round.parent())).isPresent();
+  }
+
+  /** Asks the store for its manifests with this number or a higher one. */
+  List<RoundName> listed(long from) throws IOException {
+    return store.list(RoundName.FOLDER, from == 0 ? "" : RoundName.prefix(from)).stream()
+        .flatMap(item -> RoundName.parse(item.name()).stream()).toList();
+  }
+
+  public String location() {
+    return store.location();
+  }
+
+  /** All rounds by their numbers. The earliest may only have files of later backups. */
+  NavigableMap<Long, RoundName> rounds() {
+    return rounds;
+  }
+
+  /** The latest round whose manifest is intact. */
+  Optional<Round> latest() {
+    return Optional.ofNullable(latest);
+  }
+
+  /** Notes a round that this process has written. */
+  void add(RoundName name, Round round) {
+    rounds.put(name.number(), name);
+    rounds.headMap(round.kept().needs()).clear();
+    latest = round;
+  }
+
+  /** The backups that have not expired, the oldest first. */
+  public List<RoundName> backups() {
+    return List.copyOf(rounds.tailMap(latest == null ? 0 : latest.kept().oldest()).values());
+  }
+
+  /** @throws BadArchive if there is no backup */
+  public List<RoundName> requireBackups() throws BadArchive {
+    if (rounds.isEmpty()) {
+      throw new BadArchive("there is no backup in " + location() + "; check the location, or make one with 'holdfast "
+          + "backup run'");
+    }
+    return backups();
+  }
+
+  /** The latest backup that is not later than this time. */
+  public Optional<RoundName> backupAt(long timeMs) {
+    return backups().stream().filter(name -> name.timeMs() <= timeMs).reduce((earlier, later) -> later);
+  }
+
+  /** Reads the manifests of these backups. @param damaged takes those that cannot be read */
+  public void describe(List<RoundName> backups, Consumer<Summary> each, Consumer<DamagedFile> damaged)
+      throws IOException {
+    try (Requests<RoundName, Summary> read = new Requests<>(backups, Requests.SMALL,
+        name -> Summary.of(name, read(name)))) {
+      while (read.hasNext()) {
+        try {
+          each.accept(read.next());
+        } catch (DamagedFile e) {
+          damaged.accept(e);
+        }
+      }
+    }
+  }
+
+  /** The logs of the cluster that has written last. */
+  public PastEntries past() throws IOException {
+    requireBackups();
+    return new ArchivedEntries(this, latest != null ? latest : read(rounds.lastEntry().getValue()));
+  }
+
+  // ---------------------------------------------------------------- files
+
+  Round read(RoundName name) throws IOException {
+    byte[] bytes = get(name.file());
+    if (!Digests.inName(bytes).equals(name.checksum())) {
+      throw damaged(name.file());
+    }
+    try {
+      return Round.fromJson(bytes);
+    } catch (JsonProcessingException e) {
+      throw new DamagedFile(name.file(), "is not the manifest of a backup");
+    }
+  }
+
+  Optional<Round> intact(RoundName name) throws IOException {
+    try {
+      return Optional.of(read(name));
+    } catch (DamagedFile e) {
+      return Optional.empty();
+    }
+  }
+
+  /** @throws DamagedFile if the manifest with this number is missing */
+  Round read(long number) throws IOException {
+    RoundName name = rounds.get(number);
+    if (name != null) {
+      return read(name);
+    }
+    RoundName next = rounds.get(number + 1);
+    throw new DamagedFile((next == null ? Optional.<Round>empty() : intact(next)).map(Round::parent)
+        .orElse(RoundName.prefix(number) + "*.json"), "is missing");
+  }
+
+  /** Reads the manifests with these numbers, both included. */
+  Requests<Long, Round> read(long first, long last) {
+    List<Long> numbers = new ArrayList<>();
+    for (long number = first; number <= last; number++) {
+      numbers.add(number);
+    }
+    return new Requests<>(numbers, Requests.SMALL, this::read);
+  }
+
+  byte[] read(Blob blob) throws IOException {
+    byte[] bytes = get(blob.name());
+    if (!blob.has(bytes)) {
+      throw damaged(blob.name());
+    }
+    return bytes;
+  }
+
+  Requests<Blob, byte[]> read(List<Blob> blobs) {
+    return new Requests<>(blobs, Requests.LARGE, this::read);
+  }
+
+  /** Reads all files of a backup, only to see that they are intact. */
+  void verify(RestorePoint backup, LongConsumer read) throws IOException {
+    try (Requests<Blob, byte[]> files = read(backup.blobs().toList())) {
+      while (files.hasNext()) {
+        read.accept(files.next().length);
+      }
+    }
+  }
+
+  private byte[] get(String file) throws IOException {
+    try {
+      return store.get(file);
+    } catch (NoSuchFileException e) {
+      throw new DamagedFile(file, "is missing");
+    }
+  }
+
+  private static DamagedFile damaged(String file) {
+    return new DamagedFile(file, "is damaged: its content does not match the checksum in its name");
+  }
+
+  /** Finds the files of the backup that a round has made. */
+  RestorePoint filesOf(Round round) throws IOException {
+    RestorePoint files = RestorePoint.NONE;
+    try (Requests<Long, Round> earlier = read(round.needs(), round.number() - 1)) {
+      while (earlier.hasNext()) {
+        files = files.after(earlier.next().logs());
+      }
+    }
+    files = files.after(round.logs());
+    if (!files.isComplete()) {
+      throw new DamagedFile(RoundName.prefix(round.number()) + "*.json", "does not continue the rounds before it");
+    }
+    return files;
+  }
+
+  @Override
+  public void close() throws IOException {
+    store.close();
+  }
+}

@@ -1,0 +1,162 @@
+package io.holdfast.cli.archive;
+
+import io.holdfast.server.settings.UsageException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+
+/** An archive in a bucket of Amazon S3, or of another server with its protocol. */
+@ApiStatus.Internal
+public final class S3Store implements Store {
+  /** For one request with all its attempts. */
+  private static final Duration LONGEST_REQUEST = Duration.ofMinutes(2);
+
+  private final S3Client client;
+  private final String bucket;
+  private final String root;
+
+  private interface Request<T> {
+    T send() throws IOException;
+  }
+
+  /**
+   * @param root what the keys of the archive begin with: empty, or a path that ends with a slash
+   * @param endpoint null for Amazon's
+   * @param region null to let the SDK find it
+   * @param environment without keys in it, the SDK looks in its other places
+   */
+  public S3Store(String bucket, String root, URI endpoint, String region, Map<String, String> environment) {
+    this.bucket = bucket;
+    this.root = root;
+    S3ClientBuilder builder = S3Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder())
+        .overrideConfiguration(settings -> settings.apiCallTimeout(LONGEST_REQUEST))
+        // Many other servers refuse the SDK's own checksums and chunks, or store them as part of the file.
+        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+        .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
+    if (endpoint != null) {
+      builder.endpointOverride(endpoint).forcePathStyle(true).region(Region.US_EAST_1);
+    }
+    if (region != null) {
+      builder.region(Region.of(region));
+    }
+    String id = environment.getOrDefault("AWS_ACCESS_KEY_ID", "").strip();
+    String secret = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "").strip();
+    String token = environment.getOrDefault("AWS_SESSION_TOKEN", "").strip();
+    if (id.isEmpty() != secret.isEmpty()) {
+      throw new UsageException("set both of the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or neither");
+    } else if (!id.isEmpty()) {
+      builder.credentialsProvider(StaticCredentialsProvider.create(token.isEmpty()
+          ? AwsBasicCredentials.create(id, secret) : AwsSessionCredentials.create(id, secret, token)));
+    }
+    try {
+      client = builder.build();
+    } catch (SdkException noRegion) {
+      throw new UsageException("the region of the bucket is unknown; give --s3-region, or --s3-endpoint for a server "
+          + "other than Amazon's");
+    }
+  }
+
+  @Override
+  public String location() {
+    return "s3://" + bucket + (root.isEmpty() ? "" : "/" + root.substring(0, root.length() - 1));
+  }
+
+  @Override
+  public List<Item> list(String prefix, String after) throws IOException {
+    return send("list " + prefix, () -> client.listObjectsV2Paginator(request -> request.bucket(bucket)
+            .prefix(root + prefix).startAfter(after.isEmpty() ? null : root + after)).contents().stream()
+        .map(object -> new Item(object.key().substring(root.length()), object.size()))
+        .sorted(Comparator.comparing(Item::name)).toList());
+  }
+
+  @Override
+  public byte[] get(String name) throws IOException {
+    return send("read " + name, () -> {
+      try {
+        // Within the transformer, the SDK repeats a download that breaks off.
+        return client.getObject(request -> request.bucket(bucket).key(root + name),
+            (response, in) -> whole(in, response.contentLength()));
+      } catch (NoSuchKeyException missing) {
+        throw new NoSuchFileException(name);
+      }
+    });
+  }
+
+  private static byte[] whole(InputStream in, Long announced) throws IOException {
+    byte[] bytes = in.readNBytes(MOST_BYTES);
+    if (announced != null && bytes.length < Math.min(announced, MOST_BYTES)) {
+      throw new IOException("the download broke off");
+    }
+    return bytes;
+  }
+
+  @Override
+  public void put(String name, byte[] bytes) throws IOException {
+    String md5 = Base64.getEncoder().encodeToString(Digests.of("MD5", bytes)); // the checksum that all servers know
+    send("write " + name, () -> client.putObject(request -> request.bucket(bucket).key(root + name).contentMD5(md5),
+        RequestBody.fromContentProvider(() -> new ByteArrayInputStream(bytes), bytes.length,
+            "application/octet-stream")));
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    send("delete " + name, () -> client.deleteObject(request -> request.bucket(bucket).key(root + name)));
+  }
+
+  /** The text of a server's error is left out, because it may quote the request with its keys. */
+  private <T> T send(String what, Request<T> request) throws IOException {
+    String failed = "cannot " + what + " in " + location() + ": ";
+    try {
+      return request.send();
+    } catch (AwsServiceException refused) {
+      String code = refused.awsErrorDetails() == null ? "" : String.valueOf(refused.awsErrorDetails().errorCode());
+      throw new IOException(failed + "the server answers " + refused.statusCode()
+          + (code.matches("[A-Z][A-Za-z]{1,60}") ? " " + code : "") + "; " + advice(refused.statusCode()));
+    } catch (SdkException e) {
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      throw new IOException(failed + (String.valueOf(e.getMessage()).startsWith("Unable to load credentials")
+          ? "there are no keys; set the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+          : "the server does not answer properly (" + (cause instanceof IOException ? cause
+              : cause.getClass().getSimpleName()) + "); check --s3-endpoint and the network"));
+    }
+  }
+
+  private static String advice(int status) {
+    return switch (status) {
+      case 301, 307, 400 -> "check --s3-region and --s3-endpoint";
+      case 401, 403 -> "check the keys, the bucket's quota, and that the keys may list, get, put and delete objects";
+      case 404 -> "create the bucket, or check its name";
+      default -> "check the server, and that it has room";
+    };
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

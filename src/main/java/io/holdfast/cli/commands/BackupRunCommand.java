@@ -1,0 +1,164 @@
+package io.holdfast.cli.commands;
+
+import io.holdfast.cli.archive.Archive;
+import io.holdfast.cli.archive.ArchiveWriter;
+import io.holdfast.cli.archive.BadArchive;
+import io.holdfast.cli.archive.HostFiles;
+import io.holdfast.cli.archive.Store;
+import io.holdfast.cli.terminal.CliCommand;
+import io.holdfast.cli.terminal.NoConnection;
+import io.holdfast.cli.terminal.StopSignal;
+import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.JavaValues;
+import io.holdfast.server.settings.CommandLoop;
+import io.holdfast.server.settings.ExitCode;
+import io.holdfast.server.settings.PrivateFiles;
+import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
+import io.holdfast.system.Backoff;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code holdfast backup run}: a client process that makes a backup at an interval, through any outage. */
+@Command(name = "run", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
+    description = {"Copy what is new in a running host or cluster to an archive, again and again, until Ctrl-C.",
+        "Each backup shows one moment of all objects. Give --at the addresses of several hosts of a cluster.",
+        "An archive contains all data and the secrets of sessions: protect it like the key."})
+final class BackupRunCommand implements CliCommand {
+  private static final long DEFAULT_EVERY_MS = 60_000;
+  private static final Backoff AFTER_FAILURE = new Backoff(1_000, 30_000);
+
+  @Parameters(index = "0", paramLabel = "LOCATION", description = ArchiveOptions.LOCATION)
+  private String location;
+
+  @Option(names = "--every", paramLabel = "DURATION", description = "The time between two backups (default 1m). With "
+      + "--once, it says when the next one is expected.")
+  private String every;
+
+  @Option(names = "--keep", paramLabel = "DURATION", defaultValue = "7d", description = "How far back a restore can go "
+      + "(default ${DEFAULT-VALUE}). Older backups are deleted, but never the last good one.")
+  private String keep;
+
+  @Option(names = "--once", description = "Make one backup, and end.")
+  private boolean once;
+
+  @Option(names = "--full", description = "Begin with a backup that needs no earlier file, as after damage.")
+  private boolean full;
+
+  @Option(names = "--continue-with", paramLabel = "ID",
+      description = "Let the cluster with this id replace the one that has written to the archive, as after a restore.")
+  private String continueWith;
+
+  @Mixin
+  private ArchiveOptions archive;
+
+  @Mixin
+  private ClientOptions client;
+
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private SharedObjects objects; // null while there is no connection
+  private int connections;
+
+  @Override
+  public Future<Integer> run(Terminal terminal) {
+    long everyMs = every != null ? TimeText.duration("--every", every) : once ? 0 : DEFAULT_EVERY_MS;
+    ArchiveWriter.Plan plan = new ArchiveWriter.Plan(everyMs, TimeText.duration("--keep", keep), full, continueWith);
+    Vertx vertx = Vertx.vertx(CommandLoop.options());
+    try (Store store = archive.store(terminal, location)) {
+      if (ArchiveOptions.isDirectory(location)) {
+        PrivateFiles.directory(terminal.resolve(location), "LOCATION");
+      }
+      ArchiveWriter writer = new ArchiveWriter(store, plan, terminal, System::currentTimeMillis);
+      return Future.succeededFuture(once ? once(terminal, vertx, writer) : repeat(terminal, vertx, writer, everyMs));
+    } catch (IOException e) {
+      throw new UsageException(ArchiveOptions.reason(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Future.succeededFuture(ExitCode.OK);
+    } finally {
+      disconnect();
+      HostFiles.await(vertx.close().otherwiseEmpty());
+    }
+  }
+
+  private int once(Terminal terminal, Vertx vertx, ArchiveWriter writer) throws BadArchive {
+    try {
+      if (!round(terminal, vertx, writer)) {
+        terminal.say("nothing has changed since the latest backup");
+      }
+      return ExitCode.OK;
+    } catch (BadArchive e) {
+      throw e;
+    } catch (IOException e) {
+      terminal.say("the backup has failed: " + ArchiveOptions.reason(e));
+      return ExitCode.FAILED;
+    }
+  }
+
+  private int repeat(Terminal terminal, Vertx vertx, ArchiveWriter writer, long everyMs)
+      throws BadArchive, InterruptedException {
+    StopSignal.on(stopped::countDown);
+    int failures = 0;
+    long pauseMs = 0;
+    while (!stopped.await(pauseMs, TimeUnit.MILLISECONDS)) {
+      long beganNs = System.nanoTime();
+      try {
+        if (!round(terminal, vertx, writer) && failures > 0) {
+          terminal.say("backups work again; nothing has changed since the latest one");
+        }
+        failures = 0;
+        pauseMs = everyMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
+      } catch (BadArchive e) {
+        throw e;
+      } catch (IOException | HoldfastException | NoConnection e) {
+        pauseMs = Math.min(everyMs, AFTER_FAILURE.pauseMs(failures++));
+        terminal.say("a backup has failed, and will be tried again: "
+            + (e instanceof IOException io ? ArchiveOptions.reason(io) : Terminal.oneLine(e.getMessage())));
+        if (!(e instanceof IOException)) {
+          disconnect();
+        }
+      }
+    }
+    return ExitCode.OK;
+  }
+
+  /** Returns whether there was something to copy. */
+  private boolean round(Terminal terminal, Vertx vertx, ArchiveWriter writer) throws IOException {
+    if (objects == null) {
+      objects = HostFiles.await(client.connect(terminal, vertx, connections++));
+    }
+    try {
+      Optional<Archive.Summary> made = writer.round(objects.host());
+      made.ifPresent(backup -> print(terminal, backup));
+      return made.isPresent();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private void print(Terminal terminal, Archive.Summary backup) {
+    String remarks = BackupCommand.remarks(backup);
+    terminal.out().println(client.json() ? ValueJson.toText(JavaValues.toValue(backup))
+        : backup.time() + "  backup " + backup.number() + " added " + BackupCommand.size(backup.bytes())
+            + (remarks.isEmpty() ? "" : ": " + remarks));
+  }
+
+  private void disconnect() {
+    if (objects != null) {
+      HostFiles.await(objects.close().timeout(1, TimeUnit.SECONDS).otherwiseEmpty()); // its host may hang
+      objects = null;
+    }
+  }
+}
