@@ -192,3 +192,61 @@ spec:
         resources:
           requests:
             storage: 10Gi
+---
+# Backs the cluster up each minute, as docs/backups.md explains. Enter your bucket, and create the secret
+# 'holdfast-backup' with the keys AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: holdfast-backup
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate # an archive has one writer
+  selector:
+    matchLabels:
+      app: holdfast-backup
+  template:
+    metadata:
+      labels:
+        app: holdfast-backup
+    spec:
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
+      containers:
+        - name: backup
+          image: holdfast:0.5.0
+          args:
+            - backup
+            - run
+            - s3://bucket/holdfast
+            - --every=1m
+            - --keep=7d
+            - --at=holdfast:7870
+            - --authkey-file=/etc/holdfast/authkey
+          env:
+            - name: JDK_JAVA_OPTIONS
+              value: -Xmx128m
+          envFrom:
+            - secretRef:
+                name: holdfast-backup
+          resources:
+            requests:
+              cpu: 100m
+              memory: 384Mi
+            limits:
+              memory: 384Mi
+          volumeMounts:
+            - name: secrets
+              mountPath: /etc/holdfast
+              readOnly: true
+      volumes:
+        - name: secrets
+          secret:
+            secretName: holdfast
+            defaultMode: 0440
+            items:
+              - key: authkey
+                path: authkey
