@@ -18,12 +18,12 @@ public class WalletActor extends Actor<WalletActor.State> implements Wallet {
   }
 
   @Override public Future<Void> buy(long amount) { // a task may block and fail: it is tried again
-    task(Bank.class, bank -> bank.charge(key(), amount)).then(Wallet::deposit).orElse(Wallet::failed);
+    task(Bank.class, Bank::charge, key(), amount).then(Wallet::deposit).orElse(Wallet::failed);
     return Future.succeededFuture();
   }
 
   @Override public Future<Void> collect(String from, long amount) { // a request takes effect once
-    request(Wallet.class, from, other -> other.withdraw(amount)).then(Wallet::deposit).orElse(Wallet::failed);
+    request(Wallet.class, from, Wallet::withdraw, amount).then(Wallet::deposit).orElse(Wallet::failed);
     return Future.succeededFuture();
   }
 

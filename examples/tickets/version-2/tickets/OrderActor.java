@@ -29,14 +29,14 @@ public class OrderActor extends Actor<OrderActor.State> implements Order {
       return Future.failedFuture("the order " + key() + " is placed already");
     }
     setState(new State(Status.RESERVING, event, seats, "", Optional.of(now())));
-    request(Event.class, event, e -> e.reserve(key(), seats)).then(Order::reserved).orElse(Order::cancel);
+    request(Event.class, event, Event::reserve, key(), seats).then(Order::reserved).orElse(Order::cancel);
     return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> reserved(BigDecimal price) {
     setState(new State(Status.PAYING, state().event(), state().seats(), "", state().placed()));
-    task(Payments.class, p -> p.charge(key(), BigDecimal.ZERO, price)).timeout(Duration.ofSeconds(4)).attempts(3)
+    task(Payments.class, Payments::charge, key(), BigDecimal.ZERO, price).timeout(Duration.ofSeconds(4)).attempts(3)
         .then(Order::paid).orElse(Order::cancel);
     return Future.succeededFuture();
   }
@@ -48,9 +48,9 @@ public class OrderActor extends Actor<OrderActor.State> implements Order {
 
   @Override
   public Future<Void> cancel(HoldfastException error) {
-    send(Event.class, state().event(), e -> e.release(key(), state().seats()));
+    send(Event.class, state().event(), Event::release, key(), state().seats());
     if (state().status() == Status.PAYING) { // an attempt that has failed may yet have charged
-      task(Payments.class, p -> p.refund(key())).timeout(Duration.ofSeconds(4)).attempts(100);
+      task(Payments.class, Payments::refund, key()).timeout(Duration.ofSeconds(4)).attempts(100);
     }
     return end(Status.CANCELLED, error.getMessage());
   }

@@ -27,7 +27,7 @@ public class CartActor extends Actor<CartActor.State> implements Cart {
     Map<String, Integer> items = new TreeMap<>(state().items());
     items.merge(sku, count, Integer::sum);
     setState(new State(items, false));
-    send(Stock.class, sku, stock -> stock.reserve(count)); // once, when this operation is durable
+    send(Stock.class, sku, Stock::reserve, count); // once, when this operation is durable
     remind("abandon", PATIENCE, Cart::abandon); // replaces the reminder of this name
     return Future.succeededFuture(items.get(sku));
   }
@@ -46,7 +46,7 @@ public class CartActor extends Actor<CartActor.State> implements Cart {
 
   @Override
   public Future<Void> abandon() {
-    state().items().forEach((sku, count) -> send(Stock.class, sku, stock -> stock.release(count)));
+    state().items().forEach((sku, count) -> send(Stock.class, sku, Stock::release, count));
     send(ObjectCall.of("abandoned", "put", Map.of("cart", key(), "items", state().items()))); // a queue
     delete();
     return Future.succeededFuture();

@@ -1,21 +1,35 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
+import io.holdfast.actor.MethodRef.Call2;
+import io.holdfast.actor.MethodRef.Call3;
+import io.holdfast.actor.MethodRef.Call4;
+import io.holdfast.actor.MethodRef.Call5;
+import io.holdfast.actor.MethodRef.Call6;
+import io.holdfast.actor.MethodRef.Request0;
+import io.holdfast.actor.MethodRef.Request1;
+import io.holdfast.actor.MethodRef.Request2;
+import io.holdfast.actor.MethodRef.Request3;
+import io.holdfast.actor.MethodRef.Request4;
+import io.holdfast.actor.MethodRef.Request5;
+import io.holdfast.actor.MethodRef.Request6;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.scope.ActorScope;
+import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.actor.scope.OperationScope;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.scope.Recorder.Recorded;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.OperationModel;
 import io.holdfast.model.ParameterNames;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
-import io.holdfast.model.Strictness;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -43,7 +57,7 @@ import java.util.function.Function;
  *
  *   public Future<Integer> add(String sku, int count) {
  *     setState(new State(state().items() + count));
- *     send(Stock.class, sku, stock -> stock.reserve(key(), count));
+ *     send(Stock.class, sku, Stock::reserve, key(), count);
  *     remind("abandon", Duration.ofMinutes(30), Cart::abandon);
  *     return Future.succeededFuture(state().items());
  *   }
@@ -58,6 +72,8 @@ import java.util.function.Function;
  *
  * <p><b>Only the state lasts.</b> The host unloads an idle actor, and makes another instance for its next call. So keep
  * nothing else in fields but what the factory gives the actor, such as a database client.
+ *
+ * <p><b>Calls that run later</b> take a {@link MethodRef method reference}, and up to six arguments beside it.
  *
  * <p>The last parameter {@code Void... none} of some methods takes nothing. It keeps them apart from any method of your
  * own class that has the same name.
@@ -158,46 +174,122 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /**
    * Sends a message to another actor, or to this one. It arrives once, after this operation is durable, and after the
-   * earlier messages of this actor to that one. If the target fails, {@link #refused} is called.
+   * earlier messages of this actor to that one. Nobody gets the result. If the target fails, {@link #refused} is
+   * called.
    *
    * @param type the interface of the target
-   * @param message calls an operation of the proxy that it is given; nobody gets the result
+   * @param operation such as {@code Stock::reserve}; its arguments follow
    */
-  protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
-    OperationScope now = changing();
-    String target = now.nameOf(type, key);
-    now.recording.once(() -> Recorder.calls(type, target, object().strictness(), message))
-        .forEach(call -> now.effects.send(call, true));
+  protected final <T> void send(Class<T> type, String key, Call0<? super T> operation) {
+    send(type, key, (Consumer<? super T>) operation);
   }
 
-  /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Consumer)} does. */
+  /** The same with one argument. */
+  protected final <T, A> void send(Class<T> type, String key, Call1<? super T, A> operation, A a, Void... none) {
+    changing().send(type, key, operation, a);
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B> void send(Class<T> type, String key, Call2<? super T, A, B> operation, A a, B b,
+      Void... none) {
+    changing().send(type, key, operation, a, b);
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C> void send(Class<T> type, String key, Call3<? super T, A, B, C> operation, A a, B b, C c,
+      Void... none) {
+    changing().send(type, key, operation, a, b, c);
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D> void send(Class<T> type, String key, Call4<? super T, A, B, C, D> operation, A a, B b,
+      C c, D d, Void... none) {
+    changing().send(type, key, operation, a, b, c, d);
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E> void send(Class<T> type, String key, Call5<? super T, A, B, C, D, E> operation,
+      A a, B b, C c, D d, E e, Void... none) {
+    changing().send(type, key, operation, a, b, c, d, e);
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F> void send(Class<T> type, String key,
+      Call6<? super T, A, B, C, D, E, F> operation, A a, B b, C c, D d, E e, F f, Void... none) {
+    changing().send(type, key, operation, a, b, c, d, e, f);
+  }
+
+  /**
+   * The form of a class that is not {@link Strict}.
+   *
+   * @param message runs at once, and calls an operation of the proxy that it is given
+   */
+  protected final <T> void send(Class<T> type, String key, Consumer<? super T> message) {
+    changing().sendCallsOf(type, key, message);
+  }
+
+  /** Sends a message to any object by its name, such as a queue, as {@link #send(Class, String, Call0)} does. */
   protected final void send(ObjectCall message) {
     effects().send(ParameterNames.attach(message, List.of()), false);
   }
 
   /**
-   * Sends a message to another actor, as {@link #send(Class, String, Consumer)} does, and has its result or its error
-   * come back as an operation of this one. Meanwhile this actor goes on.
+   * Sends a message to another actor, as {@link #send(Class, String, Call0)} does, and has its result or its error come
+   * back as an operation of this one. Meanwhile this actor goes on.
    *
    * <pre>{@code
-   * request(Event.class, event, e -> e.reserve(key(), seats)).then(Order::reserved).orElse(Order::cancel);
+   * request(Event.class, event, Event::reserve, key(), seats).then(Order::reserved).orElse(Order::cancel);
    * }</pre>
+   */
+  protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Request0<? super T, R> operation,
+      Void... none) {
+    return request(type, key, (Function<? super T, Future<R>>) operation);
+  }
+
+  /** The same with one argument. */
+  protected final <T, A, R> PlannedRequest<R> request(Class<T> type, String key, Request1<? super T, A, R> operation,
+      A a, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a));
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B, R> PlannedRequest<R> request(Class<T> type, String key,
+      Request2<? super T, A, B, R> operation, A a, B b, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b));
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C, R> PlannedRequest<R> request(Class<T> type, String key,
+      Request3<? super T, A, B, C, R> operation, A a, B b, C c, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c));
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D, R> PlannedRequest<R> request(Class<T> type, String key,
+      Request4<? super T, A, B, C, D, R> operation, A a, B b, C c, D d, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d));
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E, R> PlannedRequest<R> request(Class<T> type, String key,
+      Request5<? super T, A, B, C, D, E, R> operation, A a, B b, C c, D d, E e, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d, e));
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F, R> PlannedRequest<R> request(Class<T> type, String key,
+      Request6<? super T, A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f, Void... none) {
+    return planRequest(type, key, MethodRefs.call(Recorder.model(type), operation, a, b, c, d, e, f));
+  }
+
+  /**
+   * The form of a class that is not {@link Strict}.
    *
-   * @param call calls one operation of the proxy that it is given, and returns its {@code Future}
+   * @param call runs at once, calls one operation of the proxy that it is given, and returns its {@code Future}
    */
   protected final <T, R> PlannedRequest<R> request(Class<T> type, String key, Function<? super T, Future<R>> call,
       Void... none) {
-    OperationScope now = changing();
-    String target = now.nameOf(type, key);
-    Object[] returned = new Object[1];
-    Recorder.Recorded made = now.recording.once(() -> Recorder.one(Recorder.model(type), "a request",
-        proxy -> returned[0] = call.apply(type.cast(proxy))));
-    if (returned[0] != made.returned()) {
-      throw new HoldfastException.BadArguments("the function of a request to '" + target + "' must return the Future "
-          + "of its call as it is; use the result in the operation that you give to then()");
-    }
-    return planned(now.effects.send(made.to(target, Strictness.ALWAYS), true),
-        OperationModel.resultType(made.operation().method()));
+    return planRequest(type, key, changing().recording.request(Recorder.model(type), call));
   }
 
   /**
@@ -214,18 +306,57 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * fail, and is then tried again. Its result or its last error comes back as an operation of this actor.
    *
    * <pre>{@code
-   * task(Payments.class, p -> p.charge(key(), price)).attempts(5).then(Order::charged).orElse(Order::cancel);
+   * task(Payments.class, Payments::charge, key(), price).attempts(5).then(Order::charged).orElse(Order::cancel);
    * }</pre>
    *
    * @param type an interface whose implementation is deployed with {@link Actors#withTasks}
-   * @param call calls one method of the proxy that it is given. Only the arguments are kept
+   * @param method may declare checked exceptions; its arguments follow
+   */
+  protected final <T> PlannedTask task(Class<T> type, Call0<? super T> method, Void... none) {
+    return task(type, (Consumer<? super T>) method);
+  }
+
+  /** The same with one argument. */
+  protected final <T, A> PlannedTask task(Class<T> type, Call1<? super T, A> method, A a, Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a));
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B> PlannedTask task(Class<T> type, Call2<? super T, A, B> method, A a, B b, Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b));
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C> PlannedTask task(Class<T> type, Call3<? super T, A, B, C> method, A a, B b, C c,
+      Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c));
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D> PlannedTask task(Class<T> type, Call4<? super T, A, B, C, D> method, A a, B b, C c,
+      D d, Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d));
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E> PlannedTask task(Class<T> type, Call5<? super T, A, B, C, D, E> method, A a, B b,
+      C c, D d, E e, Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d, e));
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F> PlannedTask task(Class<T> type, Call6<? super T, A, B, C, D, E, F> method, A a,
+      B b, C c, D d, E e, F f, Void... none) {
+    return planTask(MethodRefs.call(Recorder.modelOfTasks(type), method, a, b, c, d, e, f));
+  }
+
+  /**
+   * The form of a class that is not {@link Strict}.
+   *
+   * @param call runs at once, and calls one method of the proxy that it is given. Only the arguments are kept
    */
   protected final <T> PlannedTask task(Class<T> type, Consumer<? super T> call, Void... none) {
-    OperationScope now = changing();
-    Recorder.Recorded made = now.recording.once(() -> Recorder.one(Recorder.modelOfTasks(type), "a task",
-        proxy -> call.accept(type.cast(proxy))));
-    return new PlannedTask(planned(now.effects.task(made.to(made.type().name(), Strictness.ALWAYS), TaskTerms.DEFAULT),
-        OperationModel.resultType(made.operation().method())), now.effects);
+    return planTask(changing().recording.task(Recorder.modelOfTasks(type), call));
   }
 
   /**
@@ -237,6 +368,18 @@ public abstract class Actor<S extends Record> implements Cloneable {
     if (object().home().data().outcomes().named(name) == null) {
       object().requireCancelIsMeant();
     }
+  }
+
+  private <R> PlannedRequest<R> planRequest(Class<?> type, String key, Recorded made) {
+    OperationScope now = changing();
+    return planned(now.effects.send(made.unchangedTo(now.nameOf(type, key), object().strictness()), true),
+        made.result());
+  }
+
+  private PlannedTask planTask(Recorded made) {
+    Effects effects = effects();
+    Outgoing task = effects.task(made.unchangedTo(made.type().name(), object().strictness()), TaskTerms.DEFAULT);
+    return new PlannedTask(planned(task, made.result()), effects);
   }
 
   private <R> PlannedRequest<R> planned(Outgoing outgoing, Type result) {
@@ -266,26 +409,152 @@ public abstract class Actor<S extends Record> implements Cloneable {
    * Has an operation of this actor called once, after a delay. It survives restarts, and comes late rather than never.
    *
    * @param name replaces the reminder of this name
-   * @param call calls an operation of the proxy that it is given, as {@code Cart::abandon} does
+   * @param operation such as {@code Cart::abandon}; its arguments follow
    * @param <T> the interface of this actor
    */
+  protected final <T> void remind(String name, Duration delay, Call0<T> operation) {
+    remind(name, now().plus(delay), operation);
+  }
+
+  /** The same with one argument. */
+  protected final <T, A> void remind(String name, Duration delay, Call1<T, A> operation, A a, Void... none) {
+    remind(name, now().plus(delay), operation, a);
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B> void remind(String name, Duration delay, Call2<T, A, B> operation, A a, B b, Void... none) {
+    remind(name, now().plus(delay), operation, a, b);
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C> void remind(String name, Duration delay, Call3<T, A, B, C> operation, A a, B b, C c,
+      Void... none) {
+    remind(name, now().plus(delay), operation, a, b, c);
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D> void remind(String name, Duration delay, Call4<T, A, B, C, D> operation, A a, B b,
+      C c, D d, Void... none) {
+    remind(name, now().plus(delay), operation, a, b, c, d);
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E> void remind(String name, Duration delay, Call5<T, A, B, C, D, E> operation, A a,
+      B b, C c, D d, E e, Void... none) {
+    remind(name, now().plus(delay), operation, a, b, c, d, e);
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F> void remind(String name, Duration delay, Call6<T, A, B, C, D, E, F> operation,
+      A a, B b, C c, D d, E e, F f, Void... none) {
+    remind(name, now().plus(delay), operation, a, b, c, d, e, f);
+  }
+
+  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
   protected final <T> void remind(String name, Duration delay, Consumer<T> call) {
     remind(name, now().plus(delay), call);
   }
 
-  /** As {@link #remind(String, Duration, Consumer)}, at a time. */
+  /** As {@link #remind(String, Duration, Call0)}, at a time. */
+  protected final <T> void remind(String name, Instant time, Call0<T> operation) {
+    remind(name, time, (Consumer<T>) operation);
+  }
+
+  /** The same with one argument. */
+  protected final <T, A> void remind(String name, Instant time, Call1<T, A> operation, A a, Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a));
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B> void remind(String name, Instant time, Call2<T, A, B> operation, A a, B b, Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a, b));
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C> void remind(String name, Instant time, Call3<T, A, B, C> operation, A a, B b, C c,
+      Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a, b, c));
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D> void remind(String name, Instant time, Call4<T, A, B, C, D> operation, A a, B b, C c,
+      D d, Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a, b, c, d));
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E> void remind(String name, Instant time, Call5<T, A, B, C, D, E> operation, A a, B b,
+      C c, D d, E e, Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a, b, c, d, e));
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F> void remind(String name, Instant time, Call6<T, A, B, C, D, E, F> operation,
+      A a, B b, C c, D d, E e, F f, Void... none) {
+    remindAt(name, time, changing().ownCall(operation, a, b, c, d, e, f));
+  }
+
+  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
   protected final <T> void remind(String name, Instant time, Consumer<T> call) {
-    effects().remind(name, time.toEpochMilli(), 0, changing().ownCall(call));
+    remindAt(name, time, changing().ownCallOf(call));
+  }
+
+  private void remindAt(String name, Instant time, ObjectCall call) {
+    effects().remind(name, time.toEpochMilli(), 0, call);
   }
 
   /**
-   * As {@link #remind(String, Duration, Consumer)}, again and again: first after one period. Of the times that were
-   * missed while no host ran, one is made up for.
+   * As {@link #remind(String, Duration, Call0)}, again and again: first after one period. Of the times that were missed
+   * while no host ran, one is made up for.
    *
    * @param period 100 ms or more
    */
+  protected final <T> void remindEvery(String name, Duration period, Call0<T> operation) {
+    remindEvery(name, period, (Consumer<T>) operation);
+  }
+
+  /** The same with one argument. */
+  protected final <T, A> void remindEvery(String name, Duration period, Call1<T, A> operation, A a, Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a));
+  }
+
+  /** The same with two arguments. */
+  protected final <T, A, B> void remindEvery(String name, Duration period, Call2<T, A, B> operation, A a, B b,
+      Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a, b));
+  }
+
+  /** The same with three arguments. */
+  protected final <T, A, B, C> void remindEvery(String name, Duration period, Call3<T, A, B, C> operation, A a, B b,
+      C c, Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c));
+  }
+
+  /** The same with four arguments. */
+  protected final <T, A, B, C, D> void remindEvery(String name, Duration period, Call4<T, A, B, C, D> operation, A a,
+      B b, C c, D d, Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d));
+  }
+
+  /** The same with five arguments. */
+  protected final <T, A, B, C, D, E> void remindEvery(String name, Duration period, Call5<T, A, B, C, D, E> operation,
+      A a, B b, C c, D d, E e, Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d, e));
+  }
+
+  /** The same with six arguments. */
+  protected final <T, A, B, C, D, E, F> void remindEvery(String name, Duration period,
+      Call6<T, A, B, C, D, E, F> operation, A a, B b, C c, D d, E e, F f, Void... none) {
+    remindRepeatedly(name, period, changing().ownCall(operation, a, b, c, d, e, f));
+  }
+
+  /** The form of a class that is not {@link Strict}. The function runs at once, and calls an operation of a proxy. */
   protected final <T> void remindEvery(String name, Duration period, Consumer<T> call) {
-    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), changing().ownCall(call));
+    remindRepeatedly(name, period, changing().ownCallOf(call));
+  }
+
+  private void remindRepeatedly(String name, Duration period, ObjectCall call) {
+    effects().remindEvery(name, now().plus(period).toEpochMilli(), period.toMillis(), call);
   }
 
   /** When the reminder of this name comes next; empty if there is none. */

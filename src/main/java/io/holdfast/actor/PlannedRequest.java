@@ -1,5 +1,10 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
+import io.holdfast.actor.MethodRef.Call2;
+import io.holdfast.actor.MethodRef.Call3;
+import io.holdfast.actor.MethodRef.Call4;
 import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.scope.Continuations;
 import io.holdfast.actor.scope.OperationScope;
@@ -14,9 +19,11 @@ import java.util.function.Supplier;
  * A request of an actor, while the operation that makes it runs. Say here which operations of that actor get its
  * outcome. Exactly one of them takes effect, once.
  *
- * <p>Each function calls one operation of the proxy that it is given, as {@code Order::reserved} does. It runs at once,
- * so it can only pass the outcome on, and must not change or send anything. It may add arguments:
- * {@code (Order order, BigDecimal price) -> order.reserved(price, seat)}.
+ * <p>Each is a {@link MethodRef method reference}. Up to three further arguments may stand beside it:
+ * {@code then(Order::reserved, seat)} calls {@code reserved(result, seat)}.
+ *
+ * <p>A class that is not {@link Strict} may give a lambda. That is no callback: it runs at once, on a proxy, so it can
+ * only pass the outcome on to one operation, and must not change or send anything.
  *
  * @param <R> the result
  */
@@ -34,30 +41,127 @@ public final class PlannedRequest<R> {
   }
 
   /**
-   * The operation that gets the result.
+   * The operation that gets the result, in its first parameter.
    *
    * @param <T> the interface of the actor that makes the request
    */
-  public <T> PlannedRequest<R> then(BiConsumer<T, ? super R> continuation) {
-    open().then(Continuations.of(scope.get().recording, own, result, continuation));
-    return this;
+  public <T> PlannedRequest<R> then(Call1<T, ? super R> continuation) {
+    return then((BiConsumer<T, ? super R>) continuation);
+  }
+
+  /** The same with one further argument. */
+  public <T, A> PlannedRequest<R> then(Call2<T, ? super R, A> continuation, A a) {
+    return thenWithResult(continuation, a);
+  }
+
+  /** The same with two further arguments. */
+  public <T, A, B> PlannedRequest<R> then(Call3<T, ? super R, A, B> continuation, A a, B b) {
+    return thenWithResult(continuation, a, b);
+  }
+
+  /** The same with three further arguments. */
+  public <T, A, B, C> PlannedRequest<R> then(Call4<T, ? super R, A, B, C> continuation, A a, B b, C c) {
+    return thenWithResult(continuation, a, b, c);
   }
 
   /** The same for an operation that does not take the result. */
-  public <T> PlannedRequest<R> then(Consumer<T> continuation) {
-    open().then(Continuations.of(scope.get().recording, own, continuation));
+  public <T> PlannedRequest<R> then(Call0<T> continuation) {
+    return then((Consumer<T>) continuation);
+  }
+
+  /** The same with one argument. */
+  public <T, A> PlannedRequest<R> then(Call1<T, A> continuation, A a) {
+    open().then(Continuations.of(own, null, continuation, a));
     return this;
   }
 
-  /** The operation that gets the error. Without one, the error goes to {@link Actor#refused}. */
-  public <T> PlannedRequest<R> orElse(BiConsumer<T, HoldfastException> continuation) {
-    open().orElse(Continuations.of(scope.get().recording, own, HoldfastException.class, continuation));
+  /** The same with two arguments. */
+  public <T, A, B> PlannedRequest<R> then(Call2<T, A, B> continuation, A a, B b) {
+    open().then(Continuations.of(own, null, continuation, a, b));
+    return this;
+  }
+
+  /** The same with three arguments. */
+  public <T, A, B, C> PlannedRequest<R> then(Call3<T, A, B, C> continuation, A a, B b, C c) {
+    open().then(Continuations.of(own, null, continuation, a, b, c));
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, with the result. */
+  public <T> PlannedRequest<R> then(BiConsumer<T, ? super R> continuation) {
+    open().then(Continuations.ofFunction(scope.get().recording, own, result, continuation));
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, without the result. */
+  public <T> PlannedRequest<R> then(Consumer<T> continuation) {
+    open().then(Continuations.ofFunction(scope.get().recording, own, continuation));
+    return this;
+  }
+
+  /**
+   * The operation that gets the error, in its first parameter.
+   * {@link HoldfastException#is} tells it what was thrown. Without one, the error goes to {@link Actor#refused}.
+   */
+  public <T> PlannedRequest<R> orElse(Call1<T, HoldfastException> continuation) {
+    return orElse((BiConsumer<T, HoldfastException>) continuation);
+  }
+
+  /** The same with one further argument. */
+  public <T, A> PlannedRequest<R> orElse(Call2<T, HoldfastException, A> continuation, A a) {
+    open().orElse(Continuations.of(own, HoldfastException.class, continuation, a));
+    return this;
+  }
+
+  /** The same with two further arguments. */
+  public <T, A, B> PlannedRequest<R> orElse(Call3<T, HoldfastException, A, B> continuation, A a, B b) {
+    open().orElse(Continuations.of(own, HoldfastException.class, continuation, a, b));
+    return this;
+  }
+
+  /** The same with three further arguments. */
+  public <T, A, B, C> PlannedRequest<R> orElse(Call4<T, HoldfastException, A, B, C> continuation, A a, B b, C c) {
+    open().orElse(Continuations.of(own, HoldfastException.class, continuation, a, b, c));
     return this;
   }
 
   /** The same for an operation that does not take the error. */
+  public <T> PlannedRequest<R> orElse(Call0<T> continuation) {
+    return orElse((Consumer<T>) continuation);
+  }
+
+  /** The same with one argument. */
+  public <T, A> PlannedRequest<R> orElse(Call1<T, A> continuation, A a) {
+    open().orElse(Continuations.of(own, null, continuation, a));
+    return this;
+  }
+
+  /** The same with two arguments. */
+  public <T, A, B> PlannedRequest<R> orElse(Call2<T, A, B> continuation, A a, B b) {
+    open().orElse(Continuations.of(own, null, continuation, a, b));
+    return this;
+  }
+
+  /** The same with three arguments. */
+  public <T, A, B, C> PlannedRequest<R> orElse(Call3<T, A, B, C> continuation, A a, B b, C c) {
+    open().orElse(Continuations.of(own, null, continuation, a, b, c));
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, with the error. */
+  public <T> PlannedRequest<R> orElse(BiConsumer<T, HoldfastException> continuation) {
+    open().orElse(Continuations.ofFunction(scope.get().recording, own, HoldfastException.class, continuation));
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, without the error. */
   public <T> PlannedRequest<R> orElse(Consumer<T> continuation) {
-    open().orElse(Continuations.of(scope.get().recording, own, continuation));
+    open().orElse(Continuations.ofFunction(scope.get().recording, own, continuation));
+    return this;
+  }
+
+  PlannedRequest<R> thenWithResult(MethodRef continuation, Object... further) {
+    open().then(Continuations.of(own, result, continuation, further));
     return this;
   }
 

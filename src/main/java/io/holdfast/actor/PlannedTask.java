@@ -1,5 +1,10 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
+import io.holdfast.actor.MethodRef.Call2;
+import io.holdfast.actor.MethodRef.Call3;
+import io.holdfast.actor.MethodRef.Call4;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
@@ -51,30 +56,125 @@ public final class PlannedTask {
   }
 
   /**
-   * The operation that gets the result.
+   * The operation that gets the result, in its first parameter.
    *
    * @param <T> the interface of the actor that makes the task
-   * @throws HoldfastException.BadArguments if its parameter cannot take the result
+   * @throws HoldfastException.BadArguments if that parameter cannot take the result
    */
+  public <T, R> PlannedTask then(Call1<T, R> continuation) {
+    return then((BiConsumer<T, R>) continuation);
+  }
+
+  /** The same with one further argument. */
+  public <T, R, A> PlannedTask then(Call2<T, R, A> continuation, A a) {
+    request.thenWithResult(continuation, a);
+    return this;
+  }
+
+  /** The same with two further arguments. */
+  public <T, R, A, B> PlannedTask then(Call3<T, R, A, B> continuation, A a, B b) {
+    request.thenWithResult(continuation, a, b);
+    return this;
+  }
+
+  /** The same with three further arguments. */
+  public <T, R, A, B, C> PlannedTask then(Call4<T, R, A, B, C> continuation, A a, B b, C c) {
+    request.thenWithResult(continuation, a, b, c);
+    return this;
+  }
+
+  /** The same for an operation that does not take the result. */
+  public <T> PlannedTask then(Call0<T> continuation) {
+    return then((Consumer<T>) continuation);
+  }
+
+  /** The same with one argument. */
+  public <T, A> PlannedTask then(Call1<T, A> continuation, A a) {
+    request.then(continuation, a);
+    return this;
+  }
+
+  /** The same with two arguments. */
+  public <T, A, B> PlannedTask then(Call2<T, A, B> continuation, A a, B b) {
+    request.then(continuation, a, b);
+    return this;
+  }
+
+  /** The same with three arguments. */
+  public <T, A, B, C> PlannedTask then(Call3<T, A, B, C> continuation, A a, B b, C c) {
+    request.then(continuation, a, b, c);
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, with the result. */
   @SuppressWarnings("unchecked") // checked against the method of the task
   public <T, R> PlannedTask then(BiConsumer<T, R> continuation) {
     request.then((BiConsumer<T, Object>) continuation);
     return this;
   }
 
-  /** The same for an operation that does not take the result. */
+  /** The form of a class that is not {@link Strict}, without the result. */
   public <T> PlannedTask then(Consumer<T> continuation) {
     request.then(continuation);
     return this;
   }
 
-  /** The operation that gets the error of the last attempt. Without one, that goes to {@link Actor#refused}. */
+  /**
+   * The operation that gets the error of the last attempt, in its first parameter.
+   * {@link HoldfastException#is} tells it what was thrown. Without one, the error goes to {@link Actor#refused}.
+   */
+  public <T> PlannedTask orElse(Call1<T, HoldfastException> continuation) {
+    return orElse((BiConsumer<T, HoldfastException>) continuation);
+  }
+
+  /** The same with one further argument. */
+  public <T, A> PlannedTask orElse(Call2<T, HoldfastException, A> continuation, A a) {
+    request.orElse(continuation, a);
+    return this;
+  }
+
+  /** The same with two further arguments. */
+  public <T, A, B> PlannedTask orElse(Call3<T, HoldfastException, A, B> continuation, A a, B b) {
+    request.orElse(continuation, a, b);
+    return this;
+  }
+
+  /** The same with three further arguments. */
+  public <T, A, B, C> PlannedTask orElse(Call4<T, HoldfastException, A, B, C> continuation, A a, B b, C c) {
+    request.orElse(continuation, a, b, c);
+    return this;
+  }
+
+  /** The same for an operation that does not take the error. */
+  public <T> PlannedTask orElse(Call0<T> continuation) {
+    return orElse((Consumer<T>) continuation);
+  }
+
+  /** The same with one argument. */
+  public <T, A> PlannedTask orElse(Call1<T, A> continuation, A a) {
+    request.orElse(continuation, a);
+    return this;
+  }
+
+  /** The same with two arguments. */
+  public <T, A, B> PlannedTask orElse(Call2<T, A, B> continuation, A a, B b) {
+    request.orElse(continuation, a, b);
+    return this;
+  }
+
+  /** The same with three arguments. */
+  public <T, A, B, C> PlannedTask orElse(Call3<T, A, B, C> continuation, A a, B b, C c) {
+    request.orElse(continuation, a, b, c);
+    return this;
+  }
+
+  /** The form of a class that is not {@link Strict}, with the error. */
   public <T> PlannedTask orElse(BiConsumer<T, HoldfastException> continuation) {
     request.orElse(continuation);
     return this;
   }
 
-  /** The same for an operation that does not take the error. */
+  /** The form of a class that is not {@link Strict}, without the error. */
   public <T> PlannedTask orElse(Consumer<T> continuation) {
     request.orElse(continuation);
     return this;

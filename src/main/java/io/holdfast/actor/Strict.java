@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * a restart. These are usually mistakes, but a correct program may do them on purpose. So without this annotation the
  * call succeeds, and a warning appears in the log, in {@code holdfast top} and in {@link ActorKit#warnings}.
  *
+ * <p>A strict actor gives each call that runs later as a {@link MethodRef method reference}, never as a lambda.
+ *
  * <p>It also works on a plain class with a {@code StateForm}. On the interface of a type, it applies to all actors that
  * implement the interface, and to the arguments that Java clients send.
  */

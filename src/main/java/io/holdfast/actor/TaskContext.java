@@ -1,16 +1,22 @@
 package io.holdfast.actor;
 
+import io.holdfast.actor.MethodRef.Call0;
+import io.holdfast.actor.MethodRef.Call1;
+import io.holdfast.actor.MethodRef.Call2;
+import io.holdfast.actor.MethodRef.Call3;
+import io.holdfast.actor.MethodRef.Call4;
+import io.holdfast.actor.MethodRef.Call5;
+import io.holdfast.actor.MethodRef.Call6;
 import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.scope.MethodRefs;
 import io.holdfast.actor.scope.Recorder;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Strictness;
 import io.vertx.core.internal.ContextInternal;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * Connects the code of a task with its actor, for one attempt. Any thread may use it.
@@ -18,7 +24,7 @@ import java.util.function.Consumer;
  * <pre>{@code
  * TaskContext task = TaskContext.current();
  * while (words.hasNext() && !task.isCancelled()) {
- *   task.report(Chat.class, chat -> chat.streamed(words.next()));
+ *   task.report(Chat.class, Chat::streamed, words.next());
  * }
  * }</pre>
  */
@@ -71,17 +77,54 @@ public final class TaskContext {
    * once the attempt {@link #isCancelled is cancelled}, or the actor has deleted itself.
    *
    * @param type the interface of that actor
-   * @param call calls an operation of the proxy that it is given
+   * @param operation a {@link MethodRef method reference}; its arguments follow
    * @throws BadArguments if the actor has another type, or an argument has no value
    */
-  public <T> void report(Class<T> type, Consumer<? super T> call) {
+  public <T> void report(Class<T> type, Call0<? super T> operation) {
+    deliver(type, operation);
+  }
+
+  /** The same with one argument. */
+  public <T, A> void report(Class<T> type, Call1<? super T, A> operation, A a) {
+    deliver(type, operation, a);
+  }
+
+  /** The same with two arguments. */
+  public <T, A, B> void report(Class<T> type, Call2<? super T, A, B> operation, A a, B b) {
+    deliver(type, operation, a, b);
+  }
+
+  /** The same with three arguments. */
+  public <T, A, B, C> void report(Class<T> type, Call3<? super T, A, B, C> operation, A a, B b, C c) {
+    deliver(type, operation, a, b, c);
+  }
+
+  /** The same with four arguments. */
+  public <T, A, B, C, D> void report(Class<T> type, Call4<? super T, A, B, C, D> operation, A a, B b, C c, D d) {
+    deliver(type, operation, a, b, c, d);
+  }
+
+  /** The same with five arguments. */
+  public <T, A, B, C, D, E> void report(Class<T> type, Call5<? super T, A, B, C, D, E> operation, A a, B b, C c, D d,
+      E e) {
+    deliver(type, operation, a, b, c, d, e);
+  }
+
+  /** The same with six arguments. */
+  public <T, A, B, C, D, E, F> void report(Class<T> type, Call6<? super T, A, B, C, D, E, F> operation, A a, B b, C c,
+      D d, E e, F f) {
+    deliver(type, operation, a, b, c, d, e, f);
+  }
+
+  private void deliver(Class<?> type, MethodRef operation, Object... arguments) {
     if (!Recorder.model(type).name().equals(ActorNames.type(attempt.actor()))) {
       throw new BadArguments("this task reports to '" + attempt.actor() + "', which is no " + type.getSimpleName()
           + "; give the interface of the actor that has made the task");
     }
-    List<ObjectCall> reports = Recorder.calls(type, attempt.actor(), Strictness.ALWAYS, call);
+    ObjectCall report = MethodRefs.call(Recorder.model(type), operation, arguments)
+        .to(attempt.actor(), Strictness.ALWAYS);
     if (!run.isOver()) {
-      run.loop().run(() -> reports.forEach(run::report));
+      run.loop().run(() -> run.report(report));
     }
   }
 

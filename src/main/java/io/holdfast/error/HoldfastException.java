@@ -1,5 +1,6 @@
 package io.holdfast.error;
 
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -38,7 +39,8 @@ public abstract sealed class HoldfastException extends RuntimeException {
    */
   public HoldfastException withCallersStack() {
     HoldfastException copy = this instanceof Failed failed
-        ? new Failed(failed.type, getMessage(), failed.arguments, failed.remoteStack, failed.instance)
+        ? new Failed(failed.type, getMessage(), failed.arguments, failed.remoteStack, failed.instance,
+            failed.superclasses)
         : of(code, getMessage());
     copy.recordStack();
     return copy;
@@ -51,6 +53,24 @@ public abstract sealed class HoldfastException extends RuntimeException {
   /** The error's stable number and name, which clients in other languages get, too. */
   public ErrorCode code() {
     return code;
+  }
+
+  /**
+   * Returns true if the code that has failed threw an exception of this class or of a subclass, or if this error is of
+   * that class. The exception itself stays where it was thrown, so only the names of classes are compared:
+   *
+   * <pre>{@code
+   * if (error.is(CardDeclined.class)) { … } else if (error.is(HoldfastException.Unknown.class)) { … }
+   * }</pre>
+   *
+   * @see Failed#superclasses
+   */
+  public boolean is(Class<? extends Throwable> type) {
+    if (this instanceof Failed failed && !HoldfastException.class.isAssignableFrom(type)) {
+      return type == Throwable.class || failed.type.equals(type.getName())
+          || failed.superclasses.contains(type.getName());
+    }
+    return type.isInstance(this);
   }
 
   @Override
@@ -268,10 +288,14 @@ public abstract sealed class HoldfastException extends RuntimeException {
    * plain class; operations of the built-in types change nothing when they fail. Fix the cause before calling again.
    */
   public static final class Failed extends HoldfastException {
+    private static final int MOST_SUPERCLASSES = 32;
+    private static final int LONGEST_CLASS_NAME = 500;
+
     private final String type;
     private final transient List<?> arguments;
     private final String remoteStack;
     private final transient Object instance;
+    private final List<String> superclasses;
 
     /** An exception whose only argument is its message, without a stack. */
     public Failed(String type, String message) {
@@ -292,11 +316,19 @@ public abstract sealed class HoldfastException extends RuntimeException {
 
     /** The same, with the exception itself. @param instance see {@link #instance} */
     public Failed(String type, String message, List<?> arguments, String remoteStack, Object instance) {
+      this(type, message, arguments, remoteStack, instance, List.of());
+    }
+
+    /** The same, with the names of the exception's superclasses. @param superclasses see {@link #superclasses} */
+    public Failed(String type, String message, List<?> arguments, String remoteStack, Object instance,
+        Collection<String> superclasses) {
       super(ErrorCode.FAILED, message == null ? type : message);
       this.type = type;
       this.arguments = List.copyOf(arguments);
       this.remoteStack = remoteStack;
       this.instance = instance;
+      this.superclasses = superclasses.isEmpty() ? List.of() : superclasses.stream()
+          .filter(name -> name.length() <= LONGEST_CLASS_NAME).limit(MOST_SUPERCLASSES).toList();
     }
 
     /**
@@ -305,6 +337,15 @@ public abstract sealed class HoldfastException extends RuntimeException {
      */
     public String type() {
       return type;
+    }
+
+    /**
+     * The full names of the superclasses of a Java exception, the nearest first, without {@code Throwable}; at most 32.
+     * Empty if they are not known: for an exception from a worker or from a host of version 0.4, and in an answer that
+     * a host repeats from its journal.
+     */
+    public List<String> superclasses() {
+      return superclasses;
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.BaseStream;
+import java.util.stream.Collectors;
 
 /**
  * A class of the user's that is no record: Jackson finds its properties, and they become a dict. The values of the
@@ -138,7 +139,11 @@ final class BeanConversion implements Conversion {
       BeanProperties.write(tokens, value);
       return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
     } catch (IOException e) {
-      throw new IllegalArgumentException(BeanProperties.message(e), e);
+      String fields = !(e instanceof JsonMappingException located) ? "" : located.getPath().stream()
+          .map(step -> step.getFieldName() != null ? step.getFieldName() : Integer.toString(step.getIndex()))
+          .collect(Collectors.joining("."));
+      throw fields.isEmpty() ? new IllegalArgumentException(BeanProperties.message(e), e)
+          : UnfitPart.inField(fields, BeanProperties.message(e), e.getCause());
     }
   }
 

@@ -4,10 +4,12 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Iteration;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.UnsuitableValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Lists, sets, maps and arrays of any class. */
 final class CollectionConversions {
@@ -27,6 +30,7 @@ final class CollectionConversions {
   private static final List<Supplier<Object>> COLLECTIONS = List.of(ArrayList::new, LinkedHashSet::new, TreeSet::new,
       ArrayDeque::new);
   private static final List<Supplier<Object>> MAPS = List.of(LinkedHashMap::new, TreeMap::new, ConcurrentHashMap::new);
+  private static final Pattern WHOLE_NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,99}");
 
   private CollectionConversions() {
   }
@@ -42,10 +46,36 @@ final class CollectionConversions {
     return Conversion.of("a list, each item " + item.expects(), value -> {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Collection<Object> made = (Collection<Object>) empty.get();
-      JavaValues.items(value).forEach(each -> made.add(item.toJava(each)));
+      int index = 0;
+      for (Value each : JavaValues.items(value)) {
+        made.add(item(item, each, index++));
+      }
       return SortedParts.restore(value, made, type);
     }, Set.class.isAssignableFrom(type) ? objects -> SortedParts.note(objects, set((Set<?>) objects, item))
         : objects -> list((Iterable<?>) objects, item));
+  }
+
+  private static Object item(Conversion item, Value value, int index) {
+    try {
+      return item.toJava(value);
+    } catch (IllegalArgumentException e) {
+      throw UnfitPart.inItem(Value.of(index), e.getMessage(), e);
+    }
+  }
+
+  private static Object entry(String what, Conversion part, Value value, Value key) {
+    try {
+      return part.toJava(value);
+    } catch (IllegalArgumentException e) {
+      throw UnfitPart.inItem(key, "each " + what + " takes " + part.expects() + ", " + e.getMessage(), e);
+    }
+  }
+
+  /** Takes a whole number also as its text, because a JSON object has no other keys. */
+  static Conversion numberKey(Conversion number) {
+    return Conversion.of(number.expects(), key -> number.toJava(key instanceof StringValue text
+        && WHOLE_NUMBER.matcher(text.value()).matches() ? Value.of(new BigInteger(text.value())) : key),
+        number::toValue);
   }
 
   private static ListValue list(Iterable<?> objects, Conversion item) {
@@ -71,7 +101,7 @@ final class CollectionConversions {
     return Conversion.of("a dict", value -> {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Map<Object, Object> made = (Map<Object, Object>) empty.get();
-      ((DictValue) value).entries().forEach((k, v) -> made.put(key.toJava(k), item.toJava(v)));
+      ((DictValue) value).entries().forEach((k, v) -> made.put(entry("key", key, k, k), entry("value", item, v, k)));
       return SortedParts.restore(value, made, type);
     }, map -> {
       Map<Value, Value> entries = new LinkedHashMap<>(((Map<?, ?>) map).size() * 4 / 3 + 1);
@@ -102,7 +132,8 @@ final class CollectionConversions {
       Object array = Array.newInstance(itemType, items.size());
       int i = 0;
       for (Value each : items) {
-        Array.set(array, i++, item.toJava(each));
+        Array.set(array, i, item(item, each, i));
+        i++;
       }
       return array;
     }, array -> {

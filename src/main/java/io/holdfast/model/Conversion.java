@@ -17,6 +17,11 @@ interface Conversion {
   /** @throws IllegalArgumentException when the value is of another kind; the message says what it is */
   Object toJava(Value value);
 
+  /** What a record gets for a component that its dict lacks. Throws as {@link #toJava} does. */
+  default Object ofMissing() {
+    return toJava(Value.none());
+  }
+
   /**
    * The value of an object of that type; {@code None} for null.
    *

@@ -9,6 +9,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,6 +31,11 @@ final class Conversions {
   enum TypeUse {
     /** In a {@link SharedType}: null is refused, unless the type is an {@code Optional} or a {@link Value}. */
     DECLARED_PARAMETER(false, true),
+    /**
+     * The same in a call that an actor has made. It may have written null for any reference. A component that is
+     * missing is still refused, because another version has written that value.
+     */
+    PARAMETER_FROM_ACTOR(true, true),
     /** What a client reads, and what a plain class is called with or keeps as its state. */
     ANY(true, true),
     /** What a plain class returns: it is never read back into that class. */
@@ -46,6 +52,8 @@ final class Conversions {
 
   /** Types of which only the object says what it is. */
   private static final Set<Class<?>> OPEN = Set.of(Object.class, Number.class, Comparable.class, Serializable.class);
+  private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
+      BigInteger.class);
 
   static final Set<Class<?>> TAKE_NONE = Set.of(Optional.class, OptionalInt.class, OptionalLong.class,
       OptionalDouble.class, Wait.class);
@@ -75,7 +83,7 @@ final class Conversions {
       return known;
     }
     boolean nulls = use.nulls && !type.isPrimitive() && !takesNone(type.getRawClass());
-    ReferenceConversion reference = new ReferenceConversion(type, nulls);
+    ReferenceConversion reference = new ReferenceConversion(type, nulls, use != TypeUse.PARAMETER_FROM_ACTOR);
     found.put(type, reference); // for a type that holds itself, such as a tree's node
     try {
       reference.made = make(type);
@@ -164,7 +172,8 @@ final class Conversions {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be the key of a map, because it "
           + "is a dict as a value; use text, a number or a record as the key");
     }
-    return key;
+    boolean isParameter = use == TypeUse.DECLARED_PARAMETER || use == TypeUse.PARAMETER_FROM_ACTOR;
+    return isParameter && WHOLE_NUMBERS.contains(type.getRawClass()) ? CollectionConversions.numberKey(key) : key;
   }
 
   /** {@code a dict}, {@code an int}. */
@@ -187,9 +196,11 @@ final class Conversions {
   private static final class ReferenceConversion implements Conversion {
     private final JavaType type;
     private final boolean nulls;
+    private final boolean mayBeMissing;
     private Conversion made;
 
-    ReferenceConversion(JavaType type, boolean nulls) {
+    ReferenceConversion(JavaType type, boolean nulls, boolean mayBeMissing) {
+      this.mayBeMissing = mayBeMissing;
       this.type = type;
       this.nulls = nulls;
     }
@@ -202,6 +213,11 @@ final class Conversions {
     @Override
     public Object toJava(Value value) {
       return nulls && value == NoneValue.NONE ? null : made.toJava(value);
+    }
+
+    @Override
+    public Object ofMissing() {
+      return mayBeMissing ? toJava(NoneValue.NONE) : made.ofMissing();
     }
 
     @Override

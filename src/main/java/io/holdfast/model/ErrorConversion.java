@@ -4,21 +4,50 @@ import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
-/** An error as an argument, as {@code orElse} passes it: a dict with its code, type and message. It has no stack. */
-final class ErrorConversion {
+/**
+ * An error as an argument, as {@code orElse} passes it: a dict with its code, type and message. It has no stack. The
+ * superclasses of a Java exception are among its {@code attributes}, as the attributes of a Python exception are.
+ */
+@ApiStatus.Internal
+public final class ErrorConversion {
+  private static final String SUPERCLASSES = "java_superclasses";
   static final Conversion INSTANCE = Conversion.of("an error with its code, type and message",
       value -> read((DictValue) value), error -> write((HoldfastException) error));
 
   private ErrorConversion() {
   }
 
+  public static Value superclassesOf(Failed error) {
+    return Value.list(error.superclasses().stream().map(Value::of).toList());
+  }
+
+  /** The reverse of {@link #superclassesOf}. Anything else, also null, has no names. */
+  public static List<String> namesIn(Value superclasses) {
+    return superclasses instanceof ListValue list ? list.items().stream().filter(StringValue.class::isInstance)
+        .map(name -> ((StringValue) name).value()).toList() : List.of();
+  }
+
+  /** Empty unless the error knows the superclasses of a Java exception. */
+  public static Optional<DictValue> attributesOf(HoldfastException error) {
+    return error instanceof Failed failed && !failed.superclasses().isEmpty()
+        ? Optional.of(DictValue.of(SUPERCLASSES, superclassesOf(failed))) : Optional.empty();
+  }
+
   private static Value write(HoldfastException error) {
-    return DictValue.of("code", error.code().label(), "type", error instanceof Failed failed ? failed.type() : "",
-        "message", error.getMessage());
+    Map<Value, Value> all = new LinkedHashMap<>(DictValue.of("code", error.code().label(),
+        "type", error instanceof Failed failed ? failed.type() : "", "message", error.getMessage()).entries());
+    attributesOf(error).ifPresent(attributes -> all.put(Value.of("attributes"), attributes));
+    return new DictValue(all);
   }
 
   private static HoldfastException read(DictValue error) {
@@ -28,7 +57,10 @@ final class ErrorConversion {
     }
     ErrorCode code = Arrays.stream(ErrorCode.values()).filter(one -> one.label().equals(label.value())).findAny()
         .orElseThrow(() -> Conversion.not(error));
-    return code == ErrorCode.FAILED ? new Failed(type.value(), message.value())
-        : HoldfastException.of(code, message.value());
+    if (code != ErrorCode.FAILED) {
+      return HoldfastException.of(code, message.value());
+    }
+    Value superclasses = error.get("attributes") instanceof DictValue attributes ? attributes.get(SUPERCLASSES) : null;
+    return new Failed(type.value(), message.value(), List.of(message.value()), "", null, namesIn(superclasses));
   }
 }

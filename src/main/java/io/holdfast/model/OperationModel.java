@@ -58,6 +58,7 @@ public final class OperationModel {
   private final Strictness strictness;
   private final LazyHandle handle;
   private final int waitParameter;
+  private volatile Parameters fromActors; // made on first use, because only actors and tasks need them
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
   private final Function<Object, Object> resultReader = this::resultObject;
 
@@ -212,7 +213,7 @@ public final class OperationModel {
   }
 
   /** A type of the method's declaration, with what its variables stand for. */
-  JavaType resolve(Type type) {
+  public JavaType resolve(Type type) {
     return TypeFactory.defaultInstance().resolveMemberType(type, variables);
   }
 
@@ -261,12 +262,56 @@ public final class OperationModel {
     }
   }
 
-  /** As {@link #check}, but the argument that is this very object is not converted. */
-  public void checkAllBut(Value unknown, Arguments arguments) {
-    if (former != null && !parameters.have(arguments)) {
-      former.checkAllBut(unknown, arguments);
-    } else {
-      parameters.bind(parameters.values(arguments), unknown);
+  /**
+   * Throws {@code BadArguments} if {@link #runForActor} would.
+   *
+   * @param unknown the argument that is this very object is not converted; null for none
+   */
+  public void checkForActor(Arguments arguments, Value unknown) {
+    fromActors().bind(parameters.values(arguments), unknown);
+  }
+
+  /** As {@link #run}, for a call that an actor or its task has made. Any reference in its arguments may be null. */
+  public Object runForActor(Object target, Arguments arguments) throws Throwable {
+    return (Object) handle.get().invokeExact(target, fromActors().bind(arguments));
+  }
+
+  private Parameters fromActors() {
+    if (fromActors == null) {
+      Conversions withNulls = new Conversions(Conversions.TypeUse.PARAMETER_FROM_ACTOR);
+      fromActors = parameters.with(Arrays.stream(method.getParameters())
+          .map(each -> new ParameterModel(each, withNulls, variables)).toList());
+    }
+    return fromActors;
+  }
+
+  /** Whether a parameter of a primitive type gets null by its position. */
+  public boolean unboxesNull(Arguments arguments) {
+    return IntStream.range(0, Math.min(arguments.positionalCount(), parameters().size()))
+        .anyMatch(i -> arguments.value(i) == Value.none() && method.getParameterTypes()[i].isPrimitive());
+  }
+
+  /** Checks an argument of a call that is to be stored: one that its own class cannot read would wait for ever. */
+  public void checkArgumentIsReadable(int index, Value value, Strictness sender) {
+    if (triesArguments && value != null) {
+      checkIsReadable("An argument", fromActors().models().get(index).conversion(), value, sender);
+    }
+  }
+
+  /** The same for a result that goes to a continuation. */
+  public void checkResultIsReadable(Object object, Strictness sender) {
+    if (triesResult) {
+      checkIsReadable("The result", result, resultValue(object), sender);
+    }
+  }
+
+  private void checkIsReadable(String what, Conversion conversion, Value value, Strictness sender) {
+    try {
+      conversion.toJava(value);
+    } catch (RuntimeException unreadable) { // its message may have data, which no warning may
+      String risk = what + " of " + name + " cannot be read back by its own class, so a receiver in Java would wait "
+          + "for ever. Check the constructor and the annotations of that class";
+      sender.refuseOrWarn(risk, () -> new BadArguments(risk + " (" + unreadable.getMessage() + ")"));
     }
   }
 

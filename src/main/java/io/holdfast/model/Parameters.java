@@ -32,6 +32,11 @@ final class Parameters {
     }
   }
 
+  /** The same parameters with other conversions. */
+  Parameters with(List<ParameterModel> others) {
+    return new Parameters(owner, others);
+  }
+
   List<ParameterModel> models() {
     return models;
   }
@@ -91,7 +96,9 @@ final class Parameters {
       try {
         bound[i] = values[i] == skipped ? null : model.conversion().toJava(values[i]);
       } catch (IllegalArgumentException e) {
-        throw new BadArguments(owner + ": '" + model.name() + "' takes " + model.expects() + ", " + e.getMessage());
+        String path = UnfitPart.pathOf(e);
+        throw new BadArguments(owner + ": '" + model.name() + "' takes " + model.expects() + ", " + e.getMessage()
+            + (path.isEmpty() ? "" : " (at " + model.name() + path + ")"));
       }
     }
     return bound;

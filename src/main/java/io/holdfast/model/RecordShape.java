@@ -135,7 +135,7 @@ public final class RecordShape implements Conversion {
       boolean lacksCollection = false;
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
-        arguments[i] = part(i, part == null ? Value.none() : part);
+        arguments[i] = part(i, part);
         lacksCollection |= ImpliedDefaults.isOne(part);
       }
       if (lacksCollection) {
@@ -183,12 +183,14 @@ public final class RecordShape implements Conversion {
     }
   }
 
+  /** @param value null if it is missing */
   private Object part(int index, Value value) {
     try {
-      return conversions[index].toJava(value);
+      return value == null ? conversions[index].ofMissing() : conversions[index].toJava(value);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("'" + names[index].value() + "' takes " + conversions[index].expects() + ", "
-          + e.getMessage());
+      String component = names[index].value();
+      throw UnfitPart.inField(component,
+          "'" + component + "' takes " + conversions[index].expects() + ", " + e.getMessage(), e);
     }
   }
 

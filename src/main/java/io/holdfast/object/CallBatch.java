@@ -285,7 +285,8 @@ final class CallBatch {
 
   static HoldfastException prefixed(String place, HoldfastException failure) {
     return failure instanceof Failed failed
-        ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack())
+        ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack(), null,
+            failed.superclasses())
         : HoldfastException.of(failure.code(), place + failure.getMessage());
   }
 }

@@ -11,6 +11,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Turns what an operation threw into an error that can be sent to its caller. */
@@ -37,7 +38,13 @@ public final class Failures {
       return new BadArguments(malformed.getMessage());
     }
     String message = messageOf(failure);
-    return new Failed(failure.getClass().getName(), message, List.of(message), stackOf(failure));
+    return new Failed(failure.getClass().getName(), message, List.of(message), stackOf(failure), null,
+        superclassesOf(failure));
+  }
+
+  private static List<String> superclassesOf(Throwable failure) {
+    return Stream.<Class<?>>iterate(failure.getClass().getSuperclass(),
+        type -> type != Throwable.class && type != Object.class, Class::getSuperclass).map(Class::getName).toList();
   }
 
   private static boolean isWrapper(Throwable failure) {

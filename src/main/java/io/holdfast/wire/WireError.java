@@ -3,6 +3,7 @@ package io.holdfast.wire;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.ErrorConversion;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -24,7 +25,8 @@ import org.jetbrains.annotations.ApiStatus;
  *  "error": {"code": "Empty", "type": "Empty", "message": "nothing to take", "arguments": [], "stack": ""}}
  * </pre>
  *
- * An exception of a worker's code may also have {@code instance}, itself.
+ * An exception of a worker's code may also have {@code instance}, itself. An exception of Java code may have {@code
+ * superclasses}, their names.
  */
 @ApiStatus.Internal
 public final class WireError {
@@ -39,6 +41,7 @@ public final class WireError {
   private static final byte[] ARGUMENTS = Json.ascii(",\"arguments\":");
   private static final byte[] STACK = Json.ascii(",\"stack\":");
   private static final byte[] INSTANCE = Json.ascii(",\"instance\":");
+  private static final byte[] SUPERCLASSES = Json.ascii(",\"superclasses\":");
   private static final byte[] END = Json.ascii("}}");
 
   private static final long HEAVIEST_INSTANCE = 1 << 20;
@@ -68,6 +71,9 @@ public final class WireError {
       out.raw(ARGUMENTS).value(Value.list(arguments(failed))).raw(STACK).text(failed.remoteStack());
       if (failed.instance() instanceof Value instance && canTravel(instance)) {
         out.raw(INSTANCE).value(instance);
+      }
+      if (!failed.superclasses().isEmpty()) {
+        out.raw(SUPERCLASSES).value(ErrorConversion.superclassesOf(failed));
       }
     } else {
       out.raw(TYPE).text(failure.code().label()).raw(OWN_MESSAGE).text(message);
@@ -114,7 +120,7 @@ public final class WireError {
     if (code == ErrorCode.FAILED) {
       List<Value> arguments = error.get("arguments") instanceof ListValue list ? list.items() : List.of();
       return new Failed(text(error, "type"), text(error, "message"), arguments, text(error, "stack"),
-          error.get("instance"));
+          error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")));
     }
     return HoldfastException.of(code, text(error, "message"));
   }

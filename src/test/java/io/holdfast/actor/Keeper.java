@@ -99,7 +99,7 @@ interface Keeper {
     }
 
     Object putLater(Things things) {
-      remind("put", Duration.ofSeconds(1), (Keeper keeper) -> keeper.put(things));
+      remind("put", Duration.ofSeconds(1), Keeper::put, things);
       return null;
     }
   }

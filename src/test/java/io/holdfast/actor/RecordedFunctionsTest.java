@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.Buyer.Bank;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ObjectCall;
@@ -53,7 +54,7 @@ class RecordedFunctionsTest {
       Named.of("a typed send", actor -> actor.send(Buyer.class, "2", Buyer::done)),
       Named.of("request", actor -> actor.textOf(PUT)),
       Named.of("a typed request", actor -> actor.request(Buyer.class, "2", Buyer::notes)),
-      Named.of("task", actor -> actor.bank(Buyer.Bank::ring)),
+      Named.of("task", actor -> actor.task(Bank.class, Bank::ring)),
       Named.of("attempts", actor -> actor.earlier.attempts(2)),
       Named.of("cancelTask", actor -> actor.cancelTask("a")),
       Named.of("ask", actor -> actor.ask(PUT)),
@@ -66,9 +67,9 @@ class RecordedFunctionsTest {
       Named.of("clear", actor -> actor.lines.clear()));
 
   private static final List<Named<Place>> REPEATED = List.of(
-      Named.of("then of a task", (actor, effect) -> actor.bank(bank -> bank.count("a"))
+      Named.of("then of a task", (actor, effect) -> actor.task(Bank.class, Bank::count, "a")
           .then((Buyer own, Integer count) -> after(effect, own).got(count))),
-      Named.of("orElse of a task", (actor, effect) -> actor.bank(Buyer.Bank::ring)
+      Named.of("orElse of a task", (actor, effect) -> actor.task(Bank.class, Bank::ring)
           .orElse((Buyer own, HoldfastException error) -> after(effect, own).failed(error))),
       Named.of("then of a request", (actor, effect) -> actor.textOf(PUT)
           .then((Buyer own, String text) -> after(effect, own).gotText(text))),
@@ -78,12 +79,12 @@ class RecordedFunctionsTest {
   private static final List<Named<Place>> ONCE = List.of(
       Named.of("send", (actor, effect) -> actor.send(Buyer.class, "2", other -> after(effect, other).done())),
       Named.of("request", (actor, effect) -> actor.request(Buyer.class, "2", other -> after(effect, other).notes())),
-      Named.of("task", (actor, effect) -> actor.bank(bank -> after(effect, bank).ring())),
+      Named.of("task", (actor, effect) -> actor.task(Bank.class, bank -> after(effect, bank).ring())),
       Named.of("remind", (actor, effect) -> actor.remind("b", DAY, (Buyer own) -> after(effect, own).done())),
       Named.of("remindEvery", (actor, effect) -> actor.remindEvery("b", DAY, (Buyer own) -> after(effect, own).done())),
       Named.of("then", (actor, effect) -> actor.earlier.then((Buyer own) -> after(effect, own).done())),
       Named.of("orElse", (actor, effect) -> actor.earlier.orElse((Buyer own) -> after(effect, own).done())),
-      Named.of("then with a record", (actor, effect) -> actor.bank(bank -> bank.charge("a"))
+      Named.of("then with a record", (actor, effect) -> actor.task(Bank.class, Bank::charge, "a")
           .then((Buyer own, Buyer.Receipt receipt) -> after(effect, own).charged(receipt))));
 
   private final Queue<Consumer<BuyerActor>> steps = new ArrayDeque<>();
@@ -113,7 +114,7 @@ class RecordedFunctionsTest {
   private Future<Void> run(ActorKit<Buyer> kit, Place place, Consumer<Lenient> effect) {
     steps.add(buyer -> {
       Lenient actor = (Lenient) buyer;
-      actor.earlier = actor.bank(Buyer.Bank::ring);
+      actor.earlier = actor.task(Bank.class, Bank::ring);
       Future.future(caught -> place.accept(actor, () -> Future.future(alsoCaught -> effect.accept(actor))));
       actor.note("ran");
     });
@@ -137,13 +138,22 @@ class RecordedFunctionsTest {
   void anEffectInAFunctionThatRunsOnceFailsOnlyTheCallOfAStrictClass(Place place, Consumer<Lenient> effect) {
     assertRefused(strict, place, effect);
     assertThat(run(lenient, place, effect).succeeded()).isTrue();
-    assertThat(lenient.warnings()).singleElement().asString().contains("not a callback", "@Strict");
+    assertThat(lenient.warnings()).filteredOn(warning -> warning.contains("not a callback")).singleElement().asString()
+        .contains("@Strict");
   }
 
   @Test
   void eachFunctionMayRead() {
-    Stream.concat(REPEATED.stream(), ONCE.stream()).forEach(place -> assertThat(run(strict, place.getPayload(),
+    Stream.concat(REPEATED.stream(), ONCE.stream()).forEach(place -> assertThat(run(lenient, place.getPayload(),
         actor -> List.of(actor.state(), actor.key(), actor.now(), actor.reminder("a"))).succeeded()).isTrue());
-    assertThat(strict.warnings()).isEmpty();
+    assertThat(lenient.warnings()).noneMatch(warning -> warning.contains("has an effect"));
+  }
+
+  @Test
+  void aStrictClassTakesNoLambdaAndDoesNotRunIt() {
+    List<Object> ran = new ArrayList<>();
+    Stream.concat(REPEATED.stream(), ONCE.stream())
+        .forEach(place -> assertRefused(strict, place.getPayload(), ran::add));
+    assertThat(ran).isEmpty();
   }
 }

@@ -244,7 +244,7 @@ class SecondVersionTest {
 
       @Override
       public Future<Void> post() {
-        task(Mailer.class, mailer -> mailer.send(new Mail("bob"))).then((Post own) -> own.sent("ann", "bob"));
+        task(Mailer.class, Mailer::send, new Mail("bob")).then(Post::sent, "ann", "bob");
         return Future.succeededFuture();
       }
 
@@ -288,8 +288,8 @@ class SecondVersionTest {
 
       @Override
       public Future<Void> post() {
-        task(Mailer.class, mailer -> mailer.deliver(Optional.empty(), new Mail("bob")))
-            .then((Post own) -> own.delivered("bob", "ann"));
+        task(Mailer.class, Mailer::deliver, Optional.empty(), new Mail("bob"))
+            .then(Post::delivered, "bob", "ann");
         return Future.succeededFuture();
       }
 

@@ -173,7 +173,7 @@ class StatesComeBackTest {
   @Test
   void aChangeInPlaceThatIsNotWrittenFailsItsCallWhichSendsNothing() {
     assertThat(run(actor -> {
-      actor.send(Keeper.class, "2", other -> other.put(Things.of(new TreeSet<>())));
+      actor.send(Keeper.class, "2", Keeper::put, Things.of(new TreeSet<>()));
       return ++actor.state().counter().n;
     }).cause()).isInstanceOf(Failed.class).hasMessageContaining("Counter.n would not come back");
     assertThat(kit.sent()).isEmpty();
@@ -183,7 +183,7 @@ class StatesComeBackTest {
   @Test
   void aMessageThatWouldArriveChangedFailsTheCallThatSendsIt() {
     assertThat(run(actor -> {
-      actor.send(Keeper.class, "2", other -> other.put(Things.of(new TreeSet<>(Comparator.reverseOrder()))));
+      actor.send(Keeper.class, "2", Keeper::put, Things.of(new TreeSet<>(Comparator.reverseOrder())));
       return null;
     }).cause()).isInstanceOf(BadArguments.class).hasMessageContaining("Things.sorted would come back without");
   }

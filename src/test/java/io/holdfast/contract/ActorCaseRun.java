@@ -5,6 +5,7 @@ import static io.holdfast.contract.PuppetActor.list;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.JavaValues;
 import io.vertx.core.json.Json;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ final class ActorCaseRun {
       }
       case "deleted" -> expect(value, target::isDeleted);
       case "outbox" -> expect(value, target::outbox);
-      case "failed" -> expect(partly(value), target::failed);
+      case "failed" -> expect(partly(value), this::failed);
       case "jobs" -> expect(value, () -> target.items(kind));
       case "changes" -> expect(partly(value), this::changes);
       case "attempts" -> expect(value, this::attempts);
@@ -97,6 +98,17 @@ final class ActorCaseRun {
       }
       require(waits && target.pause(polls), "found", seen);
     }
+  }
+
+  /** The cases show a continuation's outcome last, as Python passes it. Java passes it first. */
+  private List<Object> failed() {
+    return list(target.failed()).stream().<Object>map(each -> {
+      Map<Object, Object> call = new HashMap<>((Map<?, ?>) each);
+      if (!isPython && List.of("then", "or_else").contains(call.get("op"))) {
+        call.computeIfPresent("args", (name, args) -> Arrays.asList(list(args).get(1), list(args).get(0)));
+      }
+      return call;
+    }).toList();
   }
 
   private List<Object> changes() {

@@ -19,10 +19,10 @@ interface Puppet {
   Future<Object> hidden(List<Object> actions);
 
   @Internal
-  Future<Object> then(List<Object> actions, Object result);
+  Future<Object> then(Object result, List<Object> actions);
 
   @Internal
-  Future<Object> orElse(List<Object> actions, HoldfastException error);
+  Future<Object> orElse(HoldfastException error, List<Object> actions);
 
   @SharedType("puppet")
   interface Second extends Puppet {

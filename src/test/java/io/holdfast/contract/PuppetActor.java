@@ -4,6 +4,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.EntryRange;
+import io.holdfast.actor.MethodRef;
 import io.holdfast.actor.PlannedRequest;
 import io.holdfast.actor.PlannedTask;
 import io.holdfast.actor.Strict;
@@ -64,13 +65,13 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     return run(actions);
   }
 
-  public Future<Object> then(List<Object> actions, Object result) {
+  public Future<Object> then(Object result, List<Object> actions) {
     state().notes().add("then " + (result instanceof String text && text.length() > LONGEST_NOTED_RESULT
         ? text.length() + " characters" : result));
     return run(actions);
   }
 
-  public Future<Object> orElse(List<Object> actions, HoldfastException error) {
+  public Future<Object> orElse(HoldfastException error, List<Object> actions) {
     state().notes().add("or_else " + shown(error));
     return run(actions);
   }
@@ -113,9 +114,10 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
       case "request" -> request(action);
       case "task" -> task(action);
       case "cancel_task" -> cancelTask(action.text(1));
-      case "remind" -> remind(action.text(1), Duration.ofMillis(action.number(2)), (Puppet own) -> action.call(own, 3));
+      case "remind" ->
+          remind(action.text(1), Duration.ofMillis(action.number(2)), action.operation(), action.actions(3));
       case "remind_every" ->
-          remindEvery(action.text(1), Duration.ofMillis(action.number(2)), (Puppet own) -> action.call(own, 3));
+          remindEvery(action.text(1), Duration.ofMillis(action.number(2)), action.operation(), action.actions(3));
       case "cancel_reminder" -> cancelReminder(action.text(1));
       case "put" -> entriesOf(action).put(action.value(2), action.value(3));
       case "remove" -> entriesOf(action).remove(action.value(2));
@@ -132,7 +134,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
 
   private void send(Action action) {
     if (action.isToActor()) {
-      send(Puppet.typeOf(action.text(1)), Puppet.keyOf(action.text(1)), other -> action.call(other, 2));
+      send(action.target(), Puppet.keyOf(action.text(1)), action.operation(), action.actions(2));
     } else {
       send(action.objectCall());
     }
@@ -140,20 +142,20 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
 
   private void request(Action action) {
     PlannedRequest<Object> request = action.isToActor()
-        ? request(Puppet.typeOf(action.text(1)), Puppet.keyOf(action.text(1)), other -> action.call(other, 2))
+        ? request(action.target(), Puppet.keyOf(action.text(1)), action.request(), action.actions(2))
         : request(action.objectCall(), Object.class);
     List<Object> then = list(action.option("then", null));
     List<Object> orElse = list(action.option("or_else", null));
     if (then != null) {
-      request.then((Puppet own, Object result) -> own.then(padded(then), result));
+      request.then(Puppet::then, padded(then));
     }
     if (orElse != null) {
-      request.orElse((Puppet own, HoldfastException error) -> own.orElse(padded(orElse), error));
+      request.orElse(Puppet::orElse, padded(orElse));
     }
   }
 
   private void task(Action action) {
-    PlannedTask task = task(PuppetTasks.Work.class, work -> work.run(padded(action.value(2))));
+    PlannedTask task = task(PuppetTasks.Work.class, PuppetTasks.Work::run, padded(action.value(2)));
     Duration brief = Duration.ofMillis(10);
     switch (action.text(1)) {
       case "quick" -> task.timeout(Duration.ofHours(1)).attempts(3).pauses(brief, brief);
@@ -166,10 +168,10 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     List<Object> then = list(action.option("then", null));
     List<Object> orElse = list(action.option("or_else", null));
     if (then != null) {
-      task.then((Puppet own, Object result) -> own.then(padded(then), result));
+      task.then(Puppet::then, padded(then));
     }
     if (orElse != null) {
-      task.orElse((Puppet own, HoldfastException error) -> own.orElse(padded(orElse), error));
+      task.orElse(Puppet::orElse, padded(orElse));
     }
     if (action.option("name", null) instanceof String name) {
       task.named(name);
@@ -232,7 +234,26 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     }
 
     Future<Object> call(Puppet proxy, int indexOfActions) {
-      return Puppet.call(proxy, (String) option("op", "run"), padded(parts.get(indexOfActions)));
+      return Puppet.call(proxy, (String) option("op", "run"), actions(indexOfActions));
+    }
+
+    List<Object> actions(int index) {
+      return padded(parts.get(index));
+    }
+
+    @SuppressWarnings("unchecked") // the host checks that the type has the operation
+    Class<Puppet.Second> target() {
+      return (Class<Puppet.Second>) Puppet.typeOf(text(1));
+    }
+
+    MethodRef.Call1<Puppet.Second, List<Object>> operation() {
+      return Map.<Object, MethodRef.Call1<Puppet.Second, List<Object>>>of("run", Puppet::run, "look", Puppet::look,
+          "hidden", Puppet::hidden, "added", Puppet.Second::added).get(option("op", "run"));
+    }
+
+    MethodRef.Request1<Puppet.Second, List<Object>, Object> request() {
+      return Map.<Object, MethodRef.Request1<Puppet.Second, List<Object>, Object>>of("run", Puppet::run,
+          "look", Puppet::look, "hidden", Puppet::hidden, "added", Puppet.Second::added).get(option("op", "run"));
     }
   }
 

@@ -71,7 +71,7 @@ final class PuppetTasks {
   }
 
   private static void report(Run run, List<Object> actions) {
-    actions.forEach(action -> run.context.report(Puppet.class, own -> own.hidden(PuppetActor.padded(List.of(action)))));
+    actions.forEach(action -> run.context.report(Puppet.class, Puppet::hidden, PuppetActor.padded(List.of(action))));
   }
 
   void finish(int index, Object result) {

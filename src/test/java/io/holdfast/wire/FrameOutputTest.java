@@ -11,9 +11,11 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -148,6 +150,23 @@ class FrameOutputTest {
     assertThat(read.type()).isEqualTo("KeyError");
     assertThat(read.arguments().toString()).isEqualTo("['k', 1]");
     assertThat(read.remoteStack()).isEqualTo("at x");
+  }
+
+  @Test
+  void theSuperclassesOfAnExceptionReachAnotherHost() {
+    WireError.write(out, null, null, new Failed("shop.Declined", "no", List.of(), "", null,
+        List.of("java.io.IOException", "java.lang.Exception")));
+    assertThat(only()).endsWith(",\"superclasses\":[\"java.io.IOException\",\"java.lang.Exception\"]}}");
+    HoldfastException read = WireError.read((DictValue) ValueJson.fromText(only())).withCallersStack();
+    assertThat(read.is(IOException.class)).isTrue();
+    assertThat(read.is(RuntimeException.class)).isFalse();
+  }
+
+  @Test
+  void anErrorKeepsOnlyFewAndShortNamesOfSuperclasses() {
+    List<String> names = new ArrayList<>(List.of("x".repeat(501)));
+    names.addAll(Collections.nCopies(33, "a"));
+    assertThat(new Failed("b", "no", List.of(), "", null, names).superclasses()).hasSize(32).containsOnly("a");
   }
 
   @Test

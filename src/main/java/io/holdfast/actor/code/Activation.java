@@ -39,6 +39,17 @@ public record Activation(Cause cause, OperationModel operation, Call call, boole
     }
   }
 
+  /** A call that comes from an outbox. */
+  public interface FromOutbox {
+    /** Whether it brings the outcome of a request or a task to its sender. */
+    boolean isOutcome();
+  }
+
+  /** Whether the operation runs as a continuation. */
+  public boolean isContinuation() {
+    return call instanceof FromOutbox message && message.isOutcome();
+  }
+
   /** Whether any fact fails the operation. A reminder ends by a fact, so it may call an operation that only reads. */
   public boolean onlyReads() {
     return cause == Cause.QUESTION || operation != null && operation.reads() && cause != Cause.REMINDER;

@@ -37,7 +37,7 @@ public record Refusal(ObjectCall call, boolean toActor, Optional<String> reminde
 
   /** The frames from here on are the host's, and the same in every stack. */
   private static final Pattern OF_HOST = Pattern.compile(
-      "(?m)^\\s+at \\S*io\\.holdfast\\.(?:model\\.OperationModel\\.run|"
+      "(?m)^\\s+at \\S*io\\.holdfast\\.(?:model\\.OperationModel\\.run(?:ForActor)?|"
       + "actor\\.ActorAccess\\.refused)\\(.*\\R?(?:\\s+at .*\\R?)*");
   private static final int REPLY = 3; // the place of the error among the arguments of a notice
 

@@ -70,18 +70,22 @@ public final class DryReader {
 
   public void readCall(String type, String operation, Value args) {
     JavaActorClass code = classes.get(type);
-    read(code.type().model(), operation, args, code.strictness());
+    OperationModel found = find(code.type().model(), operation);
+    found.checkForActor(arguments(code.type().model(), found, args, code.strictness()), UNKNOWN);
   }
 
   /** @param sender the type of the actor that has made the task */
   public void readTask(String name, String method, Value args, String sender) {
     TaskClass code = tasks.get(name);
-    read(code.model, method, args, code.strictnessFor(classes.get(sender)));
+    OperationModel found = find(code.model, method);
+    found.check(arguments(code.model, found, args, code.strictnessFor(classes.get(sender))));
   }
 
-  private void read(TypeModel model, String name, Value args, Strictness strictness) {
-    OperationModel operation = model.among(() -> known.of(model.name())).operation(name);
-    operation.checkAllBut(UNKNOWN,
-        operation.versions().arguments(Arguments.of(args), true, strictness, known.of(model.name())));
+  private OperationModel find(TypeModel model, String operation) {
+    return model.among(() -> known.of(model.name())).operation(operation);
+  }
+
+  private Arguments arguments(TypeModel model, OperationModel operation, Value args, Strictness strictness) {
+    return operation.versions().arguments(Arguments.of(args), true, strictness, known.of(model.name()));
   }
 }

@@ -25,6 +25,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.ParameterNames;
+import io.holdfast.model.RequestResults;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
@@ -125,7 +126,7 @@ final class JavaCode implements ActorCode, ActorScope {
       KeptComponents whole = KeptComponents.addTo(written, form, mended, sorted, home);
       whole.state().state().entries().forEach((name, part) -> {
         if (part != Value.none() && !written.parts().entries().containsKey(name)
-            && !home.data().state().state().entries().containsKey(name)) {
+            && (home.data().state() == null || !home.data().state().state().entries().containsKey(name))) {
           throw new Unavailable("It does not have the component " + HoldfastException.shortened(name.toString()));
         }
       });
@@ -215,7 +216,8 @@ final class JavaCode implements ActorCode, ActorScope {
       }
       Future<?> returned;
       try {
-        returned = (Future<?>) operation.run(actor, arguments());
+        returned = (Future<?>) (activation.cause() == Activation.Cause.CLIENT ? operation.run(actor, arguments())
+            : operation.runForActor(actor, arguments()));
       } catch (Throwable failure) {
         throw activation.waitsForCode() ? orUnreadable(failure, activation.call()) : failure;
       }
@@ -229,10 +231,16 @@ final class JavaCode implements ActorCode, ActorScope {
           form.strictness(), home.knownSchemas());
     }
 
-    /** Some version of the class has written these arguments, so the one that can read them may be deployed again. */
+    /**
+     * Some version of the class has written these arguments, so the one that can read them may be deployed again. But
+     * this version may have returned null for a continuation that takes a primitive, which fails as it would in Java.
+     */
     private Throwable orUnreadable(Throwable failure, Call call) {
+      if (activation.isContinuation() && operation.unboxesNull(call.arguments())) {
+        return failure;
+      }
       try {
-        operation.check(arguments());
+        operation.checkForActor(arguments(), null);
         return failure;
       } catch (RuntimeException unfit) {
         return new Unavailable(call + " waits for a class that can read its arguments (" + unfit.getMessage()
@@ -254,6 +262,9 @@ final class JavaCode implements ActorCode, ActorScope {
       List<ActorFact> facts = close();
       instances.fields().checkUnchanged(operation.reads(), !facts.isEmpty(), result);
       operation.checkResultArrives(result, form.strictness());
+      if (RequestResults.isWanted(activation.call())) {
+        operation.checkResultIsReadable(result, form.strictness());
+      }
       return facts;
     }
 

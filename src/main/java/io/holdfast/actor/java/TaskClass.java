@@ -258,6 +258,9 @@ public final class TaskClass extends TaskCode {
       }
       try {
         method.checkResultArrives(done.result(), Strictness.ALWAYS);
+        if (run.wantsResult()) {
+          method.checkResultIsReadable(done.result(), strictnessFor(run.classes().find(ActorNames.type(run.actor()))));
+        }
         run.returned(method.resultValue(done.result()));
       } catch (RuntimeException | StackOverflowError e) {
         run.threw(new Failed("TypeError", run + " has run, but its result cannot be stored: "

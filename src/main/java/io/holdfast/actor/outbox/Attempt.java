@@ -1,5 +1,6 @@
 package io.holdfast.actor.outbox;
 
+import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
 import io.holdfast.actor.state.StateChanges;
@@ -28,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** One attempt of the {@link MessageRelay} to deliver a message. */
 @ApiStatus.Internal
-public final class Attempt extends PromisedCall {
+public final class Attempt extends PromisedCall implements Activation.FromOutbox {
   /** Begins the holder of a message that waits for a class that can run it. A message holds nothing else. */
   private static final String TO_ACTOR = "to an actor";
   /** For an object that nobody has created. Meanwhile the message is tried every second, and holds the floors down. */
@@ -81,7 +82,7 @@ public final class Attempt extends PromisedCall {
     return from.name;
   }
 
-  /** Whether it brings the outcome of a request or a task to its sender. */
+  @Override
   public boolean isOutcome() {
     return sent.isOutcome;
   }

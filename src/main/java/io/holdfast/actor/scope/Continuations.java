@@ -13,6 +13,7 @@ import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -31,8 +32,9 @@ import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Turns a function such as {@code Order::charged} into a {@link Continuation}. No function can be stored, so it is
- * called now, with a stand-in for the outcome. That must arrive at the operation as it is.
+ * Turns a function into a {@link Continuation}, because no function can be stored. A method reference such as {@code
+ * Order::charged} is read. Any other is called now, with a stand-in for the outcome, which must arrive at the operation
+ * as it is.
  */
 @ApiStatus.Internal
 public final class Continuations {
@@ -49,7 +51,10 @@ public final class Continuations {
       Map.entry(Instant.class, List.of(Instant.MIN, Instant.MAX)),
       Map.entry(HoldfastException.class, Arrays.stream(ErrorCode.values())
           .map(code -> HoldfastException.of(code, "a stand-in for " + code)).toList()));
-  /** What a function has given that captures nothing and adds no argument, as {@code Order::charged}. */
+  /** Each is widened to the later ones. */
+  private static final List<Class<?>> NUMBERS = List.of(Byte.class, Short.class, Integer.class, Long.class, Float.class,
+      Double.class);
+  /** The latest check of a function that captures nothing, as {@code Order::charged}. */
   private static final ClassValue<AtomicReference<Known>> KNOWN = new ClassValue<>() {
     @Override
     protected AtomicReference<Known> computeValue(Class<?> function) {
@@ -57,24 +62,76 @@ public final class Continuations {
     }
   };
 
+  /** @param continuation null if it has further arguments */
   private record Known(TypeModel own, Type outcome, Continuation continuation) {
+    static Known of(AtomicReference<Known> cache, TypeModel own, Type outcome) {
+      Known known = cache == null ? null : cache.get();
+      return known != null && known.own == own && Objects.equals(known.outcome, outcome) ? known : null;
+    }
   }
 
   private Continuations() {
   }
 
-  /** One that does not take the outcome. @param own the type of the actor */
-  public static Continuation of(Recording recording, TypeModel own, Consumer<?> function) {
+  /**
+   * Reads a method reference.
+   *
+   * @param own the type of the actor
+   * @param outcome for the first parameter; null if the operation does not take it
+   * @throws BadArguments if the function is no reference to an operation that can take these arguments
+   */
+  public static Continuation of(TypeModel own, Type outcome, Serializable function, Object... further) {
+    AtomicReference<Known> cache = KNOWN.get(function.getClass());
+    Known known = Known.of(cache, own, outcome);
+    if (known != null && known.continuation != null) {
+      return known.continuation;
+    }
+    OperationModel operation = MethodRefs.require(own, function);
+    if (known == null && outcome != null) {
+      requireFirstTakes(own, operation, boxed(TYPES.constructType(outcome)));
+    }
+    int slot = outcome == null ? -1 : 0;
+    Recorded call = new Recorded(own, operation, MethodRefs.asDeclared(own, operation, slot + 1, further), null);
+    Continuation made = new Continuation(operation.name(), others(call, slot), slot < 0 ? Value.none() : Value.of(0));
+    if (known == null && cache != null) {
+      cache.set(new Known(own, outcome, further.length == 0 ? made : null));
+    }
+    return made;
+  }
+
+  private static void requireFirstTakes(TypeModel own, OperationModel operation, JavaType outcome) {
+    JavaType parameter = operation.resolve(operation.parameters().get(0).type());
+    int rank = NUMBERS.indexOf(outcome.getRawClass());
+    if (!parameter.isPrimitive() ? !takes(parameter, outcome)
+        : !boxed(parameter).equals(outcome) && (rank < 0 || rank > NUMBERS.indexOf(boxed(parameter).getRawClass()))) {
+      throw new BadArguments("the outcome is a " + outcome.toCanonical() + ", but the first parameter of the "
+          + "continuation " + own.name() + "." + operation.name() + " takes a " + parameter.toCanonical() + ". Check "
+          + "the type of that parameter; further arguments follow the outcome");
+    }
+  }
+
+  /** Takes a function that may be a lambda, and does not take the outcome. */
+  public static Continuation ofFunction(Recording recording, TypeModel own, Consumer<?> function) {
+    if (recording.referredBy(own, function) != null) {
+      return of(own, null, (Serializable) function);
+    }
     Recorded call = recording.once(() ->
-        record(own, (actor, nothing) -> Continuations.<Consumer<Object>>cast(function).accept(actor), null));
+        record(own, (actor, nothing) -> Recorder.<Consumer<Object>>cast(function).accept(actor), null));
     return new Continuation(call.operation().name(), others(call, -1), Value.none());
   }
 
   /** @throws BadArguments unless the function passes the outcome to a parameter that can take it */
-  public static Continuation of(Recording recording, TypeModel own, Type outcome, BiConsumer<?, ?> function) {
+  public static Continuation ofFunction(Recording recording, TypeModel own, Type outcome, BiConsumer<?, ?> function) {
+    if (recording.referredBy(own, function) != null) {
+      return of(own, outcome, (Serializable) function);
+    }
+    // Any other may be a method reference that was compiled against version 0.4.
+    if (function instanceof Serializable && !hasStandIns(outcome)) {
+      recording.noteUnseenOutcome();
+    }
     AtomicReference<Known> cache = KNOWN.get(function.getClass());
-    Known known = cache == null ? null : cache.get();
-    if (known != null && known.own == own && known.outcome.equals(outcome)) {
+    Known known = Known.of(cache, own, outcome);
+    if (known != null) {
       return known.continuation;
     }
     JavaType type = boxed(TYPES.constructType(outcome));
@@ -82,7 +139,7 @@ public final class Continuations {
         : STAND_INS.getOrDefault(type.getRawClass(), Collections.singletonList(null));
     List<Recorded> calls;
     try {
-      calls = recording.forEach(standIns, standIn -> record(own, cast(function), standIn));
+      calls = recording.forEach(standIns, standIn -> record(own, Recorder.cast(function), standIn));
     } catch (NullPointerException usedIt) {
       throw notPassed(type);
     }
@@ -91,6 +148,11 @@ public final class Continuations {
       cache.set(new Known(own, outcome, found));
     }
     return found;
+  }
+
+  private static boolean hasStandIns(Type outcome) {
+    return outcome instanceof Class<?> plain && (plain.isPrimitive() || plain.isEnum() || plain == Void.class
+        || STAND_INS.containsKey(plain));
   }
 
   /** @param calls what the function has made of each stand-in */
@@ -131,6 +193,7 @@ public final class Continuations {
       if (i != slot) {
         try {
           values.add(call.operation().argument(i, call.arguments()[i], Strictness.ALWAYS));
+          call.operation().checkArgumentIsReadable(i, values.get(values.size() - 1), Strictness.ALWAYS);
         } catch (IllegalArgumentException e) {
           throw new BadArguments(call.type().name() + "." + call.operation().name() + ": " + e.getMessage());
         }
@@ -158,10 +221,5 @@ public final class Continuations {
   private static JavaType boxed(JavaType type) {
     return type.isPrimitive() ? TYPES.constructType(MethodType.methodType(type.getRawClass()).wrap().returnType())
         : type;
-  }
-
-  @SuppressWarnings("unchecked") // else the function fails with a ClassCastException
-  private static <F> F cast(Object function) {
-    return (F) function;
   }
 }

@@ -13,8 +13,10 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
+import io.holdfast.model.TypeModel;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.io.Serializable;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -74,15 +76,33 @@ public final class OperationScope {
     return home.requireClassOf(ActorNames.of(declaration, key), activation.cause());
   }
 
+  /** Sends a message that is given as a method reference and its arguments. */
+  public void send(Class<?> type, String key, Serializable operation, Object... arguments) {
+    String target = nameOf(type, key);
+    effects.send(MethodRefs.call(Recorder.model(type), operation, arguments).to(target, form.strictness()), true);
+  }
+
+  /** Sends each call that the function makes. */
+  public void sendCallsOf(Class<?> type, String key, Consumer<?> function) {
+    recording.calls(Recorder.model(type), nameOf(type, key), function).forEach(call -> effects.send(call, true));
+  }
+
+  /** A call of this actor that is given as a method reference and its arguments. */
+  public ObjectCall ownCall(Serializable operation, Object... arguments) {
+    return MethodRefs.call(ownType(), operation, arguments).to(home.name(), form.strictness());
+  }
+
   /** The one call that the function makes of this actor. */
-  @SuppressWarnings("unchecked") // else the function fails with a ClassCastException
-  public <T> ObjectCall ownCall(Consumer<T> function) {
-    Class<T> own = (Class<T>) home.actorClass().type().model().declaration();
-    List<ObjectCall> calls = recording.once(() -> Recorder.calls(own, home.name(), form.strictness(), function));
+  public ObjectCall ownCallOf(Consumer<?> function) {
+    List<ObjectCall> calls = recording.calls(ownType(), home.name(), function);
     if (calls.size() > 1) {
       throw new BadArguments("a reminder calls one operation, not " + calls.size() + "; set one for each");
     }
     return calls.get(0);
+  }
+
+  private TypeModel ownType() {
+    return Recorder.model(home.actorClass().type().model().declaration());
   }
 
   public Future<Value> ask(String target, String operation, Arguments arguments) {

@@ -9,9 +9,12 @@ import io.holdfast.model.Strictness;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.TypedProxies;
 import io.holdfast.value.Value;
+import io.vertx.core.Completable;
 import io.vertx.core.Future;
+import io.vertx.core.impl.future.FutureImpl;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,8 +23,6 @@ import org.jetbrains.annotations.ApiStatus;
 /** Turns a function such as {@code stock -> stock.reserve(2)} into the calls that it makes. */
 @ApiStatus.Internal
 public final class Recorder {
-  private static final Future<Value> NO_ANSWER = Future.failedFuture(
-      "a message or a reminder has no answer; to get one, use request or ask");
   private static final String COMES_LATER = "the function of a request or a task runs before there is a result, and "
       + "only its call is kept; use the result in the operation that you give to then()";
   /** Whatever is chained to it would never run. */
@@ -46,9 +47,44 @@ public final class Recorder {
   public record Recorded(TypeModel type, OperationModel operation, Object[] arguments, Object returned) {
     /** @throws BadArguments if an argument has no value */
     public ObjectCall to(String target, Strictness sender) {
-      Arguments values = TypedProxies.values(type, operation, arguments, sender);
+      return to(target, sender, sender);
+    }
+
+    /** The same for a request or a task, whose arguments had to arrive as they are in every version. */
+    public ObjectCall unchangedTo(String target, Strictness sender) {
+      return to(target, sender, Strictness.ALWAYS);
+    }
+
+    private ObjectCall to(String target, Strictness sender, Strictness ofChanges) {
+      Arguments values = TypedProxies.values(type, operation, arguments, ofChanges);
+      for (int i = 0; i < values.size(); i++) {
+        operation.checkArgumentIsReadable(i, values.value(i), sender);
+      }
       return new ObjectCall(target, operation.name(),
           ParameterNames.attach(operation.inOneValue(values), operation.versions().names(values.size())));
+    }
+
+    public Type result() {
+      return OperationModel.resultType(operation.method());
+    }
+  }
+
+  /** The answer of a message or a reminder. It has failed, so whatever is to follow its success is lost. */
+  private static final class NoAnswer extends FutureImpl<Value> {
+    private static final Throwable WHY =
+        Future.failedFuture("a message or a reminder has no answer; to get one, use request or ask").cause();
+    private final Strictness sender;
+
+    NoAnswer(Strictness sender) {
+      this.sender = sender;
+      tryFail(WHY);
+    }
+
+    @Override
+    public void addListener(Completable<? super Value> listener) {
+      sender.warn("A function given to send or remind waits for the answer of its call, as with compose. There is "
+          + "none, so what should follow it never runs. Send each message by itself, or use request");
+      super.addListener(listener);
     }
   }
 
@@ -66,11 +102,9 @@ public final class Recorder {
   }
 
   /** @throws BadArguments if the function calls no operation, or an argument has no value */
-  public static <T> List<ObjectCall> calls(Class<T> declaration, String target, Strictness sender,
-      Consumer<? super T> function) {
+  static List<ObjectCall> calls(TypeModel type, String target, Strictness sender, Consumer<Object> function) {
     List<ObjectCall> calls = new ArrayList<>(1);
-    function.accept(declaration.cast(proxy(model(declaration), NO_ANSWER,
-        call -> calls.add(call.to(target, sender)))));
+    function.accept(proxy(type, new NoAnswer(sender), call -> calls.add(call.to(target, sender))));
     if (calls.isEmpty()) {
       throw new BadArguments("the function for '" + target + "' has called no operation; call one on the proxy that "
           + "it is given");
@@ -79,7 +113,7 @@ public final class Recorder {
   }
 
   /** @param what the function is for, such as {@code a task} @throws BadArguments unless it makes exactly one call */
-  public static Recorded one(TypeModel type, String what, Consumer<Object> function) {
+  static Recorded one(TypeModel type, String what, Consumer<Object> function) {
     List<Recorded> calls = new ArrayList<>(1);
     try {
       function.accept(proxy(type, NOT_YET, calls::add));
@@ -91,6 +125,17 @@ public final class Recorder {
           + "the proxy that the function is given");
     }
     return calls.get(0);
+  }
+
+  /** Throws it as it is, although it may be checked. */
+  @SuppressWarnings("unchecked") // the cast is erased
+  public static <E extends Throwable> RuntimeException unchecked(Throwable thrown) throws E {
+    throw (E) thrown;
+  }
+
+  @SuppressWarnings("unchecked") // else the function fails with a ClassCastException
+  static <F> F cast(Object function) {
+    return (F) function;
   }
 
   private static Object proxy(TypeModel type, Future<?> answer, Consumer<Recorded> taker) {

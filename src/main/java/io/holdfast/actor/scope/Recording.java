@@ -1,15 +1,23 @@
 package io.holdfast.actor.scope;
 
+import io.holdfast.actor.scope.Recorder.Recorded;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.model.ObjectContents;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.Strictness;
+import io.holdfast.model.TypeModel;
+import io.vertx.core.Future;
+import java.io.Serializable;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Notices effects inside the functions that one operation gives to a {@link Recorder}. Such a function looks like a
+ * Takes the functions of one operation that may be lambdas. A method reference is only read, and a strict class may
+ * give nothing else. Any other function goes to a {@link Recorder}, and its effects are noticed: it looks like a
  * callback, but it runs at once, and a continuation may run once for each stand-in of its outcome.
  */
 @ApiStatus.Internal
@@ -17,6 +25,10 @@ public final class Recording {
   private static final String RULE = "function given to send, remind, request, task, then or orElse has an effect of "
       + "its own, such as setState. It is not a callback: it runs at once, whatever the outcome will be, and only to "
       + "record one call. Move the effect out of the function, or into the operation that it calls";
+  private static final String OF_TASK = "A lambda given to task gets null, 0 or false from its call, and only that "
+      + "call is kept, so a branch on the result is lost. Write task(Bank.class, Bank::charge, a, b)";
+  private static final String OF_CONTINUATION = "A lambda given to then runs at once, with null for the result, so a "
+      + "branch on the result always goes the same way. Write then(Order::charged, a), and branch in that operation";
   /** Of each collection in the state, so that a large state slows no call. */
   private static final int SAMPLED_ITEMS = 16;
 
@@ -30,8 +42,59 @@ public final class Recording {
     this.ofClass = ofClass;
   }
 
+  /** Returns the calls of a message or a reminder. */
+  List<ObjectCall> calls(TypeModel type, String target, Consumer<?> function) {
+    OperationModel operation = referredBy(type, function);
+    return operation != null ? List.of(new Recorded(type, operation, null, null).to(target, ofClass))
+        : once(() -> Recorder.calls(type, target, ofClass, Recorder.cast(function)));
+  }
+
+  public Recorded request(TypeModel type, Function<?, ?> function) {
+    OperationModel operation = referredBy(type, function);
+    if (operation != null) {
+      return new Recorded(type, operation, null, null);
+    }
+    Object[] returned = new Object[1];
+    Recorded made = once(() -> Recorder.one(type, "a request",
+        proxy -> returned[0] = Recorder.<Function<Object, ?>>cast(function).apply(proxy)));
+    if (returned[0] != made.returned()) {
+      throw new BadArguments("the function of a request to " + type.name() + " must return the Future of its call as "
+          + "it is; use the result in the operation that you give to then()");
+    }
+    return made;
+  }
+
+  public Recorded task(TypeModel type, Consumer<?> function) {
+    OperationModel operation = referredBy(type, function);
+    if (operation != null) {
+      return new Recorded(type, operation, null, null);
+    }
+    Recorded made = once(() -> Recorder.one(type, "a task", Recorder.cast(function)));
+    Class<?> result = made.operation().method().getReturnType();
+    // The Future refuses each use. A function that is not serializable may be a reference from version 0.4.
+    if (result != void.class && result != Future.class && function instanceof Serializable) {
+      ofClass.warn(OF_TASK);
+    }
+    return made;
+  }
+
+  /** Returns the operation that a method reference means; null if the function must run to be recorded. */
+  OperationModel referredBy(TypeModel type, Object function) {
+    OperationModel operation = MethodRefs.find(type, function);
+    if (operation == null && ofClass.isStrict()) {
+      refusal = MethodRefs.refusalOf(type, function);
+      throw refusal;
+    }
+    return operation;
+  }
+
+  /** Call this for a lambda whose only stand-in is null, so that no branch on the outcome could be noticed. */
+  void noteUnseenOutcome() {
+    ofClass.warn(OF_CONTINUATION);
+  }
+
   /** Records a function that runs once. A correct program may have an effect there, such as counting an id. */
-  public <T> T once(Supplier<T> function) {
+  <T> T once(Supplier<T> function) {
     return run(ofClass, function);
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.ErrorConversion;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.ListValue;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
  *
  * @param code of the error, such as {@code Failed}; empty for a result
  * @param type the class of the exception, if the code is {@code Failed}
- * @param attributes those of a Python exception that are plain data. Any worker can open these
+ * @param attributes those of a Python exception that are plain data. Any worker can open these. Of a Java
+ *     exception, the names of its superclasses
  */
 public record ActorReply(Value result, String code, String type, String message,
     @AbsentIfEmpty Optional<DictValue> attributes) {
@@ -67,7 +69,7 @@ public record ActorReply(Value result, String code, String type, String message,
         }
       }
     }
-    return kept.isEmpty() ? Optional.empty() : Optional.of(new DictValue(kept));
+    return kept.isEmpty() ? ErrorConversion.attributesOf(error) : Optional.of(new DictValue(kept));
   }
 
   private static boolean isData(Value value, int depth) {

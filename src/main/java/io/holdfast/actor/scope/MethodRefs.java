@@ -1,0 +1,137 @@
+package io.holdfast.actor.scope;
+
+import io.holdfast.actor.scope.Recorder.Recorded;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import java.io.Serializable;
+import java.lang.invoke.MethodHandleInfo;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Finds the operation that a reference such as {@code Stock::reserve} means, without running it. The compiler describes
+ * a serializable function in a {@link SerializedLambda}, which is the same for all instances of its class.
+ */
+@ApiStatus.Internal
+public final class MethodRefs {
+  private static final ClassValue<AtomicReference<Found>> FOUND = new ClassValue<>() {
+    @Override
+    protected AtomicReference<Found> computeValue(Class<?> function) {
+      return new AtomicReference<>();
+    }
+  };
+
+  /** @param operation null if the function is no reference to an operation of the type */
+  private record Found(TypeModel type, OperationModel operation) {
+  }
+
+  private MethodRefs() {
+  }
+
+  /** @throws BadArguments unless the function refers to an operation of the type, which can take these arguments */
+  public static Recorded call(TypeModel type, Serializable function, Object... arguments) {
+    OperationModel operation = require(type, function);
+    return new Recorded(type, operation, asDeclared(type, operation, 0, arguments), null);
+  }
+
+  /** Returns null unless the function refers to an operation of the type. */
+  static OperationModel find(TypeModel type, Object function) {
+    AtomicReference<Found> cache = FOUND.get(function.getClass());
+    Found found = cache.get();
+    if (found == null || found.type != type) {
+      SerializedLambda described = describe(function);
+      found = new Found(type, described == null ? null : Stream.concat(type.operations().stream(),
+          type.internal().stream()).filter(each -> refersTo(described, type, each.method())).findAny().orElse(null));
+      cache.set(found);
+    }
+    return found.operation;
+  }
+
+  static OperationModel require(TypeModel type, Object function) {
+    OperationModel operation = find(type, function);
+    if (operation == null) {
+      throw refusalOf(type, function);
+    }
+    return operation;
+  }
+
+  /** Says why {@link #find} has found nothing. */
+  static BadArguments refusalOf(TypeModel type, Object function) {
+    String name = type.declaration().getSimpleName();
+    SerializedLambda described = describe(function);
+    String form = "Give a method reference, and its arguments beside it: " + name + "::method, a, b";
+    if (described == null) {
+      return new BadArguments("a call of " + name + " was given as an object whose code Holdfast cannot see. " + form
+          + ". To pass a reference through a method of your own, declare its parameter as MethodRef.Call0 or the like");
+    } else if (described.getImplMethodName().startsWith("lambda$")) {
+      return new BadArguments("a call of " + name + " was given as a lambda in "
+          + described.getCapturingClass().replace('/', '.') + ". That is not a callback: only one call could be kept "
+          + "of it, and no branch or effect. " + form + ". Give variable arguments as one array");
+    }
+    return new BadArguments(described.getImplClass().replace('/', '.') + "::" + described.getImplMethodName()
+        + " is no operation of the interface " + type.declaration().getName() + ". " + form);
+  }
+
+  /** Null for anything but a serializable lambda or method reference. */
+  private static SerializedLambda describe(Object function) {
+    if (!(function instanceof Serializable && function.getClass().isSynthetic())) {
+      return null;
+    }
+    try {
+      Method writeReplace = function.getClass().getDeclaredMethod("writeReplace");
+      return writeReplace.trySetAccessible() && writeReplace.invoke(function) instanceof SerializedLambda described
+          ? described : null;
+    } catch (ReflectiveOperationException ofAnotherCompiler) {
+      return null;
+    }
+  }
+
+  private static boolean refersTo(SerializedLambda described, TypeModel type, Method method) {
+    return described.getImplMethodKind() == MethodHandleInfo.REF_invokeInterface
+        && described.getCapturedArgCount() == 0 && described.getImplMethodName().equals(method.getName())
+        && described.getImplMethodSignature().equals(
+            MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString())
+        && isOrExtends(type.declaration(), described.getImplClass().replace('/', '.'));
+  }
+
+  private static boolean isOrExtends(Class<?> declaration, String name) {
+    return declaration.getName().equals(name)
+        || Arrays.stream(declaration.getInterfaces()).anyMatch(base -> isOrExtends(base, name));
+  }
+
+  /**
+   * Returns all arguments as a call of the method would pass them: Java unboxes and widens numbers.
+   *
+   * @param first the position of the first given argument; those before it are null
+   */
+  static Object[] asDeclared(TypeModel type, OperationModel operation, int first, Object[] given) {
+    Object[] all = new Object[first + given.length];
+    for (int i = first; i < all.length; i++) {
+      all[i] = given[i - first];
+      if (operation.parameters().get(i).type() instanceof Class<?> declared && declared.isPrimitive()) {
+        if (all[i] == null) {
+          throw new BadArguments(type.name() + "." + operation.name() + ": '" + operation.parameters().get(i).name()
+              + "' is of type " + declared + ", and cannot be null; give a value, or declare an Optional");
+        }
+        all[i] = widened(all[i], declared);
+      }
+    }
+    return all;
+  }
+
+  private static Object widened(Object boxed, Class<?> primitive) {
+    if (primitive == int.class && boxed instanceof Integer || primitive == long.class && boxed instanceof Long) {
+      return boxed; // the usual ones need no reflection
+    }
+    Object holder = Array.newInstance(primitive, 1);
+    Array.set(holder, 0, boxed);
+    return Array.get(holder, 0);
+  }
+}
