@@ -8,8 +8,10 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Generic, Literal, TypeVar, Union
 from unittest import mock
+from zoneinfo import ZoneInfo
 
 import holdfast
+from holdfast.actors.calls import method_of
 from holdfast.actors.pickles import opened
 from holdfast.actors.values import from_call
 from holdfast.values import Opener
@@ -54,6 +56,15 @@ class PydanticTest(HolderCase):
     def test_models_come_back_the_same(self) -> None:
         self.assert_kept((Order, ORDER), (set[Line], {LINE}), (dict[str, Union[Order, Line]], {"a": ORDER, "b": LINE}),
                          (LinePage, LinePage(items=[LINE])), (Names, Names(["a"])), (HttpUrl, ORDER.shop))
+
+    def test_a_time_of_the_repeated_hour_is_stored(self) -> None:
+        meeting = create_model("Meeting", at=(datetime, ...), others=(dict[datetime, frozenset[datetime]], ...))
+        for fold, offset in (0, "+02:00"), (1, "+01:00"):
+            at = datetime(2026, 10, 25, 2, 30, tzinfo=ZoneInfo("Europe/Berlin"), fold=fold)
+            stored = self.after_change(meeting, meeting(at=at, others={at: {at}}), meeting)
+            self.assertEqual("2026-10-25T02:30:00" + offset, stored.at.isoformat())
+        secret = create_model("Secret", __base__=meeting, pin=(SecretStr, ...))
+        self.assert_refused(secret, secret(at=at, others={}, pin="1234"), "a secret")
 
     def test_data_is_validated(self) -> None:
         self.assert_read(Line, {"SKU": "tea", "price": "1.10"}, LINE)
@@ -114,6 +125,50 @@ class Book(holdfast.Actor, type="book", strict=STRICT):
     def shown(self, number: int) -> str:
         return repr(self.lines[number])
 """
+PATCHES = """
+import uuid
+from pydantic import BaseModel, Field
+
+class Home(BaseModel):
+    city: Optional[str] = None
+    street: Optional[str] = None
+
+class Patch(BaseModel):
+    name: Optional[str] = None
+    note: Optional[str] = None
+    home: Optional[Home] = None
+
+class Ticket(BaseModel):
+    kind: Literal["ticket"] = "ticket"
+    id: uuid.UUID = Field(default_factory=uuid.uuid4)
+    tags: list[str] = []
+    level: int = 1
+
+@holdfast.task
+def echo(patch: Patch) -> Patch:
+    return patch
+
+class Desk(holdfast.Actor, type="desk", strict=STRICT):
+    latest: Optional[Patch] = None
+    all: holdfast.Entries[int, Patch]
+    arrived: list[Patch] = []
+    ticket: Optional[Ticket] = None
+
+    def propose(self, patch: Patch):
+        self.latest = self.all[1] = patch
+        self.send(Desk, self.key).arrive(patch)
+        self.remind("now", 0).arrive(patch)
+        self.task(echo, then=partial(self.arrive, patch))(patch)
+
+    def arrive(self, patch: Patch, outcome: Optional[Patch] = None):
+        self.arrived += [patch] if outcome is None else [patch, outcome]
+
+    def touch(self):
+        self.all[1] = self.all[1]
+
+    def file(self, ticket: Ticket):
+        self.ticket = ticket
+"""
 
 
 @unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
@@ -126,6 +181,29 @@ class StrictVersionsTest(DeployingCase):
         new = old.replace("sku: str", "code: Annotated[str, holdfast.Formerly('sku')]") + "    cents: int = 0"
         self.assertEqual({"code"}, self.through_pickle(old, "Line(sku='a')", new, False).model_fields_set)
         self.assertEqual({"sku"}, self.through_pickle(new, "Line(code='a')", old, True).model_fields_set)
+
+    def test_unset_fields_stay_unset(self) -> None:
+        module = self.load(PATCHES)
+        for given in {}, {"name": "ann"}, {"note": None}, {"name": None, "note": None}, {"home": {"city": "Ulm"}}:
+            kit = holdfast.ActorKit(module.Desk, 1)
+            kit.stub(module.echo, module.echo)
+            (data,), _ = method_of(module.Desk, "propose").sent([module.Patch(**given)], {}, True)  # as a user does
+            kit.actor.propose(data)
+            kit.advance(0).restart(module.Desk).actor.touch()
+            with self.subTest(given):
+                self.assertEqual([given] * 6, [each.model_dump(exclude_unset=True) for each in (
+                    kit.state.latest, kit.state.all[1], *kit.state.arrived)])
+                self.assertEqual([], kit.warnings())
+
+    def test_an_unset_field_is_stored_if_its_value_would_not_come_back(self) -> None:
+        module = self.load(PATCHES)
+        kit = holdfast.ActorKit(module.Desk, 1)
+        ticket = module.Ticket()
+        ticket.tags.append("late")
+        kit.actor.file(ticket)
+        self.assertEqual(ticket, kit.state.ticket)
+        self.assertEqual({"kind", "id", "tags"} | (set() if self.strict else {"level"}),
+                         kit.state.ticket.model_fields_set)
 
     def test_validators_complete_the_pickle_of_an_earlier_version(self) -> None:
         old = "from pydantic import model_validator\n" + MODEL + "\n    net: int = 0\n"

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 from typing import Any, Dict, List, Literal, Optional
 from unittest import mock
+from zoneinfo import ZoneInfo
 
 import holdfast
 import holdfast.aio
@@ -17,6 +18,7 @@ from holdfast.actor_names import defined
 from .host import starts_hosts
 
 NOON = datetime(2026, 12, 1, 12, tzinfo=timezone.utc)
+BERLIN = ZoneInfo("Europe/Berlin")
 CHANGES = "sale-changes"
 
 
@@ -159,7 +161,8 @@ class HostTest(unittest.TestCase):
         for where, counts in [({"stage": Stage.PAYING, "town.name": "Ulm", "note": None}, [1, 2, 30]),
                               ("stage=PAID", []), ([("total", ">", Decimal("0.5")), "count!=30"], [2]),
                               ([("total", "<", Decimal(9))], [1, 2]), ({"term": timedelta(days=2)}, [2]),
-                              ([("placed", ">=", NOON + timedelta(days=2))], [2, 30]), ({"town": Town("X")}, [])]:
+                              ([("placed", ">=", NOON + timedelta(days=2))], [2, 30]), ({"town": Town("X")}, []),
+                              ({"placed": (NOON + timedelta(days=2)).astimezone(BERLIN).replace(fold=1)}, [2])]:
             self.assertEqual([(self.key + str(count), count) for count in counts],
                              [(key, sale.count) for key, sale in self.m.states(Sale, where, prefix=self.key)], where)
         self.assertEqual(3, len(list(self.m.states("python_sale", {"stage": Stage.PAYING}, prefix=self.key))))

@@ -39,18 +39,27 @@ def argument(reader: Reader, data: Any, hint: Any, place: Place, is_own: bool = 
     @raises Misfit: names the path of the part that does not fit"""
     field: Optional[Field] = place[2] if place[1] == FIELD else None
     shape = field.shape if field else shape_of(hint)
-    value, is_strict = data, reader.rules.is_strict
-    if converts(hint) or shape is not ANYTHING and type(data) not in (shape.exact if is_strict else shape.accepts):
-        value = reader.fitted(_Input if not is_own else _OwnInput, data, shape, hint, place, from_call)
+    value = data
+    if converts(hint) or shape is not ANYTHING and not _is_plainly_right(data, shape):
+        value = reader.fitted(_OwnInput if is_own else _Input, data, shape, hint, place, from_call)
     elif shape is ANYTHING and _is_not_of(data, hint):
         problem = "'%s' must be of the type %s, not %s; pass that, or use holdfast.register_conversion" % (
             path_of(place), hint.__name__, class_name(data))
         reader.rules.doubt(Misfit(problem), problem)
     if field and field.constraints and not is_own:
-        checking = _Input(reader, True, is_strict)
+        checking = _Input(reader, True, reader.rules.is_strict)
         value = checking.constrained(value, field, place)
         checking.warn()
     return value
+
+
+def _is_plainly_right(data: Any, shape: Shape) -> bool:
+    """The fast path, for a plain value or a list or dict of those."""
+    if type(data) is list and type(shape) is Items and shape.kind is list:
+        return shape.items[0].exact.issuperset(map(type, data))
+    if type(data) is dict and type(shape) is Pairs and shape.kind is dict:
+        return shape.keys.exact.issuperset(map(type, data)) and shape.values.exact.issuperset(map(type, data.values()))
+    return type(data) in shape.exact
 
 
 def _is_not_of(data: Any, hint: Any) -> bool:
@@ -60,6 +69,8 @@ def _is_not_of(data: Any, hint: Any) -> bool:
 
 
 class _Input(Fitting):
+    _is_own = False
+
     def __init__(self, reader: Reader, is_call: bool, checks_names: bool) -> None:
         super().__init__(reader, is_call, checks_names)
         self._builds = checks_names  # in a strict class, and in the second attempt at what 0.4 refused
@@ -111,6 +122,10 @@ class _Input(Fitting):
         kind, given = shape.kind, type(data)
         if shape.in_model:
             return super()._scalar(data, shape, place)
+        if kind is decimal.Decimal and given in (str, int, float):
+            if self._builds and "n" in str(data).lower():  # NaN, or Infinity
+                raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
+            return data
         if kind is bool:
             return self._bool(data, shape, place)
         if given is bool or kind is datetime.date and isinstance(data, datetime.datetime):
@@ -122,8 +137,6 @@ class _Input(Fitting):
                 return float(data) if abs(data) <= _MOST_EXACT else data
             if kind is datetime.timedelta and given is str:
                 return self._duration(data, place)
-            if kind is decimal.Decimal and given in (str, float) and "n" in str(data).lower():  # NaN, or Infinity
-                raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
         return data if given in shape.accepts else super()._scalar(data, shape, place)
 
     def _bool(self, data: Any, shape: Scalar, place: Place) -> Any:
@@ -171,7 +184,8 @@ class _Input(Fitting):
         return super()._pairs(data, shape, place)
 
     def _made(self, data: Any, shape: Record, place: Place) -> Any:
-        if type(data) is not dict or shape.in_model or not has_rules(shape):
+        if type(data) is not dict or shape.in_model or not has_rules(shape) or (
+                self._is_own and data.keys() == shape.fields.keys()):
             return self._record(data, shape, place)
         if self._builds:
             return self._built(data, shape, place)
@@ -237,10 +251,7 @@ class _Input(Fitting):
 class _OwnInput(_Input):
     """A __post_init__ that runs twice may change a value twice."""
 
-    def _made(self, data: Any, shape: Record, place: Place) -> Any:
-        if type(data) is dict and data.keys() == shape.fields.keys():
-            return self._record(data, shape, place)
-        return super()._made(data, shape, place)
+    _is_own = True
 
 
 class _Probe(_Input):
@@ -274,7 +285,7 @@ class _Probe(_Input):
 
 _FIT: Dict[type, Callable[[Any, Any, Any, Place], Any]] = {
     **FIT, Scalar: _Input._scalar, Constants: _Input._constant, Pairs: _Input._pairs, Choice: _Input._choice,
-    Record: lambda fitting, data, shape, place: fitting._made(data, shape, place)}
+    Record: _Input._made}
 
 
 def _says_no(data: Any) -> bool:

@@ -19,7 +19,7 @@ from .own_errors import error_in
 from .pickles import StandIn, opened, own_error
 from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
-from .rules import rules_of
+from .rules import Rules, rules_of
 from .shapes import MISSING, Field, Record, field_of
 from .unset import every_unset, left_out_by
 from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
@@ -234,11 +234,12 @@ class Method:
                 {name: read(each, name if name in self._by_name else None, VALUE, self._more_named)
                  for name, each in named.items()})
 
-    def result_sent(self, result: Any, data_only: bool) -> Any:
-        """A caller that opens instances gets them: it may lack the actor's class, and so the annotation."""
+    def result_sent(self, result: Any, data_only: bool, of_task: Optional[Rules] = None) -> Any:
+        """A caller that opens instances gets them: it may lack the actor's class, and so the annotation.
+
+        @param of_task: the rules of a task's actor. Any other result is whole, because its caller may lack a model"""
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
-        of_task = None if self._kind else running_class()  # any other result may go to a caller without the model
         return to_call(result, self.result, not data_only and _can_be_pickled(result),
                        left_out=of_task and left_out_by(of_task))
 

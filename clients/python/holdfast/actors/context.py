@@ -6,7 +6,7 @@ import logging
 import sys
 from typing import Any, Dict, Iterator, Optional, Tuple
 
-from ..actor_names import actor_at, defined
+from ..actor_names import actor_at
 from ..traces import API
 
 _running: "contextvars.ContextVar[Optional[Tuple[Any, str, str]]]" = contextvars.ContextVar("holdfast", default=None)
@@ -23,14 +23,13 @@ def log_filter(record: logging.LogRecord) -> bool:
 
 def is_in_method() -> bool:
     """A task has entered with the name of its type, and a method with its class."""
-    running = _running.get()
-    return running is not None and isinstance(running[0], type)
+    return running_class() is not None
 
 
 def running_class() -> Any:
-    """Of the actor whose method or task runs; None outside these, or if this program lacks it."""
+    """Of the actor whose method runs; None outside a method."""
     running = _running.get()
-    return running and (running[0] if isinstance(running[0], type) else defined.get(running[0]))
+    return running[0] if running is not None and isinstance(running[0], type) else None
 
 
 @contextlib.contextmanager

@@ -10,6 +10,7 @@ from .entry_drafts import EntryEffects
 from .entry_forms import EntryForm
 from .entry_pages import Range
 from .hints import hints_of_class
+from .rules import rules_of
 from .unset import left_out_by
 from .values import cached, is_entries
 
@@ -287,7 +288,7 @@ def _form(kind: Any, name: str, hint: Any) -> EntryForm:
         raise refusal("have a downgrade that never runs; give the class a higher version= and the classmethod "
                       "downgrade()")
     return EntryForm(name, kind.__name__, kind._version, cast(type, keys), values, own.upgrade, own.downgrade,
-                     left_out_by(kind))
+                     left_out_by(rules_of(kind)))
 
 
 def has_downgrade(kind: Any) -> bool:

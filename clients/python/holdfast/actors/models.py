@@ -8,7 +8,7 @@ import inspect
 import marshal
 import typing
 from collections import deque
-from typing import Any, Dict, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from ..outages import tell
 from .forms import PLAIN, Convert, Form, LeftOut, lost
@@ -126,11 +126,9 @@ class _Model:
 
     def load_own(self, data: Any) -> Any:
         value = self._validated(data)
-        for exclude_unset in False, True:
-            if data is not None and marshal.dumps(
-                    self._dumped(value, True, exclude_unset=exclude_unset), 2) == marshal.dumps(data, 2):
-                return value
-        raise ValueError
+        if data is None or marshal.dumps(self._dumped(value, True, exclude_unset=True), 2) != marshal.dumps(data, 2):
+            raise ValueError
+        return value
 
     def _dumped(self, value: Any, by_alias: bool, **options: Any) -> Any:
         return self._adapter.dump_python(value, mode="json", by_alias=by_alias, round_trip=True, warnings=False,
@@ -143,21 +141,26 @@ class _Model:
             raise _invalid(self._kind.__name__, error) from None
 
 
-def _inside(value: Any) -> Optional[Dict[Any, Any]]:
-    """The parts of a model, a dataclass or a collection, by the keys that pydantic's `exclude` takes."""
-    if hasattr(value, "__pydantic_fields_set__") and not isinstance(value, type):
-        return dict(vars(value))
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        return {each.name: getattr(value, each.name, None) for each in dataclasses.fields(value)}
-    return value if isinstance(value, dict) else dict(enumerate(value)) if isinstance(
-        value, (list, tuple, deque)) else None
+@functools.lru_cache(maxsize=1_000)
+def _opener(kind: Any) -> Optional[Callable[[Any], Dict[Any, Any]]]:
+    """Gives the parts of a model, a dataclass or a collection, by the keys that pydantic's `exclude` takes."""
+    if hasattr(kind, "__pydantic_root_model__"):
+        return vars
+    if dataclasses.is_dataclass(kind):
+        return lambda value: {each.name: getattr(value, each.name, None) for each in dataclasses.fields(kind)}
+    return dict if issubclass(kind, dict) else (lambda value: dict(enumerate(value))) if issubclass(
+        kind, (list, tuple, deque)) else None
 
 
 def _excluded(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:
-    if getattr(value, "__pydantic_root_model__", False):
+    kind: Any = type(value)
+    parts_of = _opener(kind)
+    if parts_of is None or depth > _DEEPEST:
+        return {}
+    if parts_of is vars and kind.__pydantic_root_model__:
         return _excluded(value.root, left_out, depth + 1)
-    found: Dict[Any, Any] = dict.fromkeys(left_out(value), True) if hasattr(value, "__pydantic_fields_set__") else {}
-    for key, part in (_inside(value) or {}).items() if depth < _DEEPEST else ():
+    found: Dict[Any, Any] = dict.fromkeys(left_out(value), True) if parts_of is vars else {}
+    for key, part in parts_of(value).items():
         if type(part) not in PLAIN and key not in found and (inner := _excluded(part, left_out, depth + 1)):
             found[key] = inner
     return found
@@ -170,9 +173,11 @@ def _differ_only_in_zones(one: Any, other: Any) -> bool:
             return value.replace(tzinfo=None), value.utcoffset()
         if isinstance(value, (set, frozenset)):
             return frozenset(map(with_offsets, value))
-        parts = _inside(value)
+        kind: Any = type(value)
+        parts_of = _opener(kind)
+        parts = parts_of and parts_of(value)
         return value if parts is None else (
-            type(value), _Parts({with_offsets(key): with_offsets(each) for key, each in parts.items()}),
+            kind, _Parts({with_offsets(key): with_offsets(each) for key, each in parts.items()}),
             *(_Parts(getattr(value, name, None) or {}) for name in ("__pydantic_private__", "__pydantic_extra__")))
     return bool(with_offsets(one) == with_offsets(other))
 

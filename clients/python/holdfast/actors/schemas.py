@@ -103,9 +103,11 @@ class _Nodes:
         return self._reference(shape) if isinstance(shape, (Record, Alias)) else {}
 
     def _of_items(self, shape: Items) -> Schema:
+        stored: Schema = {"x-collection": shape.kind.__name__} if (
+            shape.kind in (set, frozenset, tuple) and not shape.in_model) else {}
         if shape.is_fixed:
-            return {"type": "array", "prefixItems": [self.of(each) for each in shape.items]}
-        node = {"type": "array", "items": self.of(shape.items[0])}
+            return {"type": "array", "prefixItems": [self.of(each) for each in shape.items], **stored}
+        node = {"type": "array", "items": self.of(shape.items[0]), **stored}
         if shape.kind is collections.deque and not shape.in_model:
             return {"anyOf": [node, _object({"items": dict(node), "maxlen": {"type": "integer"}})]}
         return dict(node, uniqueItems=True) if issubclass(shape.kind, collections.abc.Set) else node

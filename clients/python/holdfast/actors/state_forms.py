@@ -43,7 +43,7 @@ def state_of(actor: Any) -> Dict[str, Any]:
 def written(kind: Any, values: Dict[str, Any]) -> Dict[str, Any]:
     """A copy, as data. @raises TypeError: names the attribute that cannot be stored"""
     rules = rules_of(kind)
-    write = forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out_by(kind)).write
+    write = forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out_by(rules)).write
     return rules.apply(_written, kind, values, write)
 
 

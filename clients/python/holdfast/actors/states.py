@@ -11,6 +11,7 @@ from typing import Any, Callable, Dict, Mapping, Optional, Tuple
 from . import turns
 from .places import OtherSchemas
 from .reading import Reader
+from .rules import rules_of
 from .unset import left_out_by
 from .values import Writer, attributes
 
@@ -37,12 +38,15 @@ def loaded(reader: Reader, stored: Mapping[str, Any]) -> Tuple[Any, Dict[str, An
 
 def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
     """A value of a condition or a change. @param kind: None if the class may be one of another language"""
+    if is_compared and isinstance(value, datetime.datetime):  # a host knows no fold, and only the offset of a zone
+        offset = value.utcoffset()
+        return value.replace(fold=0, tzinfo=None if offset is None else datetime.timezone(offset))
     if is_compared and isinstance(value, _COMPARED):
         return value
     if kind is None and not isinstance(value, enum.Enum) and not dataclasses.is_dataclass(value):
         return value
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
-    return Writer(left_out=kind and left_out_by(kind)).write(
+    return Writer(left_out=kind and left_out_by(rules_of(kind))).write(
         value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
 
 

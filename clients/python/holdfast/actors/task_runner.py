@@ -195,7 +195,8 @@ def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
 
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
     require_done(attempt.task, result, attempt.rules)
-    return attempt.link.result(result_sent(attempt.task, result) if attempt.turn["task"]["wants_result"] else None)
+    is_wanted = attempt.turn["task"]["wants_result"]
+    return attempt.link.result(result_sent(attempt.task, result, attempt.rules) if is_wanted else None)
 
 
 def _run(loop: asyncio.AbstractEventLoop) -> None:

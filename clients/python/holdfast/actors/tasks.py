@@ -276,10 +276,10 @@ def require_done(of: Task[Any, Any], result: Any, rules: Rules) -> None:
         rules.doubt(refusal, risk)
 
 
-def result_sent(of: Task[Any, Any], result: Any) -> Any:
+def result_sent(of: Task[Any, Any], result: Any, rules: Rules) -> Any:
     """The result as data. What this raises is final, because the function has done its work."""
     try:
-        data = of.method.result_sent(result, True)
+        data = of.method.result_sent(result, True, rules)
         size = len(encoded((data,)))
     except Exception as error:  # whatever a class does
         raise TypeError("the task %s has run, but its result cannot be stored: %s" % (of.name, error)) from DoNotRetry()

@@ -1,19 +1,19 @@
 """Decides which unset fields of a pydantic model are left out of its data, so that they stay unset.
 
 A field is left out only if it holds a default that every process has, and that a search finds in the schema."""
-from typing import Any, Dict, Iterator, Literal, get_origin
+from typing import Any, Dict, Iterable, Iterator, Literal, get_origin
 
 from .defaults import fixed_default
 from .forms import LeftOut
-from .rules import rules_of
+from .rules import Rules
 from .shapes import MISSING, Record, shape_of
 from .values import cached
 
 
-def left_out_by(kind: Any) -> LeftOut:
+def left_out_by(rules: Rules) -> LeftOut:
     """For what a class of actors stores. Programs may read the stored data of a class that is not strict without the
     class, and expect every field. So there only a patch loses the fields that would erase something."""
-    return every_unset if rules_of(kind).is_strict else _unset_of_patch
+    return every_unset if rules.is_strict else _unset_of_patch
 
 
 def every_unset(model: Any) -> Iterator[str]:
@@ -24,8 +24,8 @@ def every_unset(model: Any) -> Iterator[str]:
             yield name
 
 
-def _unset_of_patch(model: Any) -> Iterator[str]:
-    return (name for name in (every_unset(model) if _is_patch(type(model)) else ()) if vars(model)[name] is None)
+def _unset_of_patch(model: Any) -> Iterable[str]:
+    return [name for name in every_unset(model) if vars(model)[name] is None] if _is_patch(type(model)) else ()
 
 
 @cached
