@@ -1,12 +1,10 @@
 """Crosses each type of an argument with right, convertible and wrong input, in each place and on each way."""
 import importlib
-import importlib.util
 import itertools
 import logging
 import pathlib
 import sys
 import tempfile
-import unittest
 from types import ModuleType
 from typing import Any, Iterator, List, NamedTuple, Tuple
 from unittest import mock
@@ -16,8 +14,8 @@ from holdfast.actors.calls import method_of
 from holdfast.actors.turns import described
 
 from .deployments import DeployingCase
+from .host import FULL
 
-HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 TYPES = """
 from dataclasses import InitVar
 from datetime import datetime, time, timedelta, timezone
@@ -69,22 +67,6 @@ def unchecked(kind, **fields):
     made = object.__new__(kind)
     vars(made).update(fields)
     return made
-"""
-MODELS = """
-import pydantic
-from pydantic import AwareDatetime, BaseModel, Field, NaiveDatetime, PositiveInt
-
-class Order(BaseModel):
-    counts: list[PositiveInt]
-
-@pydantic.dataclasses.dataclass
-class Seat:
-    number: int = Field(gt=0)
-    row: str = Field("a", alias="Row")
-
-class Patch(BaseModel):
-    name: Optional[str] = None
-    note: Optional[str] = None
 """
 SHOP = """
 got = []
@@ -181,17 +163,9 @@ CASES = [
     *cases("Scaled", ("Scaled(2, 5)",), (("{'count': 2}", "Scaled(2)"), ("{'count': 2, 'factor': 3}", "Scaled(2, 3)"))),
     *cases("Euros", ("Euros(1)",)), Case("Euros", "{'amount': 1}", "Euros(1)", "unchecked(Euros, amount=1)", True),
 ]
-MODEL_CASES = [
-    *cases("Order", ("Order(counts=[1])",), (("{'counts': ['1']}", "Order(counts=[1])"),), ("{'counts': [1, 0]}",),
-           path=".counts.1"),
-    *cases("Seat", ("Seat(1)",), (("{'number': 1, 'Row': 'b'}", "Seat(1, Row='b')"),)),
-    Case("Seat", "{'number': 0}", REFUSED, "unchecked(Seat, number=0, row='a')", True, ".number"),
-    Case("Seat", "{'number': '1'}", "Seat(1)", "unchecked(Seat, number='1', row='a')", True),
-    *cases("AwareDatetime", loose=("'2026-01-02T00:00:00'",)),
-]
 
 
-class StrictTest(DeployingCase):
+class ArgumentsCase(DeployingCase):
     def setUp(self) -> None:
         super().setUp()
         logging.disable(logging.WARNING)
@@ -225,28 +199,27 @@ class StrictTest(DeployingCase):
             self.assertEqual(int(case.warns and not self.strict), len(kit.warnings()), kit.warnings())
 
     def cross(self, all_cases: List[Case], types: str) -> None:
-        """Each case comes as a call in each place, and by turns on each way."""
+        """Each case comes as a call, and by turns in each other place and on each way. A full run has all of them."""
         with_types = sys.modules["shop_types"] = ModuleType("shop_types")  # which is defined only once, to save time
         self.addCleanup(sys.modules.pop, "shop_types")
         exec(self.source(types), vars(with_types))
         types = "from shop_types import *"
-        for (case, way), place in itertools.product(zip(all_cases, itertools.cycle(WAYS)), PLACES):
-            with self.subTest(case=case, place=place[0]):
-                self.check(case, types, place)
-            if place is PLACES[0]:
-                for each in WAYS if case.hint in ("Money", "Scaled", "Euros", "Seat") else [way]:
-                    with self.subTest(case=case, way=each):
-                        self.check(case, types, place, each)
+        for case, place, way in zip(all_cases, itertools.cycle(PLACES[1:]), itertools.cycle(WAYS + [""])):
+            is_thorough = FULL or case.hint in ("bool", "Money", "Scaled", "Euros", "Seat")
+            for where, how in [*((each, "") for each in (PLACES if is_thorough else [PLACES[0], place])),
+                               *((PLACES[0], each) for each in (WAYS if is_thorough else [way]) if each)]:
+                with self.subTest(case=case, place=where[0], way=how):
+                    self.check(case, types, where, how)
 
+    def parameter_of(self, hint: str, *parts: str) -> Any:
+        """In the schema."""
+        schema = described(self.shop(hint, *parts)[0].Shop)["rules"]["schema"]
+        return schema["operations"]["take"]["parameters"]["properties"]["value"]
+
+
+class StrictTest(ArgumentsCase):
     def test_each_type_takes_converts_or_refuses_its_input(self) -> None:
         self.cross(CASES, TYPES)
-
-    @unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
-    def test_so_do_the_types_of_pydantic(self) -> None:
-        self.cross(MODEL_CASES, TYPES + MODELS)
-        for case in cases("Annotated[int, Field(gt=0)]", ("1",), loose=("0",)):
-            for place in PLACES[0], PLACES[2]:
-                self.check(case, MODELS, place)
 
     def test_none_and_plain_data_for_another_class_are_loose(self) -> None:
         for case in *cases("int", loose=("None",)), *cases("Opaque", loose=("{}",)), *cases("object", ("{}",)):
@@ -282,14 +255,9 @@ class StrictTest(DeployingCase):
             self.assertIn("stays plain data", kit.warnings()[0])
 
     def test_the_schema_has_the_formats_of_parameters(self) -> None:
-        nodes = {"timedelta": {"type": "integer", "format": "duration"},
-                 "Decimal": {"type": "string", "format": "decimal"}}
-        if HAS_PYDANTIC:
-            nodes.update({"AwareDatetime": {"format": "date-time", "x-aware": True},
-                          "NaiveDatetime": {"format": "date-time-local"}})
-        for hint, node in nodes.items():
-            schema = described(self.shop(hint, TYPES, MODELS * bool(HAS_PYDANTIC))[0].Shop)["rules"]["schema"]
-            self.assertEqual(node, schema["operations"]["take"]["parameters"]["properties"]["value"])
+        self.assertEqual({"type": "integer", "format": "duration"}, self.parameter_of("timedelta", TYPES))
+        self.assertEqual({"type": "array", "prefixItems": [{"type": "string", "format": "decimal"}],
+                          "x-collection": "tuple"}, self.parameter_of("tuple[Decimal]"))
 
     def test_names_that_only_a_type_checker_imports(self) -> None:
         source = """

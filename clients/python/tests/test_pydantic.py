@@ -20,6 +20,7 @@ from .attached import attached
 from .deployments import DeployingCase
 from .holders import HolderCase, holder
 from .host import starts_hosts
+from .test_actor_arguments import PLACES, REFUSED, TYPES, ArgumentsCase, Case, cases
 
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
@@ -302,4 +303,45 @@ class StrictVersionsTest(DeployingCase):
 
 
 class NotStrictVersionsTest(StrictVersionsTest):
+    strict = False
+
+
+MODELS = """
+import pydantic
+from pydantic import AwareDatetime, BaseModel, Field, NaiveDatetime, PositiveInt
+
+class Order(BaseModel):
+    counts: list[PositiveInt]
+
+@pydantic.dataclasses.dataclass
+class Seat:
+    number: int = Field(gt=0)
+    row: str = Field("a", alias="Row")
+"""
+MODEL_CASES = [
+    *cases("Order", ("Order(counts=[1])",), (("{'counts': ['1']}", "Order(counts=[1])"),), ("{'counts': [1, 0]}",),
+           path=".counts.1"),
+    *cases("Seat", ("Seat(1)",), (("{'number': 1, 'Row': 'b'}", "Seat(1, Row='b')"),)),
+    Case("Seat", "{'number': 0}", REFUSED, "unchecked(Seat, number=0, row='a')", True, ".number"),
+    Case("Seat", "{'number': '1'}", "Seat(1)", "unchecked(Seat, number='1', row='a')", True),
+    *cases("AwareDatetime", loose=("'2026-01-02T00:00:00'",)),
+]
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class StrictArgumentsTest(ArgumentsCase):
+    def test_each_type_takes_converts_or_refuses_its_input(self) -> None:
+        self.cross(MODEL_CASES, TYPES + MODELS)
+
+    def test_constraints_apply_outside_a_model(self) -> None:
+        for case in cases("Annotated[int, Field(gt=0)]", ("1",), loose=("0",)):
+            for place in PLACES[0], PLACES[2], PLACES[4]:
+                self.check(case, MODELS, place)
+
+    def test_the_schema_says_which_times_have_a_zone(self) -> None:
+        self.assertEqual({"format": "date-time", "x-aware": True}, self.parameter_of("AwareDatetime", MODELS))
+        self.assertEqual({"format": "date-time-local"}, self.parameter_of("NaiveDatetime", MODELS))
+
+
+class NotStrictArgumentsTest(StrictArgumentsTest):
     strict = False

@@ -241,7 +241,7 @@ class Method:
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result),
-                       left_out=of_task and left_out_by(of_task))
+                       left_out=left_out_by(of_task) if of_task else None)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

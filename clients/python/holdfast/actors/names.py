@@ -1,7 +1,7 @@
 """Keeps the names that `Actor` has gained since version 0.3 from hiding those of a program's other base classes."""
-import inspect
 from typing import Any, Callable, Dict, Sequence
 
+from .hints import signature_of
 from .rules import rules_of
 
 
@@ -26,5 +26,5 @@ class Yielding:
 def keywords_of(bases: Sequence[Any], given: Dict[str, Any]) -> Dict[str, Any]:
     """The keywords of a class statement that the `__init_subclass__` of one of these bases has as parameters."""
     names = {name for base in bases if base is not object and "__init_subclass__" in vars(base)
-             for name in inspect.signature(base.__init_subclass__).parameters}
+             for name in signature_of(base.__init_subclass__).parameters}
     return {name: value for name, value in given.items() if name in names and value is not None}
