@@ -122,7 +122,7 @@ public final class Archive implements Closeable {
   /** Reads the manifests of these backups. @param damaged takes those that cannot be read */
   public void describe(List<RoundName> backups, Consumer<Summary> each, Consumer<DamagedFile> damaged)
       throws IOException {
-    try (Requests<RoundName, Summary> read = new Requests<>(backups, Requests.SMALL,
+    try (ParallelRequests<RoundName, Summary> read = new ParallelRequests<>(backups, ParallelRequests.SMALL,
         name -> Summary.of(name, read(name)))) {
       while (read.hasNext()) {
         try {
@@ -174,12 +174,12 @@ public final class Archive implements Closeable {
   }
 
   /** Reads the manifests with these numbers, both included. */
-  Requests<Long, Round> read(long first, long last) {
+  ParallelRequests<Long, Round> read(long first, long last) {
     List<Long> numbers = new ArrayList<>();
     for (long number = first; number <= last; number++) {
       numbers.add(number);
     }
-    return new Requests<>(numbers, Requests.SMALL, this::read);
+    return new ParallelRequests<>(numbers, ParallelRequests.SMALL, this::read);
   }
 
   byte[] read(Blob blob) throws IOException {
@@ -190,13 +190,13 @@ public final class Archive implements Closeable {
     return bytes;
   }
 
-  Requests<Blob, byte[]> read(List<Blob> blobs) {
-    return new Requests<>(blobs, Requests.LARGE, this::read);
+  ParallelRequests<Blob, byte[]> read(List<Blob> blobs) {
+    return new ParallelRequests<>(blobs, ParallelRequests.LARGE, this::read);
   }
 
   /** Reads all files of a backup, only to see that they are intact. */
   void verify(RestorePoint backup, LongConsumer read) throws IOException {
-    try (Requests<Blob, byte[]> files = read(backup.blobs().toList())) {
+    try (ParallelRequests<Blob, byte[]> files = read(backup.blobs().toList())) {
       while (files.hasNext()) {
         read.accept(files.next().length);
       }
@@ -218,7 +218,7 @@ public final class Archive implements Closeable {
   /** Finds the files of the backup that a round has made. */
   RestorePoint filesOf(Round round) throws IOException {
     RestorePoint files = RestorePoint.NONE;
-    try (Requests<Long, Round> earlier = read(round.needs(), round.number() - 1)) {
+    try (ParallelRequests<Long, Round> earlier = read(round.needs(), round.number() - 1)) {
       while (earlier.hasNext()) {
         files = files.after(earlier.next().logs());
       }

@@ -76,7 +76,7 @@ public final class ArchiveCheck {
 
   private void readManifests() throws IOException {
     long number = archive.latest().map(latest -> latest.kept().needs()).orElse(archive.rounds().firstKey());
-    try (Requests<Long, Round> manifests = archive.read(number, archive.rounds().lastKey())) {
+    try (ParallelRequests<Long, Round> manifests = archive.read(number, archive.rounds().lastKey())) {
       for (; manifests.hasNext(); number++) {
         try {
           rounds.add(manifests.next());
@@ -89,7 +89,7 @@ public final class ArchiveCheck {
   }
 
   private void readBlobs(List<Blob> blobs, long bytes) throws IOException {
-    try (Requests<Blob, byte[]> files = archive.read(blobs);
+    try (ParallelRequests<Blob, byte[]> files = archive.read(blobs);
         ReadingProgress progress = new ReadingProgress(terminal, "checked", bytes)) {
       for (Blob blob : blobs) {
         try {

@@ -44,7 +44,7 @@ public final class ArchiveWriter {
   private final LongSupplier wallMs;
   private final Map<Integer, LogCopy.Bookmark> bookmarks = new HashMap<>();
   private Archive archive;
-  private Expiry expiry;
+  private ArchiveExpiry expiry;
   private RestorePoint files; // of the latest backup
   private boolean full;
   private RoundName unconfirmed; // a manifest of this writer that the store may or may not have
@@ -80,7 +80,7 @@ public final class ArchiveWriter {
     }
     archive = listed;
     files = found;
-    expiry = new Expiry(store, archive, plan.keepMs);
+    expiry = new ArchiveExpiry(store, archive, plan.keepMs);
   }
 
   private void copyAllAgain(DamagedFile why) {
@@ -100,7 +100,7 @@ public final class ArchiveWriter {
       requireOwnEnd();
       Optional<Archive.Summary> made = copy(host);
       if (made.isPresent()) {
-        expiry.sweep(archive.latest().orElseThrow());
+        sweep(made.get());
       }
       report(host, made.isPresent() ? snapshotsToRenew() : List.of(), "");
       return made;
@@ -113,6 +113,15 @@ public final class ArchiveWriter {
         }
       }
       throw e;
+    }
+  }
+
+  private void sweep(Archive.Summary made) throws IOException {
+    try {
+      expiry.sweep(archive.latest().orElseThrow());
+    } catch (IOException e) {
+      throw new IOException("the backup of " + made.time() + " is complete, but old files were not deleted: "
+          + e.getMessage(), e);
     }
   }
 

@@ -34,7 +34,7 @@ final class ArchivedEntries implements PastEntries {
     List<Log> stretches = new ArrayList<>(); // each begins after a gap
     List<Piece> pieces = new ArrayList<>(); // of the last of them
     add(stretches, pieces, archive.filesOf(archive.read(first)).logs(), partition);
-    try (Requests<Long, Round> later = archive.read(first + 1, latest.number())) {
+    try (ParallelRequests<Long, Round> later = archive.read(first + 1, latest.number())) {
       while (later.hasNext()) {
         add(stretches, pieces, later.next().logs(), partition);
       }
@@ -73,7 +73,7 @@ final class ArchivedEntries implements PastEntries {
       return true;
     }
     reader.snapshot(snapshot.index());
-    try (Requests<Blob, byte[]> parts = archive.read(snapshot.parts())) {
+    try (ParallelRequests<Blob, byte[]> parts = archive.read(snapshot.parts())) {
       return SnapshotFile.readEntries(new Concatenation(() -> parts.hasNext() ? parts.next() : null),
           entry -> reader.entry(snapshot.index(), true, entry));
     }
@@ -82,7 +82,7 @@ final class ArchivedEntries implements PastEntries {
   /** Pieces overlap after a round that has copied everything again. @return false if the reader has had enough */
   private boolean entries(Log log, Reader reader) throws IOException {
     long[] next = {RestorePoint.firstAfter(log.snapshot())};
-    try (Requests<Blob, byte[]> files = archive.read(log.pieces().stream().map(Piece::file).toList())) {
+    try (ParallelRequests<Blob, byte[]> files = archive.read(log.pieces().stream().map(Piece::file).toList())) {
       for (Piece piece : log.pieces()) {
         new SegmentFile(Path.of(piece.file().name()), piece.first(), piece.last()).scan(files.next(), entry -> {
           if (entry.index() >= next[0]) {

@@ -56,7 +56,7 @@ public final class ArchivedJournal {
       }
       targets.add(journal.resolve(SchemaFile.NAME));
     }
-    try (Requests<Blob, byte[]> blobs = archive.read(files.blobs().toList());
+    try (ParallelRequests<Blob, byte[]> blobs = archive.read(files.blobs().toList());
         ReadingProgress progress = new ReadingProgress(terminal, "downloaded", files.bytes())) {
       for (Path draft : targets) {
         byte[] bytes = blobs.next();

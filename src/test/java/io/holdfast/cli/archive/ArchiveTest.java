@@ -265,7 +265,7 @@ class ArchiveTest {
   @Test
   void aWriterThatEndsAtAnyStepLeavesEveryListedBackupWhole() throws IOException {
     backUp(0);
-    int ends = 0;
+    List<String> ends = new ArrayList<>();
     for (boolean restarts : new boolean[] {true, false}) {
       snapshot();
       backUp(1);
@@ -283,7 +283,7 @@ class ArchiveTest {
           round();
           break;
         } catch (IOException ended) {
-          ends++;
+          ends.add(ended.getMessage());
           assertThat(check().lost()).as(ended.getMessage()).isEmpty();
           assertThat(check().problems()).as(ended.getMessage()).isEmpty();
           assertThat(await(operations.overview()).backups().get(0).problem()).isEqualTo(ended.getMessage());
@@ -294,7 +294,7 @@ class ArchiveTest {
       backUp(3);
       assertThat(files()).as("no attempt has left a file").hasSize(check().files());
     }
-    assertThat(ends).isGreaterThan(8);
+    assertThat(ends).hasSizeGreaterThan(8).anyMatch(why -> why.contains("is complete, but old files were not"));
     assertThat(restoredNumber()).isEqualTo(Value.of(3));
   }
 

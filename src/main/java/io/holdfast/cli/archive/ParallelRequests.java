@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
  * Makes several requests to a store at a time, and returns their results in order. An archive may have thousands of
  * small files, and a bucket takes tens of milliseconds for each.
  */
-final class Requests<K, T> implements AutoCloseable {
+final class ParallelRequests<K, T> implements AutoCloseable {
   /** For manifests and deletions. */
   static final int SMALL = 16;
   /** For data, whose results fill the heap. */
@@ -31,7 +31,7 @@ final class Requests<K, T> implements AutoCloseable {
   private final ExecutorService threads;
   private final Deque<Future<T>> sent = new ArrayDeque<>();
 
-  Requests(List<K> keys, int atOnce, Request<K, T> request) {
+  ParallelRequests(List<K> keys, int atOnce, Request<K, T> request) {
     this.keys = keys.iterator();
     this.request = request;
     this.atOnce = atOnce;

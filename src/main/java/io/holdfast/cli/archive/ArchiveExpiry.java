@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Decides which backups an archive keeps, and deletes the other files. The decision is in a manifest before anything
  * is deleted, so a backup is unlisted before it loses a file. Only files with our kind of name are ever deleted.
  */
-final class Expiry {
+final class ArchiveExpiry {
   /** The writer before may have ended before it had tidied up. What it has left of earlier rounds expires with them. */
   private static final int TIDIED_AT_START = 8;
 
@@ -23,7 +23,7 @@ final class Expiry {
   private long deletedBelow; // the number of a round
   private long tidyFrom; // likewise; 0 before the first sweep
 
-  Expiry(Store store, Archive archive, long keepMs) {
+  ArchiveExpiry(Store store, Archive archive, long keepMs) {
     this.store = store;
     this.archive = archive;
     this.keepMs = keepMs;
@@ -83,7 +83,7 @@ final class Expiry {
 
   private void delete(Stream<String> files) throws IOException {
     List<String> names = files.toList();
-    try (Requests<String, Void> deletions = new Requests<>(names, Requests.SMALL, name -> {
+    try (ParallelRequests<String, Void> deletions = new ParallelRequests<>(names, ParallelRequests.SMALL, name -> {
       store.delete(name);
       return null;
     })) {
