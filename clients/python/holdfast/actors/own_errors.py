@@ -66,7 +66,7 @@ def _can_stand_for(kind: Any, name: str) -> bool:
 
 def _also_of(kind: Any, error: Any) -> BaseException:
     """No constructor of the class runs."""
-    both = _both(type(error), kind)
+    both = _both(error.__class__, kind)
     new = next(base.__new__ for base in kind.__mro__ if not inspect.isfunction(base.__new__))
     made: BaseException = new(both)
     made.args = error.args
