@@ -1732,6 +1732,21 @@ export interface Host {
       key: any; version: number; value: any })[]; next: any | null }>;
 
   /**
+   * Returns a page of the changes of actors that the log still has, each with its time, operation, caller and
+   * difference. 'actors' has names, or beginnings of names with a star behind them. The pages go through one
+   * partition after the other: pass 'next' as 'after' until it is null, also after an empty page. With 'values', a
+   * change has the whole states and entries. Each page reads a snapshot and its log. A user gets only the actors
+   * that they may watch.
+   */
+  actorHistory(actors: readonly string[], sinceMs?: Integer, after?: string, limit?: Integer, reverse?: boolean,
+      values?: boolean): Promise<{ changes: ({ actor: string; time_ms: number; operation: string; by: { kind: string;
+      user: string; name: string; text: string }; number: number; difference: string[]; before: { version: number;
+      value: any; sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null
+      } | null; entries: ({ name: string; key: any; before: { version: number; value: any; sorted?: number[][] | null }
+      | null; after: { version: number; value: any; sorted?: number[][] | null } | null })[]; continued: boolean })[];
+      begins_ms: number | null; gaps: ({ from_ms: number; to_ms: number })[]; latest_ms: number; next: string | null }>;
+
+  /**
    * Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
    * at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. 'stored_version' is
    * null unless a migration has the type store an earlier version. A user needs the permission to watch an actor
@@ -1973,6 +1988,16 @@ export interface Host {
    * does so with all of that actor. Returns how many there were.
    */
   retryMessages(actor: string, id?: string): Promise<number>;
+
+  /**
+   * Gives an actor this state and changes these entries, in one turn, if its state still has this number; else
+   * fails with StaleToken. An actor without a state has the number 0, and without 'state' the actor is deleted.
+   * Returns the new number. Fails with BadArguments if a value does not fit the class. A user needs the
+   * permissions for it and to watch, both on the actor's name.
+   */
+  revertActor(actor: string, number: Integer, state: { version: Integer; value: unknown; sorted?: readonly (readonly
+      Integer[])[] | null } | null, entries?: readonly ({ name: string; cleared: boolean; put: readonly ({ key: unknown;
+      version: Integer; value: unknown })[]; removed: readonly unknown[] })[]): Promise<number>;
 
   /**
    * Returns the metrics of this node since its start: for each operation of each type the calls, failures, waiting

@@ -403,6 +403,7 @@ exports.TYPES = {
   host: {
     abort_operation: 'actor',
     actor_entries: 'actor name from through before prefix after reverse limit',
+    actor_history: 'actors since_ms after limit reverse values',
     actor_schemas: 'type',
     actor_state: 'actor seen wait',
     actor_states: 'prefix where after limit',
@@ -433,6 +434,7 @@ exports.TYPES = {
     partitions: '',
     reload: '',
     retry_messages: 'actor id',
+    revert_actor: 'actor number state entries',
     stats: '',
     status: '',
     stored_calls: 'types after limit',

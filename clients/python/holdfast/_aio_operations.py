@@ -97,6 +97,15 @@ class HostOperations(Proxy):
         name without entries gives an empty page. A user needs the permission to watch the actor."""
         return self._call("actor_entries", actor, name, from_, through, before, prefix, after, reverse, limit)
 
+    def actor_history(self, actors: List[str], since: Time = 0.0, after: str = '',
+                      limit: int = 100, reverse: bool = False, values: bool = False) -> Answer[Dict[str, Any]]:
+        """Returns a page of the changes of actors that the log still has, each with its time, operation, caller and
+        difference. 'actors' has names, or beginnings of names with a star behind them. The pages go through one
+        partition after the other: pass 'next' as 'after' until it is null, also after an empty page. With 'values', a
+        change has the whole states and entries. Each page reads a snapshot and its log. A user gets only the actors
+        that they may watch."""
+        return self._call("actor_history", actors, in_ms(since), after, limit, reverse, values)
+
     def actor_schemas(self, type: str) -> Answer[Dict[str, Any]]:
         """Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
         at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. 'stored_version' is
@@ -289,6 +298,14 @@ class HostOperations(Proxy):
         """Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without 'id',
         does so with all of that actor. Returns how many there were."""
         return self._call("retry_messages", actor, id)
+
+    def revert_actor(self, actor: str, number: int, state: Optional[Dict[str, Any]],
+                     entries: Optional[List[Dict[str, Any]]] = None) -> Answer[int]:
+        """Gives an actor this state and changes these entries, in one turn, if its state still has this number; else
+        fails with StaleToken. An actor without a state has the number 0, and without 'state' the actor is deleted.
+        Returns the new number. Fails with BadArguments if a value does not fit the class. A user needs the permissions
+        for it and to watch, both on the actor's name."""
+        return self._call("revert_actor", actor, number, state, [] if entries is None else entries)
 
     def stats(self) -> Answer[Dict[str, Any]]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,

@@ -9,12 +9,14 @@ import io.holdfast.cli.commands.DemoCommand;
 import io.holdfast.cli.commands.EndCommand;
 import io.holdfast.cli.commands.EraseCommand;
 import io.holdfast.cli.commands.FailedCommand;
+import io.holdfast.cli.commands.HistoryCommand;
 import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
 import io.holdfast.cli.commands.MigrateCommand;
 import io.holdfast.cli.commands.OptionsCommand;
 import io.holdfast.cli.commands.PreflightCommand;
 import io.holdfast.cli.commands.ReloadCommand;
+import io.holdfast.cli.commands.RevertCommand;
 import io.holdfast.cli.commands.StateCommand;
 import io.holdfast.cli.commands.StatsCommand;
 import io.holdfast.cli.commands.TopCommand;
@@ -62,7 +64,7 @@ import picocli.CommandLine.Command;
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
       WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
-      StateCommand.class, MigrateCommand.class, EraseCommand.class,
+      StateCommand.class, HistoryCommand.class, RevertCommand.class, MigrateCommand.class, EraseCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
       BackupCommand.class, PreflightCommand.class, DemoCommand.class, CompletionCommand.class);

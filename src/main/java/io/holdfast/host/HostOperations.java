@@ -7,12 +7,15 @@ import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
@@ -319,6 +322,21 @@ public interface HostOperations {
   Future<Void> mendEntry(String actor, long number, String name, Value key, @Default("[]") List<Value> changes,
       @Default("null") Optional<Value> value, @Default("null") Optional<Long> version,
       @Default("false") boolean delete);
+
+  @Operation(value = "Returns a page of the changes of actors that the log still has, each with its time, operation, "
+      + "caller and difference. 'actors' has names, or beginnings of names with a star behind them. The pages go "
+      + "through one partition after the other: pass 'next' as 'after' until it is null, also after an empty page. "
+      + "With 'values', a change has the whole states and entries. Each page reads a snapshot and its log. A user "
+      + "gets only the actors that they may watch.", reads = true)
+  Future<HistoryPage> actorHistory(List<String> actors, @Default("0") long sinceMs, @Default("\"\"") String after,
+      @Default("100") int limit, @Default("false") boolean reverse, @Default("false") boolean values);
+
+  @Operation("Gives an actor this state and changes these entries, in one turn, if its state still has this number; "
+      + "else fails with StaleToken. An actor without a state has the number 0, and without 'state' the actor is "
+      + "deleted. Returns the new number. Fails with BadArguments if a value does not fit the class. A user needs the "
+      + "permissions for it and to watch, both on the actor's name.")
+  Future<Long> revertActor(String actor, long number, Optional<PastValue> state,
+      @Default("[]") List<ChangedEntries> entries);
 
   @Operation("Has a type of actors store the version 'to' from now on, or without it the version of its latest class. "
       + "Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds "

@@ -15,6 +15,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.server.settings.AuthKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,10 +68,15 @@ final class AnasHost implements AutoCloseable {
 
   /** Runs a command such as "cluster status" at this host, with the shared key unless an argument names another. */
   Ended run(String command, String... arguments) throws Exception {
+    return run(InputStream.nullInputStream(), command, arguments);
+  }
+
+  /** The same with this standard input. */
+  Ended run(InputStream in, String command, String... arguments) throws Exception {
     List<String> line = new ArrayList<>(List.of(command.split(" ")));
     line.addAll(List.of("--at", "127.0.0.1:" + bridge.port()));
     line.addAll(List.of(arguments));
-    return CommandRun.run(directory, Map.of(AuthKey.VARIABLE, SHARED_KEY), line.toArray(new String[0]));
+    return CommandRun.run(directory, Map.of(AuthKey.VARIABLE, SHARED_KEY), in, line.toArray(new String[0]));
   }
 
   /** Runs it as ana. */

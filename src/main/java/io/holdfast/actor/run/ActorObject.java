@@ -7,10 +7,13 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
 import io.holdfast.actor.outbox.ReportCall;
+import io.holdfast.actor.state.ActorRevert;
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
@@ -36,7 +39,7 @@ import java.util.stream.Stream;
  * <pre>
  * Idle ─► Running ─► Returned ─► Idle    the code has its result at once
  *                └─► Awaited  ─► Idle    the result comes later, and no other turn runs meanwhile
- * Idle ─► Mending ─────────────► Idle    an operator edits or migrates the actor
+ * Idle ─► Mending ─────────────► Idle    an operator edits, migrates or reverts the actor
  * </pre>
  */
 final class ActorObject extends FactObject {
@@ -77,7 +80,9 @@ final class ActorObject extends FactObject {
   protected Object perform(OperationModel operation, Arguments arguments) {
     Call call = running();
     if (operation == StateEdit.operation(operation.name())) {
-      Mending mending = new Mending(StateEdit.of(call, home, home.code(), home.stateNumber()));
+      Mending mending = new Mending(call.operation().equals(StateCalls.REVERT)
+          ? ActorRevert.of(call, home, home.code(), home.stateNumber(), StateNumbers.sum(home.runtime, data()))
+          : StateEdit.of(call, home, home.code(), home.stateNumber()));
       become(mending);
       return mending.edit.map(StateEdit::result);
     }

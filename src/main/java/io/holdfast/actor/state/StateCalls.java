@@ -3,7 +3,9 @@ package io.holdfast.actor.state;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.PastValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -24,6 +26,8 @@ public final class StateCalls {
   public static final String MEND_ENTRY = "$mend_entry";
   /** Takes a {@link Migrate}, and gives a {@code MigrationStep}. */
   public static final String MIGRATE = "$migrate";
+  /** Takes a {@link Revert}, and gives the new number of the state. */
+  public static final String REVERT = "$revert";
   /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */
   public static final String ENTRIES = "$entries";
 
@@ -53,6 +57,10 @@ public final class StateCalls {
 
   /** As the host's {@code migrate_actor}. */
   public record Migrate(long version, Optional<Value> after) {
+  }
+
+  /** As the host's {@code revert_actor}. */
+  public record Revert(long number, Optional<PastValue> state, List<ChangedEntries> entries) {
   }
 
   private StateCalls() {

@@ -28,7 +28,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record StateEdit(List<ActorFact> facts, Value result) {
   private static final Map<String, OperationModel> OPERATIONS =
-      Stream.of(StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.MIGRATE)
+      Stream.of(StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.MIGRATE, StateCalls.REVERT)
           .collect(Collectors.toMap(name -> name, name -> OperationModel.passedOn("actor", name, "", false)));
 
   /** Returns null unless calls of this name make an edit. */

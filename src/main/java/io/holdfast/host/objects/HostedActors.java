@@ -57,6 +57,7 @@ public final class HostedActors {
   private final LocalObjects objects;
   private final Directory directory;
   private final Map<Integer, ActorTable> tables = new ConcurrentHashMap<>(); // by partition
+  private final Map<Integer, Journal> logs = new ConcurrentHashMap<>(); // likewise
   private final OfferedActors offered;
   private final SchemaRegistry schemas;
   private final Migrations migrations;
@@ -104,11 +105,13 @@ public final class HostedActors {
   // ---------------------------------------------------------------- this host leads, or no longer does
 
   synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
+    logs.put(partition, ofPartition.journal());
     tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
   }
 
   /** Another host leads. */
   synchronized Future<?> disown(int partition, HoldfastException reason) {
+    logs.remove(partition);
     ActorTable before = tables.remove(partition);
     if (before == null) {
       return Future.succeededFuture();
@@ -139,6 +142,11 @@ public final class HostedActors {
   /** Empty unless this host leads that partition. */
   public Optional<ActorTable> tableOf(int partition) {
     return Optional.ofNullable(tables.get(partition));
+  }
+
+  /** The log of a partition; empty unless this host leads it. */
+  public Optional<Journal> logOf(int partition) {
+    return Optional.ofNullable(logs.get(partition));
   }
 
   /** Those of the partitions that this host leads. */

@@ -39,7 +39,7 @@ final class Acts {
     return switch (operation) {
       case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
-      case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry" ->
+      case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor" ->
           List.of(new Act(operation, subjectOf(call, "actor")));
       case "backup_forget" -> List.of(new Act(operation, subjectOf(call, "archive")));
       case "erase" -> List.of(new Act(operation, ""));
@@ -59,7 +59,7 @@ final class Acts {
   private static boolean isAct(String operation) {
     return switch (operation) {
       case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND,
-          StateCalls.MEND_ENTRY -> true;
+          StateCalls.MEND_ENTRY, StateCalls.REVERT -> true;
       default -> false;
     };
   }

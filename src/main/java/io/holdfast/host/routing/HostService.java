@@ -1,8 +1,10 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Permission;
+import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
 import io.holdfast.actor.state.StateCalls.Migrate;
@@ -62,11 +64,14 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
@@ -107,6 +112,7 @@ public final class HostService implements HostOperations {
   private final Listing listing;
   private final FailedListing failed;
   private final StateService states;
+  private final HistoryService history;
   private final Supplier<Stats> stats;
   private final HostOverview overview;
   private final Erasures erasures;
@@ -126,12 +132,14 @@ public final class HostService implements HostOperations {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
         new Listing(objects, actors, directory, clock), new FailedListing(actors, directory),
-        new StateService(actors, directory), stats, overview, erasures, archives, false, null);
+        new StateService(actors, directory), new HistoryService(actors, directory), stats, overview, erasures, archives,
+        false, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
       Directory directory, Supplier<String> ids, StandIns standIns, Backups backups, Listing listing,
-      FailedListing failed, StateService states, Supplier<Stats> stats, HostOverview overview, Erasures erasures,
+      FailedListing failed, StateService states, HistoryService history, Supplier<Stats> stats, HostOverview overview,
+      Erasures erasures,
       BackupReports archives, boolean alone, Call running) {
     this.settings = settings;
     this.types = types;
@@ -144,6 +152,7 @@ public final class HostService implements HostOperations {
     this.listing = listing;
     this.failed = failed;
     this.states = states;
+    this.history = history;
     this.stats = stats;
     this.overview = overview;
     this.erasures = erasures;
@@ -156,13 +165,13 @@ public final class HostService implements HostOperations {
   /** The same operations for this host alone. */
   HostService alone() {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, erasures, archives, true, running);
+        states, history, stats, overview, erasures, archives, true, running);
   }
 
   /** The same operations for this call. */
   HostService of(Call call) {
     return new HostService(settings, types, objects, actors, directory, ids, standIns, backups, listing, failed,
-        states, stats, overview, erasures, archives, alone, call);
+        states, history, stats, overview, erasures, archives, alone, call);
   }
 
   /** What objects of that type can do; null when the type is not known here. */
@@ -559,6 +568,18 @@ public final class HostService implements HostOperations {
   public Future<Void> mendEntry(String actor, long number, String name, Value key, List<Value> changes,
       Optional<Value> value, Optional<Long> version, boolean delete) {
     return states.mend(running, actor, new EntryMend(number, name, key, changes, value, version, delete));
+  }
+
+  @Override
+  public Future<HistoryPage> actorHistory(List<String> names, long sinceMs, String after, int limit, boolean reverse,
+      boolean values) {
+    return history.page(new HistoryQuery(names.stream().map(HistoryQuery::pattern).toList(), sinceMs, after, limit,
+        reverse, values));
+  }
+
+  @Override
+  public Future<Long> revertActor(String actor, long number, Optional<PastValue> state, List<ChangedEntries> entries) {
+    return states.revert(running, actor, new StateCalls.Revert(number, state, entries));
   }
 
   @Override

@@ -114,6 +114,11 @@ final class StateService {
     return call(asked, asked.caller(), actor, StateCalls.MEND_ENTRY, mend).mapEmpty();
   }
 
+  Future<Long> revert(Call asked, String actor, StateCalls.Revert revert) {
+    return call(asked, asked.caller(), actor, StateCalls.REVERT, revert)
+        .map(number -> JavaValues.toJava(number, Long.class));
+  }
+
   /** A repeat does no harm, so it has no request id, and the actor keeps no answer for it. */
   Future<MigrationStep> migrate(Call asked, String actor, Migrate step) {
     return call(asked, Caller.anonymous(), actor, StateCalls.MIGRATE, step)

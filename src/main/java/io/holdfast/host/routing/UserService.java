@@ -2,6 +2,7 @@ package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
 import io.holdfast.access.Principal;
+import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.host.objects.StandIns;
@@ -12,11 +13,14 @@ import io.holdfast.model.Names;
 import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
+import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
@@ -227,6 +231,26 @@ final class UserService implements HostOperations {
   public Future<Void> mendEntry(String actor, long number, String name, Value key, List<Value> changes,
       Optional<Value> value, Optional<Long> version, boolean delete) {
     return host.mendEntry(watched(permitted(actor, "mend_state")), number, name, key, changes, value, version, delete);
+  }
+
+  /** As a search, it never looks at other actors. */
+  @Override
+  public Future<HistoryPage> actorHistory(List<String> actors, long sinceMs, String after, int limit, boolean reverse,
+      boolean values) {
+    return host.actorHistory(actors.stream().map(HistoryQuery::pattern).flatMap(pattern -> {
+      List<String> allowed = !pattern.endsWith("*") ? List.of(watched(pattern)) : StateService.ranges(
+          pattern.substring(0, pattern.length() - 1), user.readable(ActorNames.type(pattern), WATCH)).stream()
+          .filter(range -> range.equals(HistoryQuery.pattern(range))).toList(); // the name TYPE/ would mean all
+      if (allowed.isEmpty()) {
+        throw user.denied(pattern, WATCH);
+      }
+      return allowed.stream();
+    }).toList(), sinceMs, after, limit, reverse, values);
+  }
+
+  @Override
+  public Future<Long> revertActor(String actor, long number, Optional<PastValue> state, List<ChangedEntries> entries) {
+    return host.revertActor(watched(permitted(actor, "revert_actor")), number, state, entries);
   }
 
   @Override

@@ -18,19 +18,27 @@ public abstract class RecordSieve implements PastEntries.Reader {
   private int protocol;
 
   /** Returns whether the record that creates this object, or that begins it in a snapshot, is wanted. */
-  protected abstract boolean wantsObject(long incarnation, String name);
+  protected boolean wantsObject(long incarnation, String name) {
+    return false;
+  }
 
   /** Returns whether more facts that a snapshot has of this object are wanted. */
-  protected abstract boolean wantsKeptFacts(long incarnation);
+  protected boolean wantsKeptFacts(long incarnation) {
+    return false;
+  }
 
   /** Returns whether this turn or drop is wanted. */
-  protected abstract boolean wantsChange(long incarnation, long timeMs);
+  protected boolean wantsChange(long incarnation, long timeMs) {
+    return false;
+  }
 
   /** Takes a wanted record, a layout, or the time of a snapshot. */
   protected abstract void take(StoredRecord record, int bytes);
 
   /** Returns false to end the reading after the present entry. */
-  protected abstract boolean wantsMore();
+  protected boolean wantsMore() {
+    return true;
+  }
 
   /** The index of the present entry. */
   protected final long index() {

@@ -46,6 +46,7 @@ class MessageTest {
         .map(String::strip).sorted()).containsExactlyElementsOf("""
         actors.calls(query)
         actors.failed(query)
+        actors.history(query)
         actors.offered(version)
         actors.states(query)
         backup.end(backup, partition)

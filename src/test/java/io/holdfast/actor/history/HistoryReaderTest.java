@@ -1,0 +1,266 @@
+package io.holdfast.actor.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Passbook;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOptions;
+import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.PastEntries;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.RecordOutput;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.Kept;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.journal.format.StoredRecord.KeptUntil;
+import io.holdfast.journal.format.TurnStamp;
+import io.holdfast.model.Author;
+import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorChange;
+import io.holdfast.overview.HistoryGap;
+import io.holdfast.overview.HistoryPage;
+import io.holdfast.overview.PastValue;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pages of history, from the log of a real host and from logs that are written by hand. */
+@Timeout(120)
+class HistoryReaderTest {
+  private static final HistoryLimits LARGE = new HistoryLimits(1 << 20, 1 << 20);
+  private static final HistoryLimits TINY = new HistoryLimits(1_500, 2_500);
+
+  /** An actor as a model has it. */
+  private record Held(Value state, Map<Value, Value> lines, long number) {
+  }
+
+  private static List<HistoryPage> pages(PastEntries log, String actors, boolean reverse, int limit,
+      HistoryLimits limits) throws IOException {
+    List<HistoryPage> pages = new ArrayList<>();
+    for (Optional<String> after = Optional.of(""); after.isPresent(); after = pages.get(pages.size() - 1).next()) {
+      pages.add(HistoryReader.page(log, 0, new HistoryQuery(List.of(actors), 0, after.get(), limit, reverse, true),
+          Long.MAX_VALUE, limits));
+    }
+    return pages;
+  }
+
+  /** Each change with the parts that continue it, the oldest first. */
+  private static List<List<ActorChange>> changes(List<HistoryPage> pages, boolean reverse) {
+    List<List<ActorChange>> all = new ArrayList<>();
+    pages.stream().flatMap(page -> page.changes().stream()).forEach(change -> {
+      if (!change.continued()) {
+        all.add(new ArrayList<>());
+      }
+      all.get(all.size() - 1).add(change);
+    });
+    if (reverse) {
+      Collections.reverse(all);
+    }
+    return all;
+  }
+
+  private static Held held(HostOperations host, String actor) {
+    StoredState stored = host.actorState(actor, Optional.empty(), Wait.none()).await();
+    Map<Value, Value> lines = new HashMap<>();
+    if (stored.entries().isPresent()) {
+      host.actorEntries(actor, "lines", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+          Optional.empty(), false, 1_000).await().entries().forEach(entry -> lines.put(entry.key(), entry.value()));
+    }
+    return new Held(stored.state().orElse(null), lines, stored.number());
+  }
+
+  @Test
+  void anyPagesOfRandomChangesAddUpToWhatTheActorsWere(@TempDir Path directory) throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try {
+      DiskJournal journal = DiskJournal.open(new JournalOptions(directory),
+          DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { }));
+      Host.start(vertx, new HostOptions().setJournal(journal)).await();
+      vertx.deployVerticle(Actors.of(Passbook.PassbookActor.class)).await();
+      SharedObjects objects = SharedObjects.connect(vertx).await();
+      Map<String, List<Held>> model = new TreeMap<>();
+      Random random = new Random(78);
+      for (int step = 0; step < 120; step++) {
+        String key = "" + random.nextInt(3);
+        Passbook book = objects.actor(Passbook.class, key);
+        int kind = random.nextInt(20);
+        (kind == 0 ? book.close() : kind < 5 ? book.deposit(step + 1) : book.write(random.nextInt(40),
+            random.nextInt(30), kind < 9 ? "" : "text " + random.nextInt(3), random.nextInt(6) == 0)).await();
+        List<Held> its = model.computeIfAbsent("account/" + key,
+            first -> new ArrayList<>(List.of(new Held(null, Map.of(), 0))));
+        Held now = held(objects.host(), "account/" + key);
+        if (now.number != its.get(its.size() - 1).number) {
+          its.add(now);
+        }
+      }
+      PastEntries log = journal.past().await();
+      for (boolean reverse : List.of(false, true)) {
+        for (HistoryLimits limits : List.of(LARGE, TINY)) {
+          List<List<ActorChange>> all = changes(pages(log, "account/*", reverse, 7, limits), reverse);
+          assertThat(all.stream().anyMatch(parts -> parts.size() > 1)).isEqualTo(limits == TINY);
+          model.forEach((actor, expected) -> assertThat(replayed(all, actor)).isEqualTo(expected));
+        }
+      }
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  private static List<Held> replayed(List<List<ActorChange>> all, String actor) {
+    List<Held> states = new ArrayList<>(List.of(new Held(null, Map.of(), 0)));
+    for (List<ActorChange> parts : all) {
+      ActorChange change = parts.get(0);
+      Held before = states.get(states.size() - 1);
+      if (change.actor().equals(actor) && change.number() != before.number) {
+        assertThat(change.before().map(PastValue::value).orElse(null)).isEqualTo(before.state);
+        Map<Value, Value> lines = new HashMap<>(before.lines);
+        parts.stream().flatMap(part -> part.entries().stream()).forEach(entry -> {
+          assertThat(entry.before().map(PastValue::value).orElse(null)).isEqualTo(lines.remove(entry.key()));
+          entry.after().ifPresent(value -> lines.put(entry.key(), value.value()));
+        });
+        states.add(new Held(change.after().map(PastValue::value).orElse(null), lines, change.number()));
+      }
+    }
+    return states;
+  }
+
+  // ---------------------------------------------------------------- logs by hand
+
+  /** A log of the one actor a/1. */
+  private static final class WrittenLog implements PastEntries {
+    private static final Made MADE = new Made("a/1", 100, FactObject.STORED.name(), DictValue.of());
+    private final List<Consumer<Reader>> steps = new ArrayList<>();
+    private int protocol = TurnStamp.PROTOCOL;
+
+    WrittenLog add(boolean inSnapshot, StoredRecord record) {
+      RecordOutput entry = Entry.begin(100, 1, new LogHead(protocol, 100));
+      Entry.record(entry, RecordCodec.encodeStored(record));
+      byte[] bytes = Entry.end(entry);
+      long index = steps.size();
+      steps.add(reader -> reader.entry(index, inSnapshot, bytes));
+      return this;
+    }
+
+    /** @param untilMs 0 for a snapshot without a time */
+    WrittenLog snapshot(long factNumber, long count, String line, long untilMs) {
+      long index = steps.size();
+      steps.add(reader -> reader.snapshot(index));
+      add(true, new Kept(MADE, factNumber, List.of(), List.of(), List.of()));
+      add(true, new KeptFacts(MADE.incarnation(), facts(count, line)));
+      return untilMs == 0 ? this : add(true, new KeptUntil(untilMs));
+    }
+
+    /** Each turn has three facts. @param timeMs 0 for no stamp */
+    WrittenLog turn(long count, String line, long timeMs) {
+      return add(false, new StoredRecord.Turn(MADE.incarnation(), 3 * count - 2, facts(count, line), List.of(),
+          List.of(), timeMs == 0 ? null : new TurnStamp(timeMs, "op", Author.UNKNOWN)));
+    }
+
+    private static List<byte[]> facts(long count, String line) {
+      return Stream.of(new ActorFact.StateSet(1, DictValue.of("count", count)),
+          new ActorFact.EntriesCounted("lines", 7, false, 1, 1, 9),
+          new ActorFact.EntriesWritten(7, 1, List.of(), List.of(List.of(Value.of(1), Value.of(line)))))
+          .map(FactObject.STORED.facts()::encode).toList();
+    }
+
+    @Override
+    public int partitions() {
+      return 1;
+    }
+
+    @Override
+    public void read(int partition, long sinceMs, Reader reader) {
+      steps.forEach(step -> step.accept(reader));
+    }
+
+    HistoryPage page() throws IOException {
+      return pages(this, "a/1", false, 100, LARGE).get(0);
+    }
+  }
+
+  private static List<String> differences(HistoryPage page) {
+    return page.changes().stream().map(change -> String.join("; ", change.difference())).toList();
+  }
+
+  @Test
+  void whatAFuzzySnapshotMayHaveAlreadyIsNotShown() throws IOException {
+    HistoryPage page = new WrittenLog().snapshot(6, 2, "d", 45) // the state of the second turn, the line of the fourth
+        .turn(2, "b", 20).turn(3, "c", 30).turn(4, "d", 40).turn(5, "e", 50).page();
+    assertThat(page.beginsMs()).contains(45L);
+    assertThat(differences(page)).containsExactly("count 4 -> 5; lines[1] \"d\" -> \"e\"");
+    assertThat(page.changes().get(0).number()).isEqualTo(115);
+  }
+
+  @Test
+  void aGapIsNamedAndNoDifferenceSpansIt() throws IOException {
+    HistoryPage page = new WrittenLog().add(false, WrittenLog.MADE).turn(1, "a", 10).snapshot(24, 8, "h", 85)
+        .turn(9, "i", 90).page();
+    assertThat(page.beginsMs()).contains(0L);
+    assertThat(page.gaps()).containsExactly(new HistoryGap(10, 85));
+    assertThat(differences(page)).containsExactly("created {\"count\":1}; lines[1] added \"a\"",
+        "count 8 -> 9; lines[1] \"h\" -> \"i\"");
+  }
+
+  @Test
+  void historyBeginsAfterWhatAnEarlierVersionHasWritten() throws IOException {
+    WrittenLog log = new WrittenLog();
+    log.protocol = TurnStamp.PROTOCOL - 1;
+    assertThat(log.add(false, WrittenLog.MADE).turn(1, "a", 0).page().beginsMs()).isEmpty();
+    log.protocol = TurnStamp.PROTOCOL;
+    HistoryPage page = log.turn(2, "b", 20).page();
+    assertThat(page.beginsMs()).contains(19L);
+    assertThat(differences(page)).containsExactly("count 1 -> 2; lines[1] \"a\" -> \"b\"");
+    assertThat(new WrittenLog().snapshot(3, 1, "a", 0).turn(2, "b", 20).page().beginsMs()).contains(19L);
+  }
+
+  @Test
+  void aClockThatGoesBackHidesNoChange() throws IOException {
+    assertThat(new WrittenLog().snapshot(3, 1, "a", 15).turn(2, "b", 20).turn(3, "c", 5).page().changes()).hasSize(2);
+  }
+
+  @Test
+  void aSnapshotBetweenTwoPagesLeavesAGap() throws IOException {
+    WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE).turn(1, "a", 10).turn(2, "b", 20);
+    String next = pages(log, "a/1", false, 1, LARGE).get(0).next().orElseThrow();
+    HistoryPage page = HistoryReader.page(new WrittenLog().snapshot(6, 2, "b", 25), 0,
+        new HistoryQuery(List.of("a/1"), 0, next, 1, false, true), Long.MAX_VALUE, LARGE);
+    assertThat(page.gaps()).containsExactly(new HistoryGap(20, 25));
+  }
+
+  @Test
+  void moreActorsThanTheMemoryAllowsAreRefused() {
+    WrittenLog log = new WrittenLog();
+    IntStream.range(0, 100).forEach(key -> log.add(false, new Made("a/" + key, key + 1, FactObject.STORED.name(),
+        DictValue.of())));
+    assertThatThrownBy(() -> pages(log, "a/*", false, 1, TINY)).isInstanceOf(TooLarge.class)
+        .hasMessageContaining("beginning of their keys");
+  }
+}
