@@ -3,6 +3,7 @@ import { Acts } from './act.js';
 import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
 import { Calling } from './calling.js';
 import { Dialog } from './dialog.js';
+import { ActorHistory } from './history.js';
 import { Jobs } from './jobs.js';
 import { ObjectName, Sentence } from './names.js';
 import { useObject } from './object-news.js';
@@ -75,6 +76,7 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
         && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor} />`}
       ${isActor && about && html`<${Pending} name=${name} about=${about} time=${overview.time} />`}
       ${isActor && callable.length > 0 && html`<${Calling} name=${name} operations=${callable} />`}
+      ${isActor && may.has('facts') && html`<${ActorHistory} name=${name} />`}
       ${who && !showsJobs && (who.held > 0 || !queue && !isActor)
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
       ${who && (who.waits > 0 || !isActor) && html`<${Waiting} who=${who} />`}
