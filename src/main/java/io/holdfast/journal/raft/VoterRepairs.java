@@ -19,6 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class VoterRepairs implements Eraser.Repairs {
   private static final long NEXT_ENTRY_S = 5;
+  private static final int MOST_ENTRIES_IN_VAIN = 12;
 
   private final VoterServer server;
   private final LogRepair repair;
@@ -100,13 +101,16 @@ public final class VoterRepairs implements Eraser.Repairs {
     }
     CompletableFuture<Boolean> replayed = server.voterLog().replaySoon();
     try {
-      while (true) { // the entry may never arrive here, and then there has to be another
+      long read = -1;
+      for (int still = 0; still < MOST_ENTRIES_IN_VAIN; read = server.bytesReplayed()) { // an entry may never arrive
         nextEntry.run();
         Boolean isDone = replayed.copy().completeOnTimeout(null, NEXT_ENTRY_S, TimeUnit.SECONDS).join();
         if (isDone != null) {
           return isDone;
         }
+        still = read == server.bytesReplayed() ? still + 1 : 0;
       }
+      return false;
     } finally {
       replayed.complete(false);
     }
