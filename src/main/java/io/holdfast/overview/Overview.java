@@ -21,19 +21,18 @@ import org.jetbrains.annotations.ApiStatus;
  * @param actors by type: first those whose messages wait or have failed, then those with most actors
  * @param losses what objects have dropped or failed to do in the last day, the latest first
  * @param partitions how many the cluster has; empty if it was not divided
- * @param backups the archives that {@code holdfast backup run} writes to
+ * @param backups the archives that {@code holdfast backup run} writes to; empty if there is none
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
     Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses,
-    @AbsentIfEmpty Optional<Integer> partitions, List<BackupStatus> backups) {
+    @AbsentIfEmpty Optional<Integer> partitions, @AbsentIfEmpty Optional<List<BackupStatus>> backups) {
 
-  /** Hosts of version 0.1 tell no quotas, those before 0.3 no actors or losses, and those before 0.5 no backups. */
+  /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
   public Overview {
     quotas = quotas == null ? List.of() : quotas;
     actors = actors == null ? List.of() : actors;
     losses = losses == null ? List.of() : losses;
-    backups = backups == null ? List.of() : backups;
   }
 
   /** Without backups. */
@@ -41,7 +40,7 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
       List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
       List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses, Optional<Integer> partitions) {
     this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, actors,
-        losses, partitions, List.of());
+        losses, partitions, Optional.empty());
   }
 
   /** Without actors and losses. */

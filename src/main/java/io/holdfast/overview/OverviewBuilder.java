@@ -146,7 +146,7 @@ public final class OverviewBuilder {
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
             .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList(),
-        partitions, backups);
+        partitions, Optional.of(backups).filter(some -> !some.isEmpty()));
   }
 
   private List<ActorUse> actors(int most) {

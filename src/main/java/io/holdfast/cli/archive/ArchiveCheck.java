@@ -107,6 +107,6 @@ public final class ArchiveCheck {
   private Round.Kept keptNow() throws IOException {
     List<RoundName> later = problems.isEmpty() ? List.of() : archive.listed(archive.rounds().lastKey() + 1);
     return (later.isEmpty() ? archive.latest() : archive.intact(later.get(later.size() - 1))).or(archive::latest)
-        .map(Round::kept).orElse(new Round.Kept(0, 0));
+        .map(Round::kept).orElse(new Round.Kept(0, 0, 0));
   }
 }

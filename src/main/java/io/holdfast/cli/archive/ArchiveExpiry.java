@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 final class ArchiveExpiry {
   /** The writer before may have ended before it had tidied up. What it has left of earlier rounds expires with them. */
   private static final int TIDIED_AT_START = 8;
+  private static final long DEFAULT_KEEP_MS = 7 * 24 * 60 * 60 * 1000L;
 
   private final Store store;
   private final Archive archive;
@@ -23,10 +24,16 @@ final class ArchiveExpiry {
   private long deletedBelow; // the number of a round
   private long tidyFrom; // likewise; 0 before the first sweep
 
+  /** @param keepMs 0 for the time that the archive has */
   ArchiveExpiry(Store store, Archive archive, long keepMs) {
     this.store = store;
     this.archive = archive;
-    this.keepMs = keepMs;
+    this.keepMs = keepMs > 0 ? keepMs : archive.latest().map(round -> round.kept().forMs()).orElse(DEFAULT_KEEP_MS);
+  }
+
+  /** What the archive keeps so far, before the round with this number. */
+  Kept keptBefore(long number) {
+    return archive.latest().map(Round::kept).orElse(new Kept(number, number, keepMs));
   }
 
   /** Whether the round with this number is older than the time to keep. */
@@ -45,11 +52,11 @@ final class ArchiveExpiry {
     Optional<RoundName> name = archive.backupAt(nowMs - keepMs).filter(one -> one.number() > before.oldest());
     Round oldest = name.isEmpty() ? null : archive.intact(name.get()).orElse(null);
     if (oldest == null) {
-      return before;
+      return new Kept(before.oldest(), before.needs(), keepMs);
     } else if (oldest.needs() > before.needs() && oldest.number() >= needs) { // one bad file could spoil them all
       archive.verify(archive.filesOf(oldest), read -> { });
     }
-    return new Kept(oldest.number(), oldest.needs());
+    return new Kept(oldest.number(), oldest.needs(), keepMs);
   }
 
   /** Deletes the files that no backup needs after this round. */

@@ -31,7 +31,7 @@ public final class ArchiveWriter {
 
   /**
    * @param everyMs the time between two rounds, from which the host tells when a backup is late; 0 if there is none
-   * @param keepMs for how long backups are kept
+   * @param keepMs for how long backups are kept; 0 for as long as before, or for seven days in a new archive
    * @param full whether the first round copies everything again
    * @param continueWith the id of a cluster that may follow another one in this archive; null for none
    */
@@ -43,11 +43,11 @@ public final class ArchiveWriter {
   private final Terminal terminal;
   private final LongSupplier wallMs;
   private final Map<Integer, LogCopy.Bookmark> bookmarks = new HashMap<>();
+  private final Set<RoundName> unconfirmed = new HashSet<>(); // own manifests whose writes failed, and may yet arrive
   private Archive archive;
   private ArchiveExpiry expiry;
   private RestorePoint files; // of the latest backup
   private boolean full;
-  private RoundName unconfirmed; // a manifest of this writer that the store may or may not have
   private long goodAtMs = -1; // when the archive was last known to have everything
   private boolean hasReported;
 
@@ -102,7 +102,7 @@ public final class ArchiveWriter {
       if (made.isPresent()) {
         sweep(made.get());
       }
-      report(host, made.isPresent() ? snapshotsToRenew() : List.of(), "");
+      report(host, snapshotsToRenew(), "");
       return made;
     } catch (IOException | RuntimeException e) {
       if (hasReported && !(e instanceof BadArchive)) {
@@ -131,9 +131,10 @@ public final class ArchiveWriter {
 
   private void requireOwnEnd() throws IOException {
     List<RoundName> listed = archive.listed(next() - 1);
-    if (listed.stream().anyMatch(name -> name.number() >= next() && !name.equals(unconfirmed))) {
+    List<RoundName> later = listed.stream().filter(name -> name.number() >= next()).toList();
+    if (!unconfirmed.containsAll(later)) {
       throw otherWriter();
-    } else if (unconfirmed != null && listed.contains(unconfirmed)) {
+    } else if (!later.isEmpty()) {
       load();
     } else if (!archive.rounds().isEmpty() && !listed.contains(archive.rounds().lastEntry().getValue())) {
       terminal.say("warning: the latest backup has disappeared from " + store.location() + ", so the next one copies "
@@ -216,7 +217,7 @@ public final class ArchiveWriter {
     long number = next();
     RestorePoint after = before.after(logs);
     long needs = after.logs().stream().mapToLong(RestorePoint::needs).min().orElseThrow();
-    Kept former = archive.latest().map(Round::kept).orElse(new Kept(number, number));
+    Kept former = expiry.keptBefore(number);
     Kept kept = former;
     boolean isDamaged = false;
     try {
@@ -225,7 +226,8 @@ public final class ArchiveWriter {
       copyAllAgain(e);
       isDamaged = true;
     }
-    if (logs.stream().allMatch(log -> log.blobs().findAny().isEmpty()) && kept.needs() == former.needs()) {
+    if (logs.stream().allMatch(log -> log.blobs().findAny().isEmpty()) && kept.needs() == former.needs()
+        && kept.forMs() == former.forMs()) {
       return Optional.empty();
     }
     RoundName parent = archive.rounds().get(number - 1);
@@ -243,10 +245,10 @@ public final class ArchiveWriter {
     byte[] json = round.toJson();
     RoundName name = new RoundName(round.number(), round.timeMs(), Digests.inName(json));
     requireNoOther(round, null);
-    unconfirmed = name;
+    unconfirmed.add(name);
     store.put(name.file(), json);
     requireNoOther(round, name);
-    unconfirmed = null;
+    unconfirmed.removeIf(earlier -> earlier.number() <= round.number());
     return name;
   }
 
@@ -261,7 +263,8 @@ public final class ArchiveWriter {
     } else if (own != null && !isBuiltOn(own, others)) {
       store.delete(own.file());
     }
-    throw otherWriter();
+    throw !unconfirmed.containsAll(others) ? otherWriter() : new IOException(store.location() + " has changed during "
+        + "the backup, perhaps by a write that came late; the next attempt goes on from there");
   }
 
   /** A writer that has started since may have continued from this manifest. */

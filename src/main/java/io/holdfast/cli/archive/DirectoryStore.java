@@ -15,6 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class DirectoryStore implements Store {
   private final Path directory;
+  private volatile boolean hadRounds;
 
   /** @param directory is never made here: if its disk is unmounted, backups must not fill the disk below it */
   public DirectoryStore(Path directory) {
@@ -27,10 +28,12 @@ public final class DirectoryStore implements Store {
   }
 
   private Path folderOf(String name) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      throw new IOException("the directory " + directory + " does not exist; check its name, and that its disk is "
-          + "mounted");
+    boolean hasRounds = Files.isDirectory(directory.resolve(RoundName.FOLDER));
+    if (!Files.isDirectory(directory) || hadRounds && !hasRounds) { // an empty mount point may be left
+      throw new IOException("the " + (hadRounds ? "archive in " + directory + " is gone"
+          : "directory " + directory + " does not exist") + "; check its name, and that its disk is mounted");
     }
+    hadRounds |= hasRounds;
     return directory.resolve(name.substring(0, name.indexOf('/')));
   }
 

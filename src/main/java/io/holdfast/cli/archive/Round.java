@@ -38,8 +38,10 @@ record Round(int format, long number, long timeMs, String parent, String cluster
   /**
    * @param oldest the number of the oldest backup that has not expired
    * @param needs the number of the earliest round with a file of that backup
+   * @param forMs the time to keep. It stays until a writer is given another, so that a single backup by hand does not
+   *     let months of backups expire
    */
-  record Kept(long oldest, long needs) {
+  record Kept(long oldest, long needs, long forMs) {
   }
 
   /**

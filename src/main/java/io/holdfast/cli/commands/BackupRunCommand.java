@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +48,8 @@ final class BackupRunCommand implements CliCommand {
       + "--once, it says when the next one is expected.")
   private String every;
 
-  @Option(names = "--keep", paramLabel = "DURATION", defaultValue = "7d", description = "How far back a restore can go "
-      + "(default ${DEFAULT-VALUE}). Older backups are deleted, but never the last good one.")
+  @Option(names = "--keep", paramLabel = "DURATION", description = "How far back a restore can go (default: as "
+      + "before, or 7d for a new archive). Older backups are deleted, but never the last good one.")
   private String keep;
 
   @Option(names = "--once", description = "Make one backup, and end.")
@@ -74,10 +75,12 @@ final class BackupRunCommand implements CliCommand {
   @Override
   public Future<Integer> run(Terminal terminal) {
     long everyMs = every != null ? TimeText.duration("--every", every) : once ? 0 : DEFAULT_EVERY_MS;
-    ArchiveWriter.Plan plan = new ArchiveWriter.Plan(everyMs, TimeText.duration("--keep", keep), full, continueWith);
+    ArchiveWriter.Plan plan = new ArchiveWriter.Plan(everyMs, keep == null ? 0 : TimeText.duration("--keep", keep),
+        full, continueWith);
     Vertx vertx = Vertx.vertx(CommandLoop.options());
     try (Store store = archive.store(terminal, location)) {
-      if (ArchiveOptions.isDirectory(location)) {
+      // Without its parent, the disk may not be mounted. The store then refuses the directory.
+      if (ArchiveOptions.isDirectory(location) && Files.isDirectory(terminal.resolve(location + "/.."))) {
         PrivateFiles.directory(terminal.resolve(location), "LOCATION");
       }
       ArchiveWriter writer = new ArchiveWriter(store, plan, terminal, System::currentTimeMillis);

@@ -101,7 +101,7 @@ public final class TopCommand implements CliCommand {
     out.println(hosts + (hosts == 1 ? " host  " : " hosts  ") + overview.clientsTotal() + " clients  "
         + decimal(overview.rates().calls()) + " calls/s  " + decimal(overview.rates().failures()) + " failures/s  "
         + overview.rates().waiting() + " waiting");
-    overview.backups().stream().filter(backup -> backup.lateMs() == 0)
+    overview.backups().stream().flatMap(List::stream).filter(backup -> backup.lateMs() == 0)
         .forEach(backup -> out.println(TextTable.plain(backup.text())));
     out.println();
     if (overview.stuck().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.holdfast.host.cluster;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -290,7 +291,16 @@ public final class ClusterDirectory implements Directory {
 
   @Override
   public Future<JournalCopy> copy(Journal first) {
-    return layout().isDivided() ? clock.ask(backups::copy) : first.copy();
+    return layout().isDivided() ? clock.ask(backups::copy) : first.copy().map(this::unlessDivided);
+  }
+
+  /** The log has a new layout a moment before this node adopts it. A copy with that would lack the other partitions. */
+  private JournalCopy unlessDivided(JournalCopy copy) {
+    if (!local.partitions().first().isDivided()) {
+      return copy;
+    }
+    HeldCopies.close(copy);
+    throw new HoldfastException.Unavailable("the cluster is being divided into partitions; begin another backup");
   }
 
   // ---------------------------------------------------------------- calls

@@ -100,7 +100,7 @@ final class HeldCopies {
     }
   }
 
-  private static void close(JournalCopy copy) {
+  static void close(JournalCopy copy) {
     try {
       copy.close();
     } catch (IOException e) {

@@ -193,6 +193,12 @@ public final class Partition implements Replica {
     throw BadJournal.ofPartitions();
   }
 
+  /** At the leader: whether its log was given a layout with several partitions, durable or not. */
+  public boolean isDivided() {
+    PartitionLayout given = layout;
+    return given != null && given.isDivided();
+  }
+
   /** At the leader of partition 0. Completes when it is durable. */
   public Future<Void> keep(PartitionLayout next, Journal ofTerm) {
     layout = next; // before the journal: later snapshots must contain it

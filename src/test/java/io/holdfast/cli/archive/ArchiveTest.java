@@ -168,6 +168,10 @@ class ArchiveTest {
     }
   }
 
+  private List<BackupStatus> statuses() {
+    return await(operations.overview()).backups().orElse(List.of());
+  }
+
   private String[] retained() {
     return data.resolve("journal/retained").toFile().list();
   }
@@ -233,7 +237,7 @@ class ArchiveTest {
     backUp(1);
     host.eventually("the note", () -> Files.exists(data.resolve("journal/backups.json")));
     startHost(data);
-    assertThat(await(operations.overview()).backups()).extracting(BackupStatus::archive)
+    assertThat(statuses()).extracting(BackupStatus::archive)
         .containsExactly(location.toString());
     fillLog();
     snapshot();
@@ -286,7 +290,7 @@ class ArchiveTest {
           ends.add(ended.getMessage());
           assertThat(check().lost()).as(ended.getMessage()).isEmpty();
           assertThat(check().problems()).as(ended.getMessage()).isEmpty();
-          assertThat(await(operations.overview()).backups().get(0).problem()).isEqualTo(ended.getMessage());
+          assertThat(statuses().get(0).problem()).isEqualTo(ended.getMessage());
           writer = restarts ? writer(PLAN) : writer;
         }
       }
@@ -365,21 +369,65 @@ class ArchiveTest {
     host.call("d", "set", "secret", "to be forgotten");
     backUp(1);
     host.call("d", "clear");
+    backUp(2);
     now.addAndGet(HOUR);
-    backUp(2); // asks for a snapshot, because the log begins too long ago
+    assertThat(round()).isEmpty(); // but it asks for a snapshot, because the log begins too long ago
     host.eventually("the snapshot", () -> latestSnapshot() != null);
     Archive.Summary renewed = round().orElseThrow();
-    assertThat(check().good()).extracting(RoundName::number).containsExactly(1L, 2L, 3L);
+    assertThat(check().good()).extracting(RoundName::number).containsExactly(2L, 3L);
 
     now.addAndGet(100 * HOUR); // without any change
     round();
-    assertThat(round()).isEmpty();
     assertThat(check().good()).extracting(RoundName::number).containsExactly(3L, 4L);
     for (Path file : files()) {
       assertThat(file).content(ISO_8859_1).doesNotContain("to be forgotten");
     }
     assertThat(files()).containsAll(foreign).hasSize(foreign.size() + check().files());
     assertThat(restoredNumber("--time", renewed.time())).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void aWriterWithoutATimeToKeepTakesThatOfTheArchive() throws IOException {
+    backUp(1);
+    writer = writer(new Plan(MINUTE, 1_000 * HOUR, false, null));
+    assertThat(round()).as("the new time is stored").isPresent();
+    backUp(2);
+    now.addAndGet(900 * HOUR);
+    writer = writer(new Plan(0, 0, true, null));
+    backUp(3);
+    assertThat(check().good()).hasSize(4);
+  }
+
+  @Test
+  void aDiskThatIsUnmountedIsNotReplacedByTheOneBelowIt() throws IOException {
+    backUp(1);
+    Files.move(location, directory.resolve("elsewhere"));
+    Files.createDirectory(location);
+    assertThatThrownBy(() -> backUp(2)).hasMessageContaining("that its disk is mounted");
+    assertThat(command("backup", "run", "mount/backups/shop", "--once")).isEqualTo(2);
+    assertThat(location).isEmptyDirectory();
+    assertThat(directory.resolve("mount")).doesNotExist();
+  }
+
+  @Test
+  void aManifestThatArrivesLateIsNotTakenForThatOfAnotherWriter() throws IOException {
+    backUp(1);
+    List<Path> late = new ArrayList<>();
+    store.step = what -> {
+      if (what.startsWith("after put rounds")) {
+        late.add(location.resolve(what.substring("after put ".length())));
+        Files.move(late.get(0), directory.resolve("on its way"));
+        throw new IOException("no answer");
+      }
+    };
+    assertThatThrownBy(() -> backUp(2)).hasMessage("no answer");
+    store.step = what -> {
+      store.step = any -> { };
+      Files.move(directory.resolve("on its way"), late.get(0));
+    };
+    assertThatThrownBy(() -> backUp(3)).isNotInstanceOf(BadArchive.class).hasMessageContaining("came late");
+    backUp(4);
+    assertThat(check().good()).hasSize(3);
   }
 
   @Test
@@ -462,7 +510,7 @@ class ArchiveTest {
     String id = host.host().nodeId();
     assertThatThrownBy(() -> backUp(2)).isInstanceOf(BadArchive.class)
         .hasMessageContainingAll("another cluster", "--continue-with " + id);
-    assertThat(await(operations.overview()).backups()).isEmpty();
+    assertThat(statuses()).isEmpty();
     writer = writer(new Plan(MINUTE, HOUR, false, id));
     assertThat(backUp(2).begins()).isTrue();
     assertThat(backUp(3).begins()).isFalse();
@@ -521,7 +569,7 @@ class ArchiveTest {
     for (int i = 0; i < 8; i++) {
       await(operations.backupReport("a" + i, 0, Optional.empty(), List.of(), List.of(), "x".repeat(50_000)));
     }
-    assertThat(await(operations.overview()).backups()).allMatch(backup -> backup.problem().length() == 2_000);
+    assertThat(statuses()).allMatch(backup -> backup.problem().length() == 2_000);
     assertThatThrownBy(() -> await(operations.backupReport("ninth", 0, Optional.empty(), List.of(), List.of(), "")))
         .isInstanceOf(Full.class).hasMessageContaining("backup forget");
   }
