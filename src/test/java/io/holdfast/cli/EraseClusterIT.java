@@ -8,12 +8,14 @@ import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.overview.HostErasure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +23,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsCluster(electionTimeoutMs = 2_000)
 class EraseClusterIT {
   private static final int WRITTEN = 200;
+  private static final Path RELEASED = Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath();
+  private static final List<String> PATIENTS = List.of("--actors", PatientActor.class.getName(), "--classpath",
+      Path.of("target/test-classes").toAbsolutePath().toString());
 
   @TempDir
   private Path directory;
@@ -44,6 +51,7 @@ class EraseClusterIT {
     private final String bridge = ClusterOfHosts.freeAddress();
     private final Path data = Files.createDirectory(directory.resolve("host" + hosts.size()));
     private HoldfastProcess process;
+    private boolean isReleased;
 
     ErasingHost() throws Exception {
       Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), ServedShop.KEY),
@@ -52,12 +60,16 @@ class EraseClusterIT {
 
     void start() throws IOException {
       List<String> serve = new ArrayList<>(List.of("serve", "--config", "settings.json", "--data", data.toString(),
-          "--bridge", bridge, "--actors", PatientActor.class.getName(),
-          "--classpath", Path.of("target/test-classes").toAbsolutePath().toString(),
+          "--bridge", bridge, "--python", "127.0.0.1:0", "--http", "off",
           "--cluster", cluster, "--cluster-secret-file", "secret", "--expect", "3",
           "--join", hosts.stream().map(each -> each.cluster).collect(Collectors.joining(","))));
       serve.addAll(options);
-      process = HoldfastProcess.start(directory, Map.of(), serve.toArray(String[]::new));
+      List<String> command = HostJvm.command();
+      if (isReleased) { // with the libraries of this version
+        command.set(command.indexOf("-cp") + 1, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
+      }
+      command.addAll(serve);
+      process = HoldfastProcess.startCommand(directory, Map.of(), command);
     }
 
     SharedObjects connect() {
@@ -76,13 +88,17 @@ class EraseClusterIT {
   }
 
   private void found(String... more) throws Exception {
-    options = List.of(more);
+    prepare(Stream.concat(PATIENTS.stream(), Stream.of(more)).toList());
+    start(hosts);
+  }
+
+  private void prepare(List<String> ofAll) throws Exception {
+    options = ofAll;
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     Files.writeString(directory.resolve("settings.json"), MarkedData.SETTINGS);
     while (hosts.size() < 3) {
       hosts.add(new ErasingHost());
     }
-    start(hosts);
   }
 
   private static void start(List<ErasingHost> some) throws Exception {
@@ -155,6 +171,29 @@ class EraseClusterIT {
     assertThat(writes.await()).isPositive();
     MarkedData.assertTheRestIsWhole(client);
     assertAllSurvivesKills();
+  }
+
+  @Test
+  void aHostOfTheLatestReleaseIsNamedAndGoesOn() throws Exception {
+    prepare(List.of());
+    ErasingHost first = hosts.get(0);
+    ErasingHost released = hosts.get(2);
+    released.isReleased = true;
+    start(hosts);
+    SharedObjects client = first.connect();
+    client.host().clusterMove(Optional.of(first.cluster)).await();
+    client.dict("addresses", String.class, String.class).set("ann", "GONE-address").await();
+    client.dict("addresses", String.class, String.class).delete("ann").await();
+
+    Ended incomplete = first.erase().ended();
+
+    assertThat(incomplete.code()).as("%s", incomplete).isEqualTo(1);
+    assertThat(String.join("\n", incomplete.out())).contains("(" + released.cluster + "): failed", "upgrade it",
+        "on 1 of 3 hosts");
+    assertErased(hosts.subList(0, 2));
+    client.host().clusterMove(Optional.of(released.cluster)).await();
+    assertThat(client.counter("later").add().await()).isEqualTo(1);
+    assertThat(String.join("\n", first.erase().ended().out())).contains("the leader runs a version", "on 3 of 3 hosts");
   }
 
   @Test

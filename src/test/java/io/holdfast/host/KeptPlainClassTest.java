@@ -7,8 +7,9 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
-import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.Events;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Default;
 import io.holdfast.model.OnWorker;
@@ -293,6 +294,19 @@ class KeptPlainClassTest {
     host = null;
     assertThat(failureOf(starting(Employee.class))).isInstanceOf(BadJournal.class)
         .hasMessageContaining("its state has version 1, and 2 was stored").hasMessageContaining("or a later version");
+  }
+
+  @Test
+  void anErasureNamesAnObjectThatKeepsAllItsChangesForLackOfItsClass() throws Exception {
+    makeBobAndStop();
+    assertThat(erase(restart(Silent.class))).contains("state=failed", "lack their class: bob");
+    assertThat(erase(restart(Employee.class))).contains("state=erased");
+  }
+
+  private static String erase(SharedObjects objects) {
+    String id = objects.host().erase().await().id();
+    Events.until(() -> objects.host().eraseStatus(id).await().over(), "the end of the erasure");
+    return objects.host().eraseStatus(id).await().toString();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.HostOperations.ClusterStatus;
@@ -88,7 +89,7 @@ public final class Erasures {
         : Future.succeededFuture(Report.of(HostErasure.AWAY, "it is not in the cluster now; start it, or remove it "
             + "with 'holdfast cluster remove' and wipe its disk"));
     return clock.atMost(LONGEST_ANSWER_MS, answer).map(over -> answer.succeeded() ? answer.result()
-        : answer.cause() instanceof BadArguments // the message is unknown there
+        : answer.cause() instanceof NoSuchOperation
             ? Report.of(HostErasure.FAILED, "it runs version " + host.version() + ", which cannot erase; upgrade it")
             : Report.of(HostErasure.AWAY, "it does not answer; check that it runs, and its network"))
         .map(said -> new HostErasure(host.id(), host.address(), said.state(), said.percent(), said.detail(),

@@ -1,6 +1,6 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Messenger;
@@ -134,7 +134,7 @@ final class OwnErasures {
 
   private Future<Long> askLeader(int partition, boolean isFirst) {
     return messenger.askLeader(partition, new Mark(isFirst)).recover(e -> Future.failedFuture(new Unavailable(
-        e instanceof BadArguments ? "the leader runs a version of Holdfast that cannot erase; upgrade it"
+        e instanceof NoSuchOperation ? "the leader runs a version of Holdfast that cannot erase; upgrade it"
             : "the leader cannot store an entry: " + e.getMessage())));
   }
 
