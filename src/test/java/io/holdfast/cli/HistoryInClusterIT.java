@@ -12,6 +12,7 @@ import io.holdfast.host.HostOperations.PartitionStatus;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.Wait;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,7 +93,10 @@ class HistoryInClusterIT {
         String beginning = HistoryCommandTest.now();
         for (int key = 0; key < ACTORS; key++) {
           objects.actor(Passbook.class, "" + key).deposit(100).await();
-          objects.call("diary/" + key, "write", "rain").await();
+          String diary = "diary/" + key;
+          ServedShop.until("its leader knows the worker's class",
+              () -> objects.host().actorState(diary, Optional.empty(), Wait.none()).map(true).otherwise(false).await());
+          objects.call(diary, "write", "rain").await();
           objects.actor(Shop.Cart.class, "" + key).add("tea", 1).await();
         }
         ServedShop.until("the stock has all",

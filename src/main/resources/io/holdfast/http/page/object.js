@@ -76,11 +76,11 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
         && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor} />`}
       ${isActor && about && html`<${Pending} name=${name} about=${about} time=${overview.time} />`}
       ${isActor && callable.length > 0 && html`<${Calling} name=${name} operations=${callable} />`}
-      ${isActor && may.has('facts') && html`<${ActorHistory} name=${name} />`}
       ${who && !showsJobs && (who.held > 0 || !queue && !isActor)
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
       ${who && (who.waits > 0 || !isActor) && html`<${Waiting} who=${who} />`}
       ${about && html`<${Details} about=${about} isActor=${isActor} />`}
+      ${isActor && may.has('facts') && html`<${ActorHistory} name=${name} />`}
       ${may?.has('facts') && html`<${Facts} facts=${facts} />`}
       ${object && html`<${Operations} operations=${object.operations} />`}
       <div class="foot"><${Acts} actions=${actions} /></div>
