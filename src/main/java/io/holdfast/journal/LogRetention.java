@@ -11,6 +11,9 @@ public interface LogRetention {
   /** Keeps the entries from this index on, even if a snapshot replaces them, as far as the disk has ample room. */
   void keepFrom(long index);
 
+  /** Says within how long a backup will copy an entry, so that an erasure can wait for that. 0 for no waiting. */
+  void expectCopyWithin(long ms);
+
   /** Asks for a snapshot, or takes the wish back. Only a leader writes one. */
   void wantSnapshot(boolean wanted);
 

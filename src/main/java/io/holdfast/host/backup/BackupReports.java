@@ -37,6 +37,8 @@ public final class BackupReports {
   private static final long LONGEST_TIME_MS = 100L * 366 * 24 * 60 * 60 * 1000;
   /** A backup is late after two intervals and this time, in which a failover or a restart is over. */
   private static final long GRACE_MS = 60_000;
+  /** An erasure does not wait for backups that are rarer than this. */
+  private static final long LONGEST_AWAITED_INTERVAL_MS = 300_000;
   private static final long LONGEST_ANSWER_MS = 2_000;
   private static final Logger log = LoggerFactory.getLogger(BackupReports.class);
   private static final ObjectMapper JSON = new ObjectMapper()
@@ -172,6 +174,9 @@ public final class BackupReports {
         retention.keepFrom(archives.values().stream()
             .mapToLong(known -> partition < known.copied.size() ? known.copied.get(partition) : 0).min()
             .orElse(LogRetention.NOTHING));
+        retention.expectCopyWithin(archives.values().stream().mapToLong(Known::everyMs)
+            .filter(everyMs -> everyMs > 0 && everyMs <= LONGEST_AWAITED_INTERVAL_MS)
+            .map(everyMs -> 2 * everyMs + GRACE_MS).max().orElse(0));
         retention.wantSnapshot(snapshots.contains(partition));
       });
     }

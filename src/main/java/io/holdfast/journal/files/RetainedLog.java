@@ -39,6 +39,7 @@ public final class RetainedLog implements LogRetention {
   private final AtomicBoolean wantsSnapshot = new AtomicBoolean();
   private final AtomicBoolean hasNewNote = new AtomicBoolean();
   private volatile long from;
+  private volatile long copiedWithinMs;
   private volatile byte[] note;
   private boolean exists; // the directory; guarded by this
   private boolean isEmpty; // likewise
@@ -63,6 +64,16 @@ public final class RetainedLog implements LogRetention {
   @Override
   public void keepFrom(long index) {
     from = index;
+  }
+
+  @Override
+  public void expectCopyWithin(long ms) {
+    copiedWithinMs = ms;
+  }
+
+  /** Whether a backup may yet copy segments that begin before that entry, and have waited for so long. Blocks. */
+  public boolean awaitsBackup(long index, long waitedMs) throws IOException {
+    return waitedMs < copiedWithinMs && segments().stream().anyMatch(segment -> segment.first() < index);
   }
 
   @Override
@@ -120,7 +131,7 @@ public final class RetainedLog implements LogRetention {
     }
   }
 
-  /** Deletes the segments that end before that entry, whether a backup has them or not. Blocks. */
+  /** Deletes the segments that begin before that entry, whether a backup has them or not. Blocks. */
   public synchronized void deleteBefore(long index) throws IOException {
     for (SegmentFile segment : segments()) {
       if (segment.first() < index) {

@@ -110,7 +110,10 @@ public final class Eraser {
    */
   public Pass begin(Future<Long> mark, Supplier<Future<Long>> nextEntry) {
     Pass pass = new Pass(nextEntry);
-    pass.result = bounded(mark).compose(index -> pass.run(() -> pass.eraseUpTo(index)));
+    pass.result = bounded(mark).compose(index -> pass.run(() -> pass.eraseUpTo(index)).compose(deleted -> {
+      long sinceNs = System.nanoTime(); // queues up behind the other partitions, so that all wait for the same backup
+      return pass.run(() -> pass.deleteRetained(index, sinceNs)).map(deleted);
+    }));
     return pass;
   }
 
@@ -180,7 +183,6 @@ public final class Eraser {
             + "cluster status' says why");
       }
       rewriteJournal(mark);
-      disk.retained().deleteBefore(mark + 1); // the snapshot has kept them for backups
       progress = new Progress(2, "rewriting the files of actors and queues");
       try {
         while (!checkpoints.withhold()) {
@@ -192,6 +194,16 @@ public final class Eraser {
       }
       syncDirectories();
       requireAllRewritten(replica.keptAsStored());
+    }
+
+    /** The snapshot has kept the old segments for backups. If those do not get them, their history has a gap. */
+    private void deleteRetained(long mark, long sinceNs) throws IOException {
+      progress = new Progress(2, "waiting for the next backup");
+      while (disk.retained().awaitsBackup(mark + 1, msSince(sinceNs))) {
+        pause();
+      }
+      disk.retained().deleteBefore(mark + 1);
+      syncDirectories();
     }
 
     private void rewriteJournal(long mark) throws IOException {

@@ -13,11 +13,13 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.KeptHost;
+import io.holdfast.journal.Events;
 import io.holdfast.journal.LogRetention;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.PastEntries;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.BackupStatus;
+import io.holdfast.overview.HostErasure;
 import io.holdfast.overview.Overview;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
@@ -248,6 +250,18 @@ class ArchiveTest {
     assertThat(entries).hasSizeGreaterThan(36).allMatch(index -> index > 0).isSorted().doesNotHaveDuplicates();
     assertThat(past(Long.MAX_VALUE)).hasSizeLessThan(10).first().matches(index -> index < 0, "a snapshot");
     assertThat(restoredNumber()).isEqualTo(Value.of(2));
+  }
+
+  @Test
+  void anErasureWaitsForTheNextBackupSoThatHistoryHasNoGap() throws IOException {
+    backUp(1);
+    host.call("d", "set", "number", 2);
+    String id = await(operations.erase()).id();
+    Events.until(() -> await(operations.eraseStatus(id)).hosts().get(0).detail().contains("next backup"), "the wait");
+    assertThat(retained()).isNotEmpty();
+    assertThat(round().orElseThrow().gap()).isFalse();
+    Events.until(() -> await(operations.eraseStatus(id)).hosts().get(0).state().equals(HostErasure.ERASED), "the end");
+    assertThat(retained()).isEmpty();
   }
 
   @Test
