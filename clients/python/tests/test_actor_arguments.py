@@ -118,8 +118,9 @@ def cases(hint: str, right: Tuple[str, ...] = (), converted: Tuple[Tuple[str, st
 
 CASES = [
     *cases("bool", ("True", "False"), loose=("0", "1", "'yes'", "''", "{}"),
-           wrong=("'no'", "'0'", "'Off'", "{'approved': False}", "[False]")),
-    Case("bool", "'False'", REFUSED, "False", True), Case("bool", "'true'", REFUSED, "True", True),
+           wrong=("{'approved': False}", "[False]")),
+    *(Case("bool", no, REFUSED, "False", True) for no in ("'False'", "'no'", "'0'", "'Off'")),
+    Case("bool", "'true'", REFUSED, "True", True),
     *cases("int", ("5000", "2 ** 70"), loose=("'5000'", "1.5", "True", "1e300", "[1]")),
     Case("int", "5.0", "5", SAME, True),
     *cases("float", ("1.5",), loose=("'1.5'", "False")), Case("float", "5", "5.0", SAME),
@@ -156,7 +157,7 @@ CASES = [
     *cases("Pair", (), (("['2026-01-02']", "Pair(date(2026, 1, 2))"),), ("{'day': 'soon'}",), path=".day"),
     *cases("Line", ("Line(Decimal(1))",), (("{'price': '1'}", "Line(Decimal(1))"),), wrong=("{'price': 'much'}",),
            path=".price"),
-    *cases("Money", ("Money(1)",), (("{'cents': 1}", "Money(1)"),)),
+    *cases("Money", ("Money(1)",)), Case("Money", "{'cents': 1}", "Money(1)", "Money(1)", True),
     Case("Money", "{'cents': -1}", REFUSED, "unchecked(Money, cents=-1, currency='EUR')", True),
     Case("Money", "{'cents': 1, 'currency': 'usd'}", "Money(1, 'USD')",
          "unchecked(Money, cents=1, currency='usd')", True),
@@ -196,7 +197,9 @@ class ArgumentsCase(DeployingCase):
         value = eval(around % (case.given if wanted == SAME else wanted), vars(module))
         self.assertEqual(repr([value]), repr(module.got))
         if not way:
-            self.assertEqual(int(case.warns and not self.strict), len(kit.warnings()), kit.warnings())
+            warnings = [each for each in kit.warnings()  # a constraint gives the box rules, whatever is in it
+                        if case.warns or "without the rules of Box" not in each]
+            self.assertEqual(int(case.warns and not self.strict), len(warnings), warnings)
 
     def cross(self, all_cases: List[Case], types: str) -> None:
         """Each case comes as a call, and by turns in each other place and on each way. A full run has all of them."""
@@ -227,6 +230,12 @@ class StrictTest(ArgumentsCase):
 
     def test_an_object_with_the_name_of_a_bool_is_refused(self) -> None:
         self.check(Case("bool", "{'value': True}", REFUSED, REFUSED), "", PLACES[0])
+
+    def test_the_rules_of_a_class_run_only_for_the_instance_that_the_method_gets(self) -> None:
+        counted = "@dataclass\nclass Counted:\n    sku: str\n    def __post_init__(self): got.append('ran')"
+        module, kit = self.shop("Counted", TYPES, counted)
+        kit.actor.take({"sku": "a"})
+        self.assertEqual(int(self.strict), module.got.count("ran"))
 
     def test_the_rules_of_an_outcome_do_not_run_again(self) -> None:
         module, kit = self.shop("Euros", TYPES)

@@ -48,6 +48,15 @@ class Frozen(Exception):
         return "its own"
 
 
+class Missing(KeyError):
+    def __init__(self) -> None:
+        super().__init__("x")
+        self.items = [object()]  # does not travel
+
+    def __len__(self) -> int:
+        return len(self.items)
+
+
 async def pay() -> None:
     heard.put("paid")
 
@@ -107,6 +116,10 @@ class Base(holdfast.Actor):
     @holdfast.reads
     def spend(self) -> None:
         raise OverBudget(5)
+
+    @holdfast.reads
+    def find(self) -> None:
+        raise Missing()
 
     def done(self) -> None:
         heard.put("done")
@@ -224,6 +237,11 @@ class Cases:
                                  (str(error), error.type, error.missing))
         with self.assertRaisesRegex(Failed, "OverBudget: 5 are missing"):
             self.run_code(Lax, "self.ask(Lax, 2).spend()")
+
+    def test_an_error_behaves_as_a_plain_failed_where_programs_may_rely_on_that(self: Any) -> None:
+        self.assertTrue(self.outcome("self.request(Lax, 2, or_else=self.failed).find()")[-1])
+        code = "try: self.ask(Lax, 2).find()\n except KeyError: return 'key'\n except Failed: return 'failed'"
+        self.assertEqual(["failed", "key"], [self.run_code(kind, code) for kind in (Lax, Strict)])
 
     def test_a_class_is_not_taken_for_another_of_its_name(self: Any) -> None:
         other, native = self.of_work("namesake")[-1], self.of_work("native")[-1]

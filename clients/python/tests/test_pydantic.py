@@ -145,6 +145,8 @@ class Ticket(BaseModel):
     tags: list[str] = []
     level: int = 1
 
+seen = []
+
 @holdfast.task
 def echo(patch: Patch) -> Patch:
     return patch
@@ -152,7 +154,6 @@ def echo(patch: Patch) -> Patch:
 class Desk(holdfast.Actor, type="desk", strict=STRICT):
     latest: Optional[Patch] = None
     all: holdfast.Entries[int, Patch]
-    arrived: list[Patch] = []
     ticket: Optional[Ticket] = None
 
     def propose(self, patch: Patch):
@@ -162,7 +163,7 @@ class Desk(holdfast.Actor, type="desk", strict=STRICT):
         self.task(echo, then=partial(self.arrive, patch))(patch)
 
     def arrive(self, patch: Patch, outcome: Optional[Patch] = None):
-        self.arrived += [patch] if outcome is None else [patch, outcome]
+        seen.extend([patch] if outcome is None else [patch, outcome])
 
     def touch(self):
         self.all[1] = self.all[1]
@@ -189,12 +190,19 @@ class StrictVersionsTest(DeployingCase):
             kit = holdfast.ActorKit(module.Desk, 1)
             kit.stub(module.echo, module.echo)
             (data,), _ = method_of(module.Desk, "propose").sent([module.Patch(**given)], {}, True)  # as a user does
+            module.seen.clear()
             kit.actor.propose(data)
             kit.advance(0).restart(module.Desk).actor.touch()
             with self.subTest(given):
-                self.assertEqual([given] * 6, [each.model_dump(exclude_unset=True) for each in (
-                    kit.state.latest, kit.state.all[1], *kit.state.arrived)])
-                self.assertEqual([], kit.warnings())
+                self.assertEqual([given] * 4, [each.model_dump(exclude_unset=True) for each in module.seen])
+                stored = [each.model_dump(exclude_unset=True) for each in (kit.state.latest, kit.state.all[1])]
+                self.assertEqual([given if self.strict else module.Patch(**given).model_dump()] * 2, stored)
+                self.assertEqual(self.strict, not any("unset fields of Patch" in each for each in kit.warnings()))
+
+    def test_a_waiting_task_keeps_a_default_that_changes_unless_the_class_is_strict(self) -> None:
+        module = self.load(PATCHES)
+        (data,), _ = method_of(module.Desk, "file").as_data([module.Ticket()], {})
+        self.assertEqual(None if self.strict else 1, data.get("level"))
 
     def test_an_unset_field_is_stored_if_its_value_would_not_come_back(self) -> None:
         module = self.load(PATCHES)

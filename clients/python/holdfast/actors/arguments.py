@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, List, Optional, Set
 
 from . import values
 from .constructors import built, has_constructor, input_shape
-from .instances import class_name, comparable, parts_of
+from .instances import class_name, comparable
 from .models import Invalid
 from .places import FIELD, ITEM, MEMBER, STATE, Place, path_of
 from .reading import FIT, Fitting, Misfit, Reader
@@ -143,7 +143,7 @@ class _Input(Fitting):
         """Python takes any text and any dict that has an item for True."""
         if type(data) is dict and (place[1] == FIELD and place[2].name in data or any(map(_says_no, data.values()))):
             raise self._misfit(place, "must be of the type bool, not dict; pass true or false itself, not in an object")
-        if not self._checks_types and type(data) is str and data.lower() in ("true", "false"):
+        if not self._checks_types and type(data) is str and (data.lower() == "true" or _says_no(data)):
             self._note(place, "must be of the type bool, not str, and was converted. Pass true or false",
                        "this is refused")
             return data.lower() == "true"
@@ -190,9 +190,9 @@ class _Input(Fitting):
         if self._builds:
             return self._built(data, shape, place)
         fitted = self._record(data, shape, place)
-        if self.risk is None and not _is_built_alike(self._reader, fitted, shape, place):
-            self._note(place, "is made of a dict without the rules of %s, such as its __post_init__, which would "
-                       "refuse or change it" % shape.name, "they run")
+        # No trial shows whether they would matter: it would run the program's code, which may have effects.
+        self._note(place, "is made of a dict without the rules of %s, such as its __post_init__" % shape.name,
+                   "they run")
         return fitted
 
     def _built(self, data: Dict[Any, Any], shape: Record, place: Place) -> Any:
@@ -221,6 +221,9 @@ class _Input(Fitting):
     def constrained(self, value: Any, field: Field, place: Place) -> Any:
         """Applies what pydantic's marks in Annotated say, such as Field(gt=0)."""
         if not field.constraints or value is None and field.default is None:
+            return value
+        if not self._builds and field.constraints.runs_code:
+            self._note(place, "is not checked by the validators of its annotation", "they run")
             return value
         try:
             checked = field.constraints.checked(value if self._builds else copy.deepcopy(value))
@@ -308,18 +311,6 @@ def _key(text: str, shape: Shape) -> Any:
         return key if text not in shape.values and any(
             each == key and type(each) is type(key) for each in shape.values) else text
     return key if str not in shape.accepts and type(key) in shape.accepts else text
-
-
-def _is_built_alike(reader: Reader, data: Any, shape: Record, place: Place) -> bool:
-    """Whether the rules of the class accept a copy of the data, and leave it as it is."""
-    try:
-        plain = from_call(copy.deepcopy(data), shape.kind)
-        made = from_call(_Input(reader, True, True).fit(copy.deepcopy(data), shape, place), shape.kind)
-        one, other = parts_of(plain) or plain, parts_of(made) or made
-        return bool(one.keys() == other.keys() and all(
-            one[name] == other[name] or name not in data and shape.fields[name].factory for name in one))
-    except Exception:  # whatever the class does
-        return False
 
 
 @values.cached

@@ -21,7 +21,7 @@ from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
 from .rules import Rules, rules_of
 from .shapes import MISSING, Field, Record, field_of
-from .unset import every_unset, left_out_by
+from .unset import left_out_of_calls
 from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
@@ -130,7 +130,7 @@ class Method:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
         send = functools.partial(to_call, can_be_pickled=can_be_pickled, needs_names=self._is_strict,
-                                 left_out=every_unset)
+                                 left_out=left_out_of_calls(self._is_strict))
 
         def repeatable(value: Any, hint: Any) -> Any:
             data = send(value, hint)
@@ -146,10 +146,11 @@ class Method:
     def as_data(self, args: Sequence[Any], named: Dict[str, Any]) -> Arguments:
         """The arguments of a task or a continuation, as they are stored. Their rules run now, and not again."""
         kind = self._kind or running_class()
-        if kind is not None and rules_of(kind).is_strict and self._has_rules:
+        is_strict = kind is not None and rules_of(kind).is_strict
+        if is_strict and self._has_rules:
             args, named = self._checked(args, named, kind, False)
-        return self._each(args, named, functools.partial(to_call, left_out=every_unset)) if self._converts else (
-            args, named)
+        store = functools.partial(to_call, left_out=left_out_of_calls(is_strict))
+        return self._each(args, named, store) if self._converts else (args, named)
 
     def received(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
                  names: Optional[Sequence[str]] = None, has_waited: bool = True) -> Arguments:
@@ -241,7 +242,7 @@ class Method:
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result),
-                       left_out=left_out_by(of_task) if of_task else None)
+                       left_out=left_out_of_calls(of_task.is_strict) if of_task else None)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

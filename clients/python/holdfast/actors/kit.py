@@ -443,7 +443,7 @@ class ActorKit(Generic[A]):
         try:
             return self._run(question)
         except Exception as error:
-            raise actor_turns.error_in(_reply(error)) from error
+            raise actor_turns.error_of_question(_reply(error)) from error
 
     def _run(self, call: Message, letter: Optional[Letter] = None) -> Any:
         """@param letter: None for a call of the test, or a question"""

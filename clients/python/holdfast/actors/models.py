@@ -43,6 +43,7 @@ class Constraints:
 
     def __init__(self, annotated: Any) -> None:
         self._annotated = annotated
+        self.runs_code = _has_function(annotated)
 
     @functools.cached_property
     def _adapter(self) -> Any:
@@ -58,6 +59,11 @@ class Constraints:
             return value
         with invalid_if_refused("the value"):
             return self._adapter.validate_python(value)
+
+
+def _has_function(part: Any) -> bool:
+    """As AfterValidator and its relatives have."""
+    return not isinstance(part, type) and hasattr(part, "func") or any(map(_has_function, typing.get_args(part)))
 
 
 def constraints_in(hint: Any) -> Optional[Constraints]:

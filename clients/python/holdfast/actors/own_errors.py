@@ -7,21 +7,32 @@ from typing import Any, Dict, Iterator, List, Optional, cast
 
 from ..actor_names import defined
 from ..errors import Failed, error_of
+from .context import running_class
+from .rules import rules_of
 
 # Among the attributes of a reply: the module and the name of the class. Earlier workers skip it, as every error has it.
 ORIGIN = "__class__"
 _PUBLIC = ("DoNotRetry", "RetryAfter")
 
 
-def error_in(reply: Dict[str, Any]) -> BaseException:
-    """The exception for what another object has answered."""
+def error_of_question(reply: Dict[str, Any]) -> BaseException:
+    """What `ask` raises. Around it, a class that is not strict may catch a KeyError of its own before Failed."""
+    asker = running_class()
+    return error_in(reply, asker is not None and rules_of(asker).is_strict)
+
+
+def error_in(reply: Dict[str, Any], may_be_builtin: bool = True) -> BaseException:
+    """The exception for what another object has answered.
+
+    @param may_be_builtin: whether it may become an instance of more of Python's own exceptions"""
     error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
     attributes = reply.get("attributes") or {}
     vars(error).update({name: each for name, each in attributes.items() if not hasattr(error, name)})
     if reply["code"] == "Failed" and (ORIGIN in attributes or isinstance(error, Failed)):
         with contextlib.suppress(Exception):  # a class may refuse subclasses, or instances without its arguments
             kind = _class_named(reply["type"], attributes.get(ORIGIN))
-            if kind is not None and not isinstance(error, kind):
+            if kind is not None and not isinstance(error, kind) and (may_be_builtin or all(
+                    isinstance(error, base) for base in kind.__mro__ if base.__module__ == "builtins")):
                 return _also_of(kind, error)
     return error
 
@@ -77,6 +88,10 @@ def _also_of(kind: Any, error: Any) -> BaseException:
     return made
 
 
+def _no_attribute(error: BaseException, name: str) -> Any:
+    raise AttributeError("%r object has no attribute %r" % (type(error).__name__, name))
+
+
 @functools.lru_cache(maxsize=1_000)
 def _both(plain: Any, kind: Any) -> Any:
     """It has the name, the text and the pickle of the plain error, on which programs rely."""
@@ -84,5 +99,6 @@ def _both(plain: Any, kind: Any) -> Any:
         "__module__", "__str__", "__repr__", "__eq__", "__hash__", "__setattr__", "__delattr__")}
     if plain is Failed:  # they hide properties of these names
         members.update(type="", message="", arguments=(), stack="")
+    members.update(__bool__=lambda self: True, __getattr__=_no_attribute)  # the class's own may need its lost data
     members.update(_holdfast_plain=plain, __reduce__=lambda self: (plain, self.args, vars(self)))
     return type(plain.__name__, (kind,) if issubclass(kind, plain) else (plain, kind), members)

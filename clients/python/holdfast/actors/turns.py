@@ -15,6 +15,7 @@ from .formerly import former_names, successors
 from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
 from .late import Remains
 from .own_errors import error_in as error_in
+from .own_errors import error_of_question as error_of_question
 from .places import OtherSchemas, section
 from .reading import Reader, reason
 from .rules import rules_of

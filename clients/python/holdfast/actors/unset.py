@@ -1,6 +1,7 @@
 """Decides which unset fields of a pydantic model are left out of its data, so that they stay unset.
 
 A field is left out only if it holds a default that every process has, and that a search finds in the schema."""
+import functools
 from typing import Any, Dict, Iterable, Iterator, Literal, get_origin
 
 from .defaults import fixed_default
@@ -11,9 +12,15 @@ from .values import cached
 
 
 def left_out_by(rules: Rules) -> LeftOut:
-    """For what a class of actors stores. Programs may read the stored data of a class that is not strict without the
-    class, and expect every field. So there only a patch loses the fields that would erase something."""
-    return every_unset if rules.is_strict else _unset_of_patch
+    """For states and entries. Programs may read those of a class that is not strict without the class, and expect
+    every field."""
+    return every_unset if rules.is_strict else functools.partial(_none_with_warning, rules)
+
+
+def left_out_of_calls(is_strict: bool) -> LeftOut:
+    """A call may wait through a deployment that changes a default. Without the mark it keeps its values, except for
+    the None with which a patch would erase something."""
+    return every_unset if is_strict else _unset_none
 
 
 def every_unset(model: Any) -> Iterator[str]:
@@ -24,8 +31,15 @@ def every_unset(model: Any) -> Iterator[str]:
             yield name
 
 
-def _unset_of_patch(model: Any) -> Iterable[str]:
-    return [name for name in every_unset(model) if vars(model)[name] is None] if _is_patch(type(model)) else ()
+def _unset_none(model: Any) -> Iterable[str]:
+    return [name for name in every_unset(model) if vars(model)[name] is None]
+
+
+def _none_with_warning(rules: Rules, model: Any) -> Iterable[str]:
+    if _is_patch(type(model)) and _unset_none(model):
+        rules.warn("the unset fields of %s are stored as None, and then count as set. If it is a patch, store "
+                   "model_dump(exclude_unset=True)" % type(model).__name__, "they stay unset")
+    return ()
 
 
 @cached

@@ -236,7 +236,7 @@ class ActorWorker:
                 finally:
                     self._count(stay, 0, -1)
             if reply["code"]:
-                raise actor_turns.error_in(reply)
+                raise actor_turns.error_of_question(reply)
             return reply["result"]
 
         def fetch(wanted: Dict[str, Any]) -> Any:

@@ -41,8 +41,8 @@ final class Spellings {
   private static final Pattern YEARS = Pattern.compile("(-?)P(?<years>\\d{1,7})Y((?<days>\\d{1,7})D)?(?<rest>(T.+)?)");
   private static final Pattern ID = Pattern.compile("(\\p{XDigit}{8})" + "-?(\\p{XDigit}{4})".repeat(3)
       + "-?(\\p{XDigit}{12})");
-  private static final Set<String> TRUE = Set.of("true", "yes", "on", "1");
-  private static final Set<String> FALSE = Set.of("false", "no", "off", "0");
+  private static final Set<String> TRUE = Set.of("true", "yes", "on", "1", "y", "t");
+  private static final Set<String> FALSE = Set.of("false", "no", "off", "0", "n", "f");
   private static final Map<String, Duration> UNITS = new HashMap<>();
 
   static {
