@@ -1966,9 +1966,9 @@ export interface Host {
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
       text: string } | null })[]; warnings: string[]; versions?: { version: number; downgraded: boolean; other_states:
       number; other_entries: number } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
-      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups:
+      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups?:
       ({ archive: string; age_ms: number | null; every_ms: number; silent_ms: number; problem: string; late_ms: number
-      })[] }>;
+      })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

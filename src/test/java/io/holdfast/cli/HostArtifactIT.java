@@ -56,12 +56,12 @@ class HostArtifactIT {
   }
 
   @Test
-  void itHasEveryOptionalLibraryExceptTheLoggingBackend() throws IOException {
+  void itHasEveryOptionalLibraryExceptS3AndTheLoggingBackend() throws IOException {
     List<String> optional = JavaArtifactIT.OPTIONAL.matcher(Files.readString(Path.of("pom.xml"))).results()
         .map(found -> found.group(1)).toList();
     String host = Files.readString(Path.of("src/assembly/holdfast-host/pom.xml"));
     assertThat(optional).filteredOn(name -> !host.contains("<artifactId>" + name + "<"))
-        .containsExactly("logback-classic");
+        .containsExactly("s3", "url-connection-client", "logback-classic");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -91,6 +92,19 @@ public final class Archive implements Closeable {
   /** The latest round whose manifest is intact. */
   Optional<Round> latest() {
     return Optional.ofNullable(latest);
+  }
+
+  /** The last backup, if its manifest cannot be read. */
+  public Optional<RoundName> unreadableEnd() {
+    return Optional.ofNullable(rounds.lastEntry()).map(Map.Entry::getValue)
+        .filter(name -> latest == null || latest.number() < name.number());
+  }
+
+  /** The time from which another cluster has written to the archive, if one has replaced that of this backup. */
+  public Optional<String> replacedAt(RoundName backup) throws IOException {
+    RoundName first = latest == null ? null : rounds.get(latest.history());
+    return first == null || read(backup).cluster().equals(latest.cluster()) ? Optional.empty()
+        : Optional.of(first.time());
   }
 
   /** Notes a round that this process has written. */

@@ -56,8 +56,9 @@ public final class ArchiveCheck {
       if (round.number() < kept.oldest()) {
         continue;
       } else if (round.number() > kept.oldest() && round.logs().stream().anyMatch(Log::gap)) {
-        gaps.add("the log has a gap before the backup of " + name.time() + ", because the host could not keep it "
-            + "until it was copied. Backups are not affected, but history and revert lack those changes");
+        gaps.add("the log has a gap before the backup of " + name.time() + ", because the host has deleted it "
+            + "before it was copied, for lack of room or in an erasure. Backups are not affected, but "
+            + "history and revert lack those changes");
       }
       if (!badRounds.subSet(round.needs(), round.number()).isEmpty()
           || !badBlobs.isEmpty() && files.blobs().anyMatch(badBlobs::contains)) {

@@ -5,6 +5,7 @@ import io.holdfast.cli.archive.Round.Log;
 import io.holdfast.cli.archive.Store.Item;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.host.HostOperations;
+import io.holdfast.overview.Ages;
 import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ArchiveWriter {
   /** A restore reads a file of each round since the latest snapshot, and none of those can expire. */
   static final int MOST_ROUNDS_AFTER_SNAPSHOT = 1_000;
+  /** Listing those files may take a dozen requests, so short intervals do not do it each time. */
+  private static final long LIST_EVERY_MS = 10_000;
 
   /**
    * @param everyMs the time between two rounds, from which the host tells when a backup is late; 0 if there is none
@@ -49,6 +52,7 @@ public final class ArchiveWriter {
   private RestorePoint files; // of the latest backup
   private boolean full;
   private long goodAtMs = -1; // when the archive was last known to have everything
+  private long listedAtMs; // when the files of the latest backup were last found
   private boolean hasReported;
 
   /** Reads how the archive ends. */
@@ -68,12 +72,7 @@ public final class ArchiveWriter {
       if (!listed.rounds().isEmpty()) {
         Round latest = listed.read(listed.rounds().lastKey());
         found = listed.filesOf(latest);
-        Set<Item> stored = new HashSet<>(store.list(Blob.FOLDER, Blob.prefix(latest.needs())));
-        for (Blob blob : found.blobs().toList()) {
-          if (!stored.contains(new Item(blob.name(), blob.bytes()))) {
-            throw new DamagedFile(blob.name(), "is missing, or has another size");
-          }
-        }
+        requireStored(listed, latest, found);
       }
     } catch (DamagedFile e) {
       copyAllAgain(e);
@@ -81,6 +80,23 @@ public final class ArchiveWriter {
     archive = listed;
     files = found;
     expiry = new ArchiveExpiry(store, archive, plan.keepMs);
+  }
+
+  /** Each new backup would need these files, too. Only a check reads them. */
+  private void requireStored(Archive listed, Round latest, RestorePoint backup) throws IOException {
+    Set<Item> stored = new HashSet<>(store.list(Blob.FOLDER, Blob.prefix(latest.needs())));
+    for (Blob blob : backup.blobs().toList()) {
+      if (!stored.contains(new Item(blob.name(), blob.bytes()))) {
+        throw new DamagedFile(blob.name(), "is missing, or has another size");
+      }
+    }
+    Set<RoundName> manifests = new HashSet<>(listed.listed(latest.needs()));
+    for (RoundName name : listed.rounds().tailMap(latest.needs()).values()) {
+      if (!manifests.contains(name)) {
+        throw new DamagedFile(name.file(), "is missing");
+      }
+    }
+    listedAtMs = wallMs.getAsLong();
   }
 
   private void copyAllAgain(DamagedFile why) {
@@ -141,6 +157,12 @@ public final class ArchiveWriter {
           + "everything again");
       full = true;
       load();
+    } else if (!full && archive.latest().isPresent() && wallMs.getAsLong() - listedAtMs >= LIST_EVERY_MS) {
+      try {
+        requireStored(archive, archive.latest().get(), files);
+      } catch (DamagedFile e) {
+        copyAllAgain(e);
+      }
     }
   }
 
@@ -236,9 +258,21 @@ public final class ArchiveWriter {
         before == RestorePoint.NONE ? number : archive.latest().orElseThrow().history(), needs, kept, logs);
     RoundName name = write(round);
     full = isDamaged;
+    tellOfExpiry(former, kept);
     archive.add(name, round);
     files = after;
     return Optional.of(Archive.Summary.of(name, round));
+  }
+
+  private void tellOfExpiry(Kept former, Kept kept) {
+    if (kept.forMs() != former.forMs()) {
+      terminal.say("the archive now keeps its backups for " + Ages.text(kept.forMs()) + ", and no longer for "
+          + Ages.text(former.forMs()));
+    }
+    if (kept.needs() > former.needs()) {
+      terminal.say("deleting the backups before " + archive.rounds().get(kept.oldest()).time() + ", which are older "
+          + "than " + Ages.text(kept.forMs()));
+    }
   }
 
   private RoundName write(Round round) throws IOException {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast backup run s3://bucket/shop --every 1m --keep 7d",
-      "  holdfast backup run /mnt/backups --once",
+      "  holdfast backup run /mnt/disk/backups/shop --once",
       "  holdfast backup list s3://bucket/shop",
       "  holdfast backup check s3://bucket/shop",
       "  holdfast backup restore s3://bucket/shop --time 2026-12-30T09:00Z --data restored",
@@ -153,6 +153,8 @@ public final class BackupCommand implements CliCommand {
       if (!good.contains(all.get(all.size() - 1))) {
         terminal.say("new backups would need the same files. Put them back from a copy, or stop the backup process, "
             + "run 'holdfast backup run --once --full' with this location, and start the process again");
+      } else {
+        terminal.say("new backups do not need these files. The check reports them until their backups expire");
       }
       return ExitCode.FAILED;
     }

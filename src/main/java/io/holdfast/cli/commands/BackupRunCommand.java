@@ -24,6 +24,8 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -127,7 +129,8 @@ final class BackupRunCommand implements CliCommand {
         throw e;
       } catch (IOException | HoldfastException | NoConnection e) {
         pauseMs = Math.min(everyMs, AFTER_FAILURE.pauseMs(failures++));
-        terminal.say("a backup has failed, and will be tried again: "
+        terminal.say(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " a backup to " + Terminal.oneLine(location)
+            + " has failed, and will be tried again: "
             + (e instanceof IOException io ? ArchiveOptions.reason(io) : Terminal.oneLine(e.getMessage())));
         if (!(e instanceof IOException)) {
           disconnect();

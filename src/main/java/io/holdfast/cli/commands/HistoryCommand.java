@@ -74,7 +74,7 @@ public final class HistoryCommand implements CliCommand {
       throw UsageException.of("--last", last, "give 1 or more, and the name of one actor");
     } else if (location != null) {
       try (Archive archive = archiveOptions.open(terminal, location)) {
-        return Future.succeededFuture(show(terminal.out(), HistoryPages.of(archive), patterns, sinceMs, isOne));
+        return Future.succeededFuture(show(terminal, HistoryPages.of(terminal, archive), patterns, sinceMs, isOne));
       } catch (IOException e) {
         throw HistoryPages.unreadable(e);
       } catch (TooLarge e) {
@@ -82,10 +82,11 @@ public final class HistoryCommand implements CliCommand {
       }
     }
     return client.converse(terminal, objects -> HistoryPages.blocking(() ->
-        show(terminal.out(), HistoryPages.of(objects.host()), patterns, sinceMs, isOne)));
+        show(terminal, HistoryPages.of(objects.host()), patterns, sinceMs, isOne)));
   }
 
-  private int show(PrintStream out, HistoryPages pages, List<String> patterns, long sinceMs, boolean isOne) {
+  private int show(Terminal terminal, HistoryPages pages, List<String> patterns, long sinceMs, boolean isOne) {
+    PrintStream out = terminal.out();
     long[] count = {0};
     Consumer<List<ActorChange>> print = changes -> {
       count[0] += changes.size();
@@ -103,8 +104,12 @@ public final class HistoryCommand implements CliCommand {
     if (client.json()) {
       out.println(ValueJson.toText(JavaValues.toValue(new HistoryKnown(pages.beginsMs(), pages.gaps()))));
     } else {
-      out.println(count[0] == 0 ? "No change is known." : "");
+      out.println(count[0] == 0 ? "No change is known. If you expected one, check the name." : "");
       pages.knowledge(sinceMs).forEach(out::println);
+    }
+    if (out.checkError()) {
+      terminal.say("standard output was closed, or its disk is full, so the history is incomplete");
+      return ExitCode.FAILED;
     }
     return ExitCode.OK;
   }

@@ -4,6 +4,7 @@ import io.holdfast.actor.history.HistoryLimits;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.history.HistoryReader;
 import io.holdfast.cli.archive.Archive;
+import io.holdfast.cli.archive.DamagedFile;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations;
 import io.holdfast.journal.format.MalformedRecord;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 /** Goes through the pages of a history, which come from a host or from an archive. Blocks. */
 final class HistoryPages {
   private static final int PAGE = HistoryQuery.LONGEST_PAGE;
+  private static final long CLOCKS_DIFFER_MS = 300_000;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -59,8 +61,10 @@ final class HistoryPages {
         query.reverse(), query.values()), false);
   }
 
-  static HistoryPages of(Archive opened) throws IOException {
+  static HistoryPages of(Terminal terminal, Archive opened) throws IOException {
     PastEntries archive = opened.past();
+    opened.unreadableEnd().ifPresent(name -> terminal.say("warning: the backup of " + name.time() + " is damaged, so "
+        + "the latest changes are missing below; run 'holdfast backup check'"));
     PartitionLayout layout = HistoryReader.layoutOf(archive);
     HistoryLimits limits = HistoryLimits.ofCommand(Runtime.getRuntime().maxMemory());
     return new HistoryPages(query -> query.page(layout, (partition, own) -> {
@@ -75,7 +79,9 @@ final class HistoryPages {
   }
 
   static UsageException unreadable(IOException why) {
-    return new UsageException("--archive: " + ArchiveOptions.reason(why));
+    return new UsageException("--archive: " + (why instanceof DamagedFile ? why.getMessage() + ". The history after a "
+        + "later backup may be intact: 'holdfast backup check' names one, and you can give its time"
+        : ArchiveOptions.reason(why)));
   }
 
   /** Runs blocking work of a command on a thread of its own. */
@@ -163,7 +169,7 @@ final class HistoryPages {
     String source = isArchive ? "The archive" : "The host's log";
     List<String> sentences = new ArrayList<>();
     sentences.add(beginsMs.isEmpty() ? source + " has no change with a time yet, so no history is known."
-        : sinceMs > 0 && beginsMs.get() <= sinceMs ? source + " reaches back to " + time(sinceMs) + "."
+        : sinceMs > 0 && beginsMs.get() <= sinceMs ? source + " has all changes after " + time(sinceMs) + "."
         : beginsMs.get() == 0 ? source + " has the history from the very beginning."
         : "The history begins at " + time(beginsMs.get()) + "." + (isArchive ? ""
             : " The host's log has nothing earlier, but a backup may: use --archive."));
@@ -176,7 +182,13 @@ final class HistoryPages {
   }
 
   static long parse(String option, String time) {
-    return Math.max(0, TimeText.time(option, time, System.currentTimeMillis(), ZoneId.systemDefault()));
+    long nowMs = System.currentTimeMillis();
+    long timeMs = TimeText.time(option, time, nowMs, ZoneId.systemDefault());
+    if (timeMs > nowMs + CLOCKS_DIFFER_MS) {
+      throw UsageException.of(option, time, "that is in the future, for it is " + time(nowMs) + " now; check the date "
+          + "and the time zone");
+    }
+    return Math.max(0, timeMs);
   }
 
   /** In UTC, and exact enough to be passed to {@code revert}. */

@@ -67,17 +67,21 @@ final class RestoreCommand extends ImportingCommand {
           : isForCluster() ? Math.min(backup.partitions(), JournalImport.MOST_PARTITIONS) : 1;
       requireShape(count);
       terminal.say("restoring the backup of " + chosen.time());
+      archive.replacedAt(chosen).ifPresent(since -> terminal.say("warning: that is a backup of a cluster which another "
+          + "one has replaced, as after a restore. The backups of the present one begin at " + since));
       PrivateFiles.directory(data(terminal), "--data");
       try (WorkDirectory work = WorkDirectory.in(data(terminal))) {
         importFile(terminal, types, export(terminal, types, backup, work), count, OptionalLong.of(nowMs));
       }
+      terminal.say("when the new host runs, start its backups: 'holdfast backup run' needs a new location, or "
+          + "--continue-with");
       return ExitCode.OK;
     } catch (DamagedFile e) {
       terminal.say(e.getMessage() + ". Nothing was restored. 'holdfast backup check' says which backups are intact; "
           + "choose one with --time");
       return ExitCode.FAILED;
     } catch (IOException e) {
-      throw new UsageException(ArchiveOptions.reason(e));
+      throw new UsageException("nothing was restored into " + data(terminal) + ": " + ArchiveOptions.reason(e));
     }
   }
 

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -122,7 +123,8 @@ public final class RevertCommand implements CliCommand {
     return client.converse(terminal, (own, objects) -> HistoryPages.blocking(() -> {
       vertx = own;
       try (Archive archive = location == null ? null : archiveOptions.open(terminal, location)) {
-        return revert(terminal, objects.host(), archive == null ? null : HistoryPages.of(archive), patterns, timeMs);
+        return revert(terminal, objects.host(), archive == null ? null : HistoryPages.of(terminal, archive), patterns,
+            timeMs);
       } catch (IOException e) {
         throw HistoryPages.unreadable(e);
       }
@@ -140,6 +142,7 @@ public final class RevertCommand implements CliCommand {
       throw new BadArguments("nothing was changed, because not all changes after " + HistoryPages.time(timeMs)
           + " are known. " + String.join(" ", pages.knowledge(timeMs)) + " You can also choose a later time");
     }
+    tellOfUnusedNames(terminal, undos.values());
     undos.values().removeIf(undo -> undo.changes.stream().noneMatch(this::isChosen));
     if (archive != null) {
       skipChangedLater(terminal, host, undos, patterns, Math.max(timeMs, archive.latestMs()));
@@ -158,6 +161,19 @@ public final class RevertCommand implements CliCommand {
     report(terminal.out(), undos.size(), reverted, isWanted);
     return skipped.isEmpty() && failed.isEmpty() && (isWanted || dryRun || undos.isEmpty()) ? ExitCode.OK
         : ExitCode.FAILED;
+  }
+
+  /** A misspelt name must not look as if nothing had been damaged. */
+  private void tellOfUnusedNames(Terminal terminal, Collection<ActorUndo> changed) {
+    List<String> operations = changed.stream().flatMap(undo -> undo.changes.stream()).map(ActorChange::operation)
+        .distinct().sorted().toList();
+    if (operations.isEmpty()) {
+      terminal.say("no actor with such a name has changed after that time; check the names and the time");
+      return;
+    }
+    changedBy.stream().filter(named -> !operations.contains(named)).forEach(named -> terminal.say(Terminal.oneLine(
+        "'" + named + "' has changed none of these actors after that time; these have: "
+            + String.join(", ", operations))));
   }
 
   private boolean isChosen(ActorChange change) {
@@ -267,7 +283,8 @@ public final class RevertCommand implements CliCommand {
         : "Nothing was changed.");
     if (!skipped.isEmpty() || !failed.isEmpty()) {
       out.println("Repeat the command for those that were skipped or have failed"
-          + (skipped.containsValue(AFTER_ARCHIVE) ? ", after the next backup." : "."));
+          + (skipped.containsValue(AFTER_ARCHIVE) ? ", after the next backup. If that does not help, the archive "
+              + "is of another cluster, such as the one before a restore." : "."));
     }
   }
 }

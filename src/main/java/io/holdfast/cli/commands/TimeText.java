@@ -52,7 +52,8 @@ final class TimeText {
    */
   static long time(String option, String text, long nowMs, ZoneId zone) {
     String typed = text.strip();
-    long agoMs = typed.endsWith("ago") ? durationOrZero(typed.substring(0, typed.length() - "ago".length())) : 0;
+    long agoMs = !typed.endsWith("ago") ? 0 : durationOrZero(typed.substring(0, typed.length() - "ago".length())
+        .replaceAll("(?<=[\\d ])(?:(s)econd|(m)inute|(h)our|(d)ay|(w)eek)s?\\b", "$1$2$3$4$5"));
     if (agoMs > 0) {
       return nowMs - agoMs;
     }

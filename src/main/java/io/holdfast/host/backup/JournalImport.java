@@ -153,6 +153,9 @@ public final class JournalImport {
       } else if (!in.atEnd()) {
         throw new BadExport(in.line() + 1, "nothing may follow the line {\"end\":…}");
       }
+      if (wallMs.isPresent()) {
+        out.madeAt(wallMs.getAsLong());
+      }
       out.finish();
       return end;
     }

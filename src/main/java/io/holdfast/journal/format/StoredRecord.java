@@ -64,7 +64,7 @@ public sealed interface StoredRecord
   record KeptDrop(CallNumber caller) implements StoredRecord {
   }
 
-  /** Part of a snapshot that a running host has written: it has no change whose {@link TurnStamp} is later. */
+  /** The end of a snapshot of a running host, or of an import: it has no change whose {@link TurnStamp} is later. */
   record KeptUntil(long timeMs) implements StoredRecord {
   }
 }

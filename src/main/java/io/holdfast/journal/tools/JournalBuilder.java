@@ -176,6 +176,13 @@ public final class JournalBuilder implements Closeable {
     ofObject.fact(encoded);
   }
 
+  /** Notes the time at which the history of the actors begins. Call this after the last object. */
+  public void madeAt(long wallMs) throws IOException {
+    for (Log log : logs) {
+      log.out.add(new StoredRecord.KeptUntil(wallMs));
+    }
+  }
+
   /** Completes the journal: forces it to the disk and moves it into place. */
   public void finish() throws IOException {
     for (Log log : logs) {

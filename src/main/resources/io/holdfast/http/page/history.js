@@ -7,6 +7,7 @@ const PAGE = 20;
 
 const clock = new Intl.DateTimeFormat(undefined, {
   month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23',
+  timeZoneName: 'short',
 });
 
 /** Its title is what the command `revert` takes. */

@@ -338,6 +338,9 @@ class ArchiveTest {
         assertThat(said.toString(UTF_8)).contains(name, "--once --full");
         assertThat(command("backup", "restore", "archive", "--data", "never")).as(name).isOne();
         assertThat(said.toString(UTF_8)).contains(name);
+        command("history", "account/7", "--archive", "archive");
+        assertThat(said.toString(UTF_8).contains("'holdfast backup check'")).as("history, if %s", name)
+            .isEqualTo(!new String(intact, UTF_8).contains("$actor")); // it needs no schema
         assertThat(directory.resolve("never").toFile().list()).isNullOrEmpty();
         Files.write(file, intact);
       }
@@ -361,10 +364,16 @@ class ArchiveTest {
   @Test
   void aWriterThatFindsAFileMissingCopiesEverythingAgain() throws IOException {
     backUp(1);
-    Files.delete(files().get(0));
-    writer = writer(PLAN);
-    backUp(2);
-    assertThat(check().good()).extracting(RoundName::number).containsExactly(2L);
+    for (boolean restarts : new boolean[] {true, false}) {
+      for (String folder : List.of("data", "rounds")) {
+        String needed = String.format("%s/%010d", folder, Archive.in(store).latest().orElseThrow().needs());
+        backUp(1);
+        store.delete(store.list(needed, "").get(0).name());
+        writer = restarts ? writer(PLAN) : writer;
+        long repaired = backUp(2).number();
+        assertThat(check().good()).extracting(RoundName::number).as(needed).containsExactly(repaired);
+      }
+    }
     for (Path file : files()) {
       Files.delete(file);
     }
@@ -396,6 +405,7 @@ class ArchiveTest {
     for (Path file : files()) {
       assertThat(file).content(ISO_8859_1).doesNotContain("to be forgotten");
     }
+    assertThat(said.toString(UTF_8)).contains("deleting the backups before " + renewed.time());
     assertThat(files()).containsAll(foreign).hasSize(foreign.size() + check().files());
     assertThat(restoredNumber("--time", renewed.time())).isEqualTo(Value.of(2));
   }
@@ -532,7 +542,11 @@ class ArchiveTest {
     startHost(old);
     assertThatThrownBy(() -> backUp(4)).isInstanceOf(BadArchive.class);
     assertThat(restoredNumber("--time", first.time())).isEqualTo(Value.of(1));
+    assertThat(said.toString(UTF_8)).contains("a cluster which another one has replaced");
     assertThat(restoredNumber()).isEqualTo(Value.of(3));
+    assertThat(said.toString(UTF_8)).doesNotContain("replaced");
+    assertThat(command("history", "account/7", "--archive", "archive")).isZero();
+    assertThat(said.toString(UTF_8)).as("with the restore").contains("The history begins at");
   }
 
   @Test

@@ -19,7 +19,8 @@ class TimeTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2026-12-30T09:00Z", "2026-12-30t09:00:00.000z", "2026-12-30T10:00+01:00", "2026-12-30 10:00",
-      "2026-12-30 04:00:00 -0500", "2026-12-30 10:00+01", "2026-12-30 09:00 UTC", " 90m ago", "1h 30min ago"})
+      "2026-12-30 04:00:00 -0500", "2026-12-30 10:00+01", "2026-12-30 09:00 UTC", " 90m ago", "1h 30min ago",
+      "1 hour 30 minutes ago"})
   void readsATime(String text) {
     assertThat(time(text)).isEqualTo(NINE.toEpochMilli());
   }
