@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -95,13 +96,23 @@ final class CollectionConversions {
     return members.size() == objects.size() ? new SetValue(members, false) : list(objects, item);
   }
 
-  /** @param reads whether such maps are made of values, too */
-  static Conversion map(Class<?> type, Conversion key, Conversion item, boolean reads) {
+  /**
+   * @param reads whether such maps are made of values, too
+   * @param refusesRepeats whether a dict is refused if two of its keys mean the same, as 7 and its text do
+   */
+  static Conversion map(Class<?> type, Conversion key, Conversion item, boolean reads, boolean refusesRepeats) {
     Supplier<Object> empty = reads ? emptyOf(type, MAPS) : null;
     return Conversion.of("a dict", value -> {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Map<Object, Object> made = (Map<Object, Object>) empty.get();
-      ((DictValue) value).entries().forEach((k, v) -> made.put(entry("key", key, k, k), entry("value", item, v, k)));
+      Set<Object> seen = refusesRepeats ? new HashSet<>() : null; // a map of the user's may start with entries
+      ((DictValue) value).entries().forEach((k, v) -> {
+        Object read = entry("key", key, k, k);
+        if (refusesRepeats && !seen.add(read)) {
+          throw UnfitPart.inItem(k, "but two of its keys mean the same number; give each key once", null);
+        }
+        made.put(read, entry("value", item, v, k));
+      });
       return SortedParts.restore(value, made, type);
     }, map -> {
       Map<Value, Value> entries = new LinkedHashMap<>(((Map<?, ?>) map).size() * 4 / 3 + 1);

@@ -9,6 +9,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -125,7 +126,9 @@ final class Conversions {
     }
     if (Map.class.isAssignableFrom(raw)) {
       JavaType[] parts = type.findTypeParameters(Map.class);
-      return CollectionConversions.map(raw, key(part(parts, 0)), of(part(parts, 1)), use.reads);
+      JavaType key = part(parts, 0);
+      return CollectionConversions.map(raw, key(key), of(part(parts, 1)), use.reads,
+          isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)));
     }
     if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
       return CollectionConversions.collection(raw, of(part(type.findTypeParameters(Iterable.class), 0)), use.reads);
@@ -172,8 +175,11 @@ final class Conversions {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be the key of a map, because it "
           + "is a dict as a value; use text, a number or a record as the key");
     }
-    boolean isParameter = use == TypeUse.DECLARED_PARAMETER || use == TypeUse.PARAMETER_FROM_ACTOR;
-    return isParameter && WHOLE_NUMBERS.contains(type.getRawClass()) ? CollectionConversions.numberKey(key) : key;
+    return isParameter() && WHOLE_NUMBERS.contains(type.getRawClass()) ? CollectionConversions.numberKey(key) : key;
+  }
+
+  private boolean isParameter() {
+    return use == TypeUse.DECLARED_PARAMETER || use == TypeUse.PARAMETER_FROM_ACTOR;
   }
 
   /** {@code a dict}, {@code an int}. */

@@ -31,6 +31,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Locale;
@@ -103,7 +104,8 @@ final class ScalarConversions {
     }, number -> Value.of((double) (Float) number), float.class, Float.class);
     add("a whole number", value -> value instanceof BigIntValue big ? big.value() : BigInteger.valueOf(whole(value)),
         number -> Value.of((BigInteger) number), BigInteger.class);
-    add("a number", ScalarConversions::decimal, number -> PythonLiteral.of((BigDecimal) number), BigDecimal.class);
+    add("a number or its text, such as 19.90", ScalarConversions::decimal,
+        number -> PythonLiteral.of((BigDecimal) number), BigDecimal.class);
     add("a whole number of 32 bits or null", value -> value == NoneValue.NONE ? OptionalInt.empty()
         : OptionalInt.of(Math.toIntExact(whole(value))), number -> ((OptionalInt) number).isEmpty() ? Value.none()
         : Value.of(((OptionalInt) number).getAsInt()), OptionalInt.class);
@@ -138,6 +140,9 @@ final class ScalarConversions {
     }
     if (value instanceof FloatValue number && Double.isFinite(number.value())) {
       return new BigDecimal(number.toString()); // as it is written: 0.1, not the binary fraction next to it
+    }
+    if (value instanceof StringValue text && Spellings.number(text.value()) instanceof BigDecimal number) {
+      return number; // JavaScript has no other exact form
     }
     return literal(value, BigDecimal.class);
   }
@@ -202,30 +207,35 @@ final class ScalarConversions {
   // ---------------------------------------------------------------- times
 
   private static void times() {
-    instant("a time with an offset", Instant::parse, value -> aware(value).toInstant(), Instant.class,
+    String moment = "a time with an offset, such as 2026-12-15T09:30Z";
+    instant(moment, ScalarConversions::parseInstant, value -> aware(value).toInstant(), Instant.class,
         instant -> instantValue((Instant) instant));
-    instant("a time with an offset", text -> Date.from(Instant.parse(text)),
+    instant(moment, text -> Date.from(parseInstant(text)),
         value -> Date.from(aware(value).toInstant()), Date.class, date -> instantValue(((Date) date).toInstant()));
-    instant("a time with an offset", OffsetDateTime::parse, ScalarConversions::aware, OffsetDateTime.class,
+    instant(moment, OffsetDateTime::parse, ScalarConversions::aware, OffsetDateTime.class,
         time -> isOfPython(((OffsetDateTime) time).getYear())
             ? new DateTimeValue(((OffsetDateTime) time).toLocalDateTime(), ((OffsetDateTime) time).getOffset())
             : Value.of(time.toString()));
-    instant("a time with an offset, and perhaps a zone", ZonedDateTime::parse,
-        value -> aware(value).toZonedDateTime(), ZonedDateTime.class, time -> Value.of(time.toString()));
-    instant("a time without an offset", LocalDateTime::parse, ScalarConversions::naive, LocalDateTime.class,
+    instant("a time with an offset, and perhaps a zone, such as 2026-12-15T09:30+01:00[Europe/Paris]",
+        ZonedDateTime::parse, value -> aware(value).toZonedDateTime(), ZonedDateTime.class,
+        time -> Value.of(time.toString()));
+    instant("a time without an offset, such as 2026-12-15T09:30", LocalDateTime::parse, ScalarConversions::naive,
+        LocalDateTime.class,
         time -> isOfPython(((LocalDateTime) time).getYear()) ? new DateTimeValue((LocalDateTime) time, null)
             : Value.of(time.toString()));
-    spelled("a date", LocalDate::parse, LocalDate.class, date -> orText(PythonLiteral.of((LocalDate) date), date));
-    spelled("a duration", Duration::parse, Duration.class,
+    spelled("a date, such as 2026-12-15", LocalDate::parse, LocalDate.class,
+        date -> orText(PythonLiteral.of((LocalDate) date), date));
+    spelled("a duration, such as PT30S", Duration::parse, Duration.class,
         duration -> orText(PythonLiteral.of((Duration) duration), duration));
-    spelled("a time of day", LocalTime::parse, LocalTime.class, time -> PythonLiteral.of((LocalTime) time));
-    spelled("a time of day with an offset, as text", OffsetTime::parse, OffsetTime.class, null);
+    spelled("a time of day, such as 09:30", LocalTime::parse, LocalTime.class,
+        time -> PythonLiteral.of((LocalTime) time));
+    spelled("a time of day with an offset, as text, such as 09:30+01:00", OffsetTime::parse, OffsetTime.class, null);
     spelled("a period as text, such as P1M", Period::parse, Period.class, null);
     add("a year", value -> Year.of(Math.toIntExact(whole(value))), year -> Value.of(((Year) year).getValue()),
         Year.class);
     spelled("a month as text, such as 2026-01", YearMonth::parse, YearMonth.class, null);
     spelled("a day as text, such as --12-24", MonthDay::parse, MonthDay.class, null);
-    spelled("a time zone as text", ZoneId::of, ZoneId.class, null);
+    spelled("a time zone as text, such as Europe/Paris", ZoneId::of, ZoneId.class, null);
     spelled("an offset as text, such as +02:00", ZoneOffset::of, ZoneOffset.class, null);
   }
 
@@ -233,6 +243,14 @@ final class ScalarConversions {
       Class<T> type, Function<Object, Value> toValue) {
     add(expects, value -> value instanceof StringValue text ? parsed(parse, text) : read.apply((DateTimeValue) value),
         toValue, type);
+  }
+
+  private static Instant parseInstant(String text) {
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeParseException perhapsWithoutSeconds) { // which only this class insists on
+      return OffsetDateTime.parse(text).toInstant();
+    }
   }
 
   private static Value instantValue(Instant instant) {

@@ -352,6 +352,8 @@ class MethodRefsTest {
     MethodRef.Call1<Desk, String> inner = Desk::one;
     return Stream.of(
         way("as a lambda in", desk -> desk.send(Desk.class, "2", (other, a) -> other.one(a), "a")),
+        way("move a branch into the continuation's operation", desk -> desk.task(Till.class, Till::isOpen)
+            .then((Desk own, String a) -> own.one(a), "a")),
         way("is no operation", desk -> desk.send(Desk.class, "2", inner::accept, "a")),
         way("is no operation", desk -> desk.remind("a", SECOND, LenientDesk::one, "a")),
         way("is no operation", desk -> desk.remind("a", SECOND, Buyer::gotText, "a")),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ class ArgumentPathsTest {
 
     Future<Void> map(Map<Integer, Optional<Line>> given);
 
+    Future<Void> prices(Map<BigDecimal, String> given);
+
     Future<Void> renamed(Renamed given);
 
     Future<Void> sealed(Payment given);
@@ -60,6 +63,9 @@ class ArgumentPathsTest {
       map     | {"7":{"sku":"a","count":true}}                  | given['7'].count
       map     | {"07":null}                                     | given['07']
       map     | {"3000000000":null}                             | given['3000000000']
+      map     | {"$dict":[["7",null],[7,null]]}                 | given[7]
+      map     | {"$dict":[[7,null],["7",null]]}                 | given['7']
+      prices  | {"$dict":[[7,"a"],["7","b"]]}                   | given['7']
       renamed | {"all_lines":[{"sku":5,"count":1}]}             | given.all_lines[0].sku
       sealed  | {"type":"card","digits":[1,"2"]}                | given.digits[1]
       bean    | {"zip":"5000"}                                  | given.zip

@@ -28,7 +28,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.YearMonth;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
@@ -44,6 +52,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every Java type that is a value comes back as it went; the others are refused before anything runs. */
 class JavaValuesTest {
@@ -154,6 +163,35 @@ class JavaValuesTest {
     assertThatThrownBy(() -> of(LocalDate.class).toJava(Value.of("soon"))).hasMessage("not str 'soon'");
     assertThatThrownBy(() -> of(short.class).toJava(Value.of(40_000))).hasMessage("not int 40000");
     assertThatThrownBy(() -> of(float.class).toJava(Value.of(1e300))).hasMessage("not float 1e+300");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Instant.class, Date.class, OffsetDateTime.class, ZonedDateTime.class, LocalDateTime.class,
+      LocalDate.class, LocalTime.class, OffsetTime.class, Duration.class, Period.class, YearMonth.class, MonthDay.class,
+      ZoneId.class, ZoneOffset.class, BigDecimal.class})
+  void aRefusalShowsTextThatIsAccepted(Class<?> type) {
+    String[] words = of(type).expects().split(", such as ");
+    assertThat(words).hasSize(2);
+    assertThat(of(type).toJava(Value.of(words[1]))).isInstanceOf(type);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2027-01-01T00:00Z", "2027-01-01T01:00+01:00", "2026-12-31T24:00:00Z"})
+  void aTimeNeedsNoSecondsButItsOffset(String text) {
+    Instant meant = Instant.parse("2027-01-01T00:00:00Z");
+    assertThat(of(Instant.class).toJava(Value.of(text))).isEqualTo(meant);
+    assertThat(of(Date.class).toJava(Value.of(text))).isEqualTo(Date.from(meant));
+    assertThatThrownBy(() -> of(Instant.class).toJava(Value.of(text.substring(0, 16)))).hasMessageContaining("not str");
+  }
+
+  @Test
+  void aDecimalIsReadExactlyFromTextWithinLimits() {
+    for (String text : List.of("19.90", "-0.10", "7", "1.000", "1E+999", "9".repeat(1_000))) {
+      assertThat(of(BigDecimal.class).toJava(Value.of(text))).isEqualTo(new BigDecimal(text));
+    }
+    for (String text : List.of("19,90", "", "NaN", "inf", "1e1000", "1e-1000", "9".repeat(1_001))) {
+      assertThatThrownBy(() -> of(BigDecimal.class).toJava(Value.of(text))).hasMessageStartingWith("not str");
+    }
   }
 
   /** A constant with a body is of a class of its own. */
