@@ -46,10 +46,12 @@ public final class SchemaReader {
     /** Only names and defaults apply, and nothing is refused. */
     COMPLETION,
     /** The same, but a record that looks as if a field was renamed gets no defaults: its class would decline it. */
-    SEARCH;
+    SEARCH,
+    /** Only names apply, and nothing is refused. */
+    RENAMING;
 
     boolean refusesNothing() {
-      return this == COMPLETION || this == SEARCH;
+      return this == COMPLETION || this == SEARCH || this == RENAMING;
     }
 
     boolean onlyLooks() {
@@ -257,7 +259,7 @@ public final class SchemaReader {
       successor = (isStored() ? absent : missing).stream()
           .filter(each -> unknown.stream().anyMatch(name -> !others.haveBoth(name, each.name())))
           .max(Comparator.comparing(Property::isRequired)).orElse(null);
-      if (purpose != ReadFor.SEARCH || successor == null) {
+      if (purpose != ReadFor.RENAMING && (purpose != ReadFor.SEARCH || successor == null)) {
         missing.stream().filter(each -> each.absent() != null)
             .forEach(each -> read.put(nameOf.apply(each), each.absent()));
       }

@@ -26,7 +26,6 @@ import io.holdfast.model.Schema;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.Strictness;
 import io.holdfast.model.TypedInput;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.DictValue;
@@ -223,8 +222,7 @@ public final class StateMending {
       if (value != null && path.in(state, components).value() == null) {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
-          state = (DictValue) new SchemaReader(SchemaReader.ReadFor.SEARCH, Strictness.ALWAYS,
-              SchemaReader.among(home.knownSchemas(), place)).read(state, described);
+          state = path.prepared(state, described, SchemaReader.among(home.knownSchemas(), place), schema.isStrict());
         } else if (schema != null && version < schema.version()) {
           added.put(path, value);
         }

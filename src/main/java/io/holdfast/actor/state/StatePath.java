@@ -6,6 +6,9 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
 import io.holdfast.model.ScalarKind;
 import io.holdfast.model.Schema;
+import io.holdfast.model.SchemaReader;
+import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.model.Strictness;
 import io.holdfast.model.TypedInput;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
@@ -23,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -192,6 +196,27 @@ final class StatePath {
     List<Value> items = items(parent);
     return items != null && step.get(1) instanceof IntValue index && index.value() >= 0 && index.value() < items.size()
         ? (int) index.value() : -1;
+  }
+
+  /**
+   * The state with its class's present names and defaults, so that this part can be added to it.
+   *
+   * @param keepsUnset whether only what the path leads through gets its default. A stored default would count as set
+   */
+  DictValue prepared(DictValue state, Schema schema, Supplier<List<Schema>> versions, boolean keepsUnset) {
+    DictValue whole = (DictValue) new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, versions).read(state, schema);
+    if (!keepsUnset) {
+      return whole;
+    }
+    DictValue result = (DictValue) new SchemaReader(ReadFor.RENAMING, Strictness.ALWAYS, versions).read(state, schema);
+    for (int depth = 1; depth < steps.size(); depth++) {
+      StatePath outer = new StatePath(steps.stream().limit(depth).map(step -> plain(step.get(0))).toList());
+      Value given = outer.in(whole, schema).value;
+      if (given != null && outer.in(result, schema).value == null) {
+        result = outer.with(result, given, schema);
+      }
+    }
+    return result;
   }
 
   /**

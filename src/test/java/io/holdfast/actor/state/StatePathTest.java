@@ -1,0 +1,37 @@
+package io.holdfast.actor.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.model.Schema;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StatePathTest {
+  private static final Schema STATE = Schema.parse(dict("""
+      {"type": "object", "required": [], "properties": {
+        "lines": {"type": "object", "additionalProperties": {"type": "integer"}, "default": {"tea": 2}},
+        "customer": {"type": "object", "required": [], "properties": {
+          "vip": {"type": "boolean", "default": false, "x-formerly": ["gold"]},
+          "visits": {"type": "integer", "default": 0}}}}}
+      """));
+
+  private static DictValue dict(String json) {
+    return (DictValue) ValueJson.fromText(json);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      customer.visits | true  | {"customer": {"vip": true, "visits": 1}}
+      lines.milk      | true  | {"customer": {"vip": true}, "lines": {"tea": 2, "milk": 1}}
+      lines.milk      | false | {"customer": {"vip": true, "visits": 0}, "lines": {"tea": 2, "milk": 1}}
+      """)
+  void anAddedPartLeavesTheOtherFieldsOfAStrictClassUnset(String text, boolean isStrict, String wanted) {
+    StatePath path = StatePath.of(Value.of(text));
+    DictValue state = path.prepared(dict("{\"customer\": {\"gold\": true}}"), STATE, List::of, isStrict);
+    assertThat(path.with(state, Value.of(1), STATE)).isEqualTo(dict(wanted));
+  }
+}
