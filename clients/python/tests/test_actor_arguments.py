@@ -10,7 +10,8 @@ from typing import Any, Iterator, List, NamedTuple, Tuple
 from unittest import mock
 
 from holdfast import ActorKit
-from holdfast.actors.calls import method_of
+from holdfast.actors.calls import Mismatch, method_of
+from holdfast.actors.reading import Reader
 from holdfast.actors.turns import described
 
 from .deployments import DeployingCase
@@ -129,6 +130,7 @@ CASES = [
     *cases("Decimal", ("Decimal('1.10')",), (("'1.10'", "Decimal('1.10')"), ("2", "Decimal(2)")),
            wrong=("'19,90'", "True", "{}")),
     Case("Decimal", "'NaN'", REFUSED, "Decimal('NaN')"),
+    *(Case("Decimal", "Decimal('%s')" % each, REFUSED, SAME) for each in ("NaN", "Infinity", "-Infinity")),
     *cases("UUID", ("UUID(int=1)",), (("'0' * 32", "UUID(int=0)"),), wrong=("'7'", "7")),
     *cases("date", ("date(2026, 1, 2)",), (("'2026-01-02'", "date(2026, 1, 2)"),), ("datetime(2026, 1, 2, 3)",),
            ("'15.12.2026'", "1900000000000")),
@@ -227,6 +229,16 @@ class StrictTest(ArgumentsCase):
     def test_none_and_plain_data_for_another_class_are_loose(self) -> None:
         for case in *cases("int", loose=("None",)), *cases("Opaque", loose=("{}",)), *cases("object", ("{}",)):
             self.check(case, TYPES, PLACES[0])
+
+    def test_a_direct_call_with_a_typo_is_told_the_names(self) -> None:
+        module, kit = self.shop("Money", TYPES)
+        if self.strict:
+            self.assertRaisesRegex(TypeError, "'curency' at 'value'; it has only cents, currency. Correct",
+                                   kit.actor.take, {"cents": 1, "curency": "USD"})
+        for has_caller in True, False:  # the kit itself would refuse the name of a parameter, as Python does
+            cure = "it has only value. Correct" if self.strict and has_caller else "run the version"
+            self.assertRaisesRegex(Mismatch, "'valeu'; " + cure, method_of(module.Shop, "take").received, (),
+                                   {"valeu": 1}, Reader(module.Shop, has_caller=has_caller))
 
     def test_an_object_with_the_name_of_a_bool_is_refused(self) -> None:
         self.check(Case("bool", "{'value': True}", REFUSED, REFUSED), "", PLACES[0])

@@ -4,10 +4,12 @@ import builtins
 import contextlib
 import copy
 import dataclasses
+import gc
 import pickle
 import secrets
 import sys
 import unittest
+import warnings
 from functools import partial
 from typing import Any, Callable, Iterator
 from unittest import mock
@@ -79,6 +81,10 @@ async def forgets_gather() -> Any:
     return asyncio.gather(asyncio.sleep(0))
 
 
+async def drops() -> None:
+    pay()
+
+
 def raising(error: Exception) -> None:
     raise error
 
@@ -86,6 +92,7 @@ def raising(error: Exception) -> None:
 WORK = {"await": forgets_await, "list": lambda: [pay()], "decorated": lambda: pay(), "gather": forgets_gather,
         "expression": lambda: (each for each in ()), "group": in_a_group, "own": overspend,
         "namesake": lambda: raising(Bank.OverBudget("no")), "native": lambda: raising(Bank.ConnectionError("down")),
+        "drops": drops, "drops in a thread": lambda: bool(pay()),
         "report": lambda: [holdfast.TaskContext.current().report(Lax).done == 1]}
 
 
@@ -120,6 +127,9 @@ class Base(holdfast.Actor):
     @holdfast.reads
     def find(self) -> None:
         raise Missing()
+
+    async def _check(self) -> bool:
+        return False
 
     def done(self) -> None:
         heard.put("done")
@@ -261,6 +271,26 @@ class Cases:
         self.assertIsNone(self.run_code(Strict, code % "await ", "async "))
         self.assertIsNone(self.run_code(Strict, code % ""))
 
+    def test_a_coroutine_that_never_runs_is_doubted(self: Any) -> None:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # the check must not depend on the filters
+            for code in "self._check()", "if self._check(): self.last = 1", "later = self._check()":
+                for prefix in "", "async ":
+                    self.assert_doubted(code, "_check", prefix)
+            for name in "drops", "drops in a thread":
+                attempt, error = self.of_work(name, Strict)
+                self.assertIn("pay() without await", str(error))
+                with self.warns("pay() without await"):
+                    self.assertEqual(["attempt", "done"], self.of_work(name))
+        for code in ("await self._check()", "await asyncio.gather(self._check())", "self._check().close()",
+                     "asyncio.ensure_future(self._check()).cancel()"):
+            self.assertIsNone(self.run_code(Strict, code, "async "))
+
+    def test_a_result_that_lacks_its_await_is_named(self: Any) -> None:
+        for code in "return self.ask(Lax, 2).over()", "return self._check()":
+            with self.subTest(code), self.assertRaisesRegex(TypeError, "write return await"):
+                self.run_code(Strict, code, "async ")
+
 
 class InKitTest(Cases, unittest.TestCase):
     def actor(self, kind: Any) -> Any:
@@ -278,6 +308,15 @@ class InKitTest(Cases, unittest.TestCase):
         for call in CALLS:
             for use in USES:
                 self.assert_doubted(use % call, "always None")
+
+    def test_a_call_is_not_blamed_for_the_garbage_of_other_code(self) -> None:
+        gc.disable()
+        self.addCleanup(gc.enable)
+        cycle: list[Any] = [pay()]
+        cycle.append(cycle)
+        del cycle
+        with self.assertWarnsRegex(RuntimeWarning, "never awaited"):
+            self.assertIsNone(self.run_code(Strict, "gc.collect()"))
 
     def test_other_lines_stay_as_they_are(self) -> None:
         lines = [line % call for call in CALLS for line in HARMLESS] + [

@@ -126,6 +126,9 @@ class _Input(Fitting):
             if self._builds and "n" in str(data).lower():  # NaN, or Infinity
                 raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
             return data
+        if kind is decimal.Decimal and isinstance(data, kind) and not data.is_finite() and (
+                self._reader.rules.is_strict and not (place[1] == FIELD and data is place[2].default)):
+            raise self._misfit(place, "must be " + _EXAMPLES["decimal"])
         if kind is bool:
             return self._bool(data, shape, place)
         if given is bool or kind is datetime.date and isinstance(data, datetime.datetime):

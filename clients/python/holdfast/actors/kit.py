@@ -460,6 +460,7 @@ class ActorKit(Generic[A]):
         turn = {"key": unquote(name.partition("/")[2]), "method": call.op, "version": version, "state": state,
                 "reminders": {its: each["at_ms"] for its, each in self._reminders.get(name, {}).items()},
                 "now_ms": self._now_ms, "data_only": True, "entries": self._entries[name].described(),
+                "waits_for_code": letter is not None,
                 "names": letter and letter.names, "versions": {"stored": self._downgraded_to[kind._type]}}
         self._running.append(name)
         began = monotonic()

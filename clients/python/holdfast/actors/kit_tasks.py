@@ -145,7 +145,7 @@ class KitTasks:
                 result = awaited(result) if inspect.iscoroutine(result) else result
             if isinstance(result, Future):
                 return task, result
-            require_done(task, result, reader.rules)
+            require_done(task, result, reader.rules, channel)
             done.set_result(result)
         except Exception as error:
             done.set_exception(error)

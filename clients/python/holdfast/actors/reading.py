@@ -47,10 +47,12 @@ class Reader:
     """Reads the values of one call, or of one search, for a class of actors."""
 
     def __init__(self, kind: Any, other_schemas: OtherSchemas = tuple, only_looks: bool = False,
-                 is_edit: bool = False) -> None:
+                 is_edit: bool = False, has_caller: bool = False) -> None:
         """@param other_schemas: gives those of the type's versions, oldest first, and is called only if a value differs
         @param only_looks: whether the values are never stored again, so that unknown fields can be ignored
-        @param is_edit: whether a person has typed the values, so that their types are checked in any class"""
+        @param is_edit: whether a person has typed the values, so that their types are checked in any class
+        @param has_caller: whether somebody waits for the call, who can correct its arguments"""
+        self.has_caller = has_caller
         self.kind, self.rules, self.only_looks, self.is_edit = kind, rules_of(kind), only_looks, is_edit
         self._other_schemas = other_schemas
         self._documents: Optional[Sequence[Schema]] = None
@@ -218,9 +220,13 @@ class Fitting:
 
     def _unknown(self, name: Any, shape: Record, place: Place) -> str:
         path = path_of(place, self._reader.is_edit)
-        return "%s would lose the %s '%.100s'%s; run the version that has it. %s" % (
+        cure = "run the version that has it. " + _IF_RENAMED
+        if self._is_call and self._reader.has_caller and self._reader.rules.is_strict:  # most likely a typo
+            cure = "it has %.1000s. Correct the name, or run the version that has it" % (
+                "only " + ", ".join(shape.fields) if shape.fields else "none")
+        return "%s would lose the %s '%.100s'%s; %s" % (
             shape.name, "attribute" if isinstance(shape.kind, type) else "argument", name,
-            path and " at '%s'" % path, _IF_RENAMED)
+            path and " at '%s'" % path, cure)
 
     def _require_no_rename(self, name: Any, absent: List[Field], shape: Record, place: Place) -> None:
         """An unknown field beside a missing one is what a rename without its mark looks like."""

@@ -77,7 +77,9 @@ class Scalar(Shape):
         super().__init__(kind, in_model)
         self.type, self.format, made_of = _SCALARS.get(kind, ("string", None, (str, int, float)))
         self.accepts = frozenset((kind, *made_of))
-        self.exact = frozenset([kind]) if kind in (float, decimal.Decimal) and not in_model else self.accepts
+        self.exact = self.accepts
+        if kind in (float, decimal.Decimal) and not in_model:
+            self.exact = frozenset([float] if kind is float else [])  # a Decimal may be NaN
 
 
 class Constants(Shape):

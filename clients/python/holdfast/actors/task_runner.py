@@ -194,7 +194,7 @@ def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
 
 
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
-    require_done(attempt.task, result, attempt.rules)
+    require_done(attempt.task, result, attempt.rules, attempt)
     is_wanted = attempt.turn["task"]["wants_result"]
     return attempt.link.result(result_sent(attempt.task, result, attempt.rules) if is_wanted else None)
 

@@ -20,6 +20,7 @@ from .context import entered, is_in_method
 from .formerly import former_names
 from .hints import signature_of
 from .rules import Rules
+from .unawaited import Unawaited
 from .uses import require_called, use_of_attribute
 
 if sys.version_info >= (3, 10):
@@ -78,6 +79,7 @@ class Channel:
 
     def __init__(self, wake: Callable[[], None]) -> None:
         """@param wake: hears that reports wait"""
+        self.unawaited = Unawaited()
         self.is_stopped = False  # nobody waits for its outcome
         self.has_ended = False  # its code has
         self._wake, self._lock = wake, threading.Lock()
@@ -247,13 +249,13 @@ def attempting(turn: Dict[str, Any], channel: Channel) -> Iterator[None]:
     """Gives the code its attempt, its trace and its log fields."""
     token = _context.set(TaskContext(turn, channel))
     try:
-        with entered(turn["type"], turn["method"], turn):
+        with entered(turn["type"], turn["method"], turn), channel.unawaited:
             yield
     finally:
         _context.reset(token)
 
 
-def require_done(of: Task[Any, Any], result: Any, rules: Rules) -> None:
+def require_done(of: Task[Any, Any], result: Any, rules: Rules, channel: Channel) -> None:
     """Refuses a result that is work still to be done. That is final, because the function may have done other work."""
     parts = result.values() if type(result) is dict else result if type(result) in (list, tuple) else (result,)
     unstarted = [each for each in parts if type(each) is CoroutineType
@@ -274,6 +276,7 @@ def require_done(of: Task[Any, Any], result: Any, rules: Rules) -> None:
         refusal = TypeError(risk)
         refusal.__cause__ = DoNotRetry()
         rules.doubt(refusal, risk)
+    channel.unawaited.require_none(of.name, rules, DoNotRetry)
 
 
 def result_sent(of: Task[Any, Any], result: Any, rules: Rules) -> Any:

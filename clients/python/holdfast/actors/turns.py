@@ -22,6 +22,7 @@ from .rules import rules_of
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
 from .state_forms import exact, require_readable, restore, state_of as state_of, written
 from .tasks import Task
+from .unawaited import Unawaited, require_awaited
 from .values import attributes, cached
 from .version_marks import check_marks
 
@@ -127,7 +128,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     @param other_schemas: see Reader"""
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
-    reader = Reader(kind, other_schemas)
+    reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"))
     method = method_for(turn["method"], reader)
     name = turn["method"] if method is None else method.op
     if name == REFUSED:
@@ -154,12 +155,15 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if given and is_thorough:
         warn_of_replaced(actor, given)
     begun = shared.begin(is_thorough)
+    unawaited = Unawaited()
     try:
-        with entered(kind, name, turn):
+        with entered(kind, name, turn), unawaited:
             result = getattr(actor, name)(*args, **named)
             if inspect.iscoroutine(result):
                 result = finish(result if entries is None else _on_loop(result, entries), effects)
         effects.end()
+        require_awaited(result, name, reader.rules)
+        unawaited.require_none(name, reader.rules)
         if entries is not None and entries.unfit is not None:
             reader.rules.doubt(entries.unfit, "%s() has caught the error of an entry that it cannot read, so no other "
                                "version of the class gets the call. Let that error pass" % name)
