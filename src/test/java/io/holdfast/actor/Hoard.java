@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Actors that pile up each kind of data. The class also runs on version 0.4. */
 @SharedType("hoard")
@@ -80,8 +81,8 @@ public interface Hoard {
           case REQUEST -> request(ObjectCall.of("full", "put", 1), Void.class) // a continuation takes 32 KiB at most
               .then((Hoard own) -> own.take(text.substring(bytes / 2)))
               .orElse((Hoard own) -> own.take(text.substring(bytes / 2)));
-          case TASK -> task(Mail.class, mail -> mail.post(text)).attempts(1_000)
-              .pauses(Duration.ofSeconds(20), Duration.ofSeconds(20)).then((Hoard own) -> own.posted());
+          case TASK -> task(Mail.class, (Consumer<Mail>) mail -> mail.post(text)).attempts(1_000) // also for 0.4
+              .pauses(Duration.ofSeconds(20), Duration.ofSeconds(20)).then((Consumer<Hoard>) Hoard::posted);
           default -> task(Mail.class, mail -> mail.post(text)).attempts(1);
         }
       }

@@ -76,7 +76,7 @@ class MigrateCommandTest {
   void anEntryIsEditedOnlyIfItFitsAndCanBeRemoved() throws Exception {
     savings(1).book(0, 2, 3).await();
     String entry = "state savings/1 --entries lines --key 1 ";
-    assertThat(said(1, host.run(entry + "--set euros=many"))).contains("does not fit its class");
+    assertThat(said(1, host.run(entry + "--set euros=many"))).contains("'euros' takes a whole number");
     assertThat(said(1, host.run(entry + "--delete --if-number 1"))).contains("StaleToken");
     said(0, host.run(entry + "--replace {\"euros\":9}"));
     assertThat(savings(1).booked(1).await()).isEqualTo(9);

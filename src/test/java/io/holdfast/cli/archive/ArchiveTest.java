@@ -18,6 +18,7 @@ import io.holdfast.journal.LogRetention;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.PastEntries;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.BackupStatus;
 import io.holdfast.overview.HostErasure;
 import io.holdfast.overview.Overview;
@@ -265,6 +266,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aGapSpoilsNoBackupAndIsNamed() throws IOException {
     Archive.Summary before = backUp(1);
     await(operations.backupForget(location.toString()));
@@ -348,6 +350,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aFullBackupNeedsNoDamagedFileAndHistoryHasEachEntryOnce() throws IOException {
     backUp(1);
     List<Path> early = files();
@@ -362,6 +365,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aWriterThatFindsAFileMissingCopiesEverythingAgain() throws IOException {
     backUp(1);
     for (boolean restarts : new boolean[] {true, false}) {
@@ -411,6 +415,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aWriterWithoutATimeToKeepTakesThatOfTheArchive() throws IOException {
     backUp(1);
     writer = writer(new Plan(MINUTE, 1_000 * HOUR, false, null));
@@ -423,6 +428,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aDiskThatIsUnmountedIsNotReplacedByTheOneBelowIt() throws IOException {
     backUp(1);
     Files.move(location, directory.resolve("elsewhere"));
@@ -434,6 +440,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aManifestThatArrivesLateIsNotTakenForThatOfAnotherWriter() throws IOException {
     backUp(1);
     List<Path> late = new ArrayList<>();
@@ -501,6 +508,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void theManifestOfAWriterThatLostAndDiedIsNotListed() throws IOException {
     backUp(0);
     host.call("d", "set", "number", 1);
@@ -527,6 +535,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aRestoredHostGoesOnInTheArchiveOnlyWithConsentAndThenTheOldOneCannot() throws IOException {
     Archive.Summary first = backUp(1);
     Path old = data;
@@ -550,6 +559,7 @@ class ArchiveTest {
   }
 
   @Test
+  @ReleaseTest
   void aHostThatGoesOnFromAnOldCopyOfItsDiskIsRefused() throws IOException {
     backUp(1);
     host.close();
