@@ -3,6 +3,7 @@ import asyncio
 import os
 import threading
 import unittest
+from unittest import mock
 
 from holdfast import aio_connection
 from holdfast.protocol import Call, Settings, addresses_of
@@ -57,6 +58,8 @@ class ForAsyncio:
         self.run(self.line.close())
 
 
+# The cases have the words of the host. test_times checks how the client turns its milliseconds into seconds.
+@mock.patch("holdfast.errors.in_own_units", str)
 class ContractTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

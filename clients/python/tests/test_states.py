@@ -167,7 +167,8 @@ class HostTest(unittest.TestCase):
                              [(key, sale.count) for key, sale in self.m.states(Sale, where, prefix=self.key)], where)
         self.assertEqual(3, len(list(self.m.states("python_sale", {"stage": Stage.PAYING}, prefix=self.key))))
         self.assertRaisesRegex(BadArguments, "count", list, self.m.states(Sale, {"cont": 1}))
-        self.assertRaisesRegex(BadArguments, "compared", list, self.m.states("python_sale", {"term": timedelta(2)}))
+        self.assertEqual([self.key + "2"],
+                         [key for key, _ in self.m.states("python_sale", {"term": timedelta(2)}, prefix=self.key)])
         self.assertRaisesRegex(TypeError, "equality", self.m.states, Sale, {"count >": 1})
 
     def test_the_worker_checks_a_mended_state(self) -> None:

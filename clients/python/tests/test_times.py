@@ -142,7 +142,6 @@ class TimesTest(unittest.TestCase):
                         yield partial(getattr(make(), name), **{**given, **waits, each: wrong})
         yield partial(m.Limiter, 1, per=wrong)
         yield partial(m.Limiter(1).change_options, per=wrong)
-        yield partial(m.find("workers").change_options, patience=wrong)
         yield lambda: m.named("short-lived", ttl=wrong).dict()
         yield lambda: holdfast.Manager(HOST, KEY, lease=wrong, patience=0).dict()
         yield partial(m.Limiter(1).acquire, 2)

@@ -72,6 +72,8 @@ final class VersionSources {
     return new HashMap<>(Map.of("id", subject.type(), "take", name(shape.operation()),
         "names", join(shape.fields(), ", ", each -> name(each.name())),
         "writes", join(shape.fields(), ", ", each -> expression(each.writes())),
+        "arguments", join(shape.fields(), "",
+            each -> ", " + each.writes() + (each.type().equals("number") ? "L" : "")), // javac does not widen these
         "expects", join(shape.fields(), ", ", each -> expression(each.expects()))));
   }
 

@@ -32,7 +32,7 @@ class PythonClientIT extends ContractHost {
   /** These start one host or interpreter after the other. */
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
-      "tests.test_dev", "tests.test_task_workers");
+      "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
