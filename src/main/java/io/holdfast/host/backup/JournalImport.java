@@ -5,7 +5,7 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.objects.ReplayedState;
-import io.holdfast.host.objects.SchemaRegistry;
+import io.holdfast.host.objects.SchemaBudget;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.ScratchDirectory;
@@ -15,7 +15,6 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
-import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine;
@@ -211,14 +210,15 @@ public final class JournalImport {
   }
 
   private ExportLine schemas(ExportLine first) throws IOException {
-    Map<String, TypeSchemas> all = new HashMap<>();
+    SchemaBudget budget = new SchemaBudget();
     ExportLine line = first;
     while (line instanceof SchemasLine known) {
-      if (all.put(known.type().name(), known.type()) != null) {
+      if (budget.has(known.type().name())) {
         throw in.bad("the schemas of this type already have a line");
-      } else if (!SchemaRegistry.fits(known.type(), all.values())) {
-        throw in.bad("a host remembers " + SchemaRegistry.LIMITS + "; remove the oldest schemas");
+      } else if (!budget.fits(known.type())) {
+        throw in.bad("a host remembers " + SchemaBudget.LIMITS + "; remove the oldest schemas");
       }
+      budget.put(known.type());
       out.add(known.type());
       line = in.next();
     }

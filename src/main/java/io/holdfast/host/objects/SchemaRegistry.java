@@ -1,7 +1,6 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
@@ -14,7 +13,6 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
-import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jetbrains.annotations.ApiStatus;
@@ -40,15 +39,9 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class SchemaRegistry {
   private static final Logger log = LoggerFactory.getLogger(SchemaRegistry.class);
-  private static final int MOST_OF_TYPE = KnownSchemas.MOST;
-  private static final int MOST_BYTES_OF_TYPE = 2 << 20;
-  private static final int MOST_TYPES = 2_000;
-  private static final int MOST_BYTES = 16 << 20;
   /** The levels of nesting that messages and exports may add to a schema. */
   private static final int LEVELS_AROUND = 8;
   private static final long LONGEST_WAIT_MS = 2_000;
-  public static final String LIMITS = "at most " + MOST_OF_TYPE + " schemas or " + (MOST_BYTES_OF_TYPE >> 20)
-      + " MiB of one type, and " + MOST_TYPES + " types or " + (MOST_BYTES >> 20) + " MiB in all";
 
   private record NewSchema(String name, Value schema) {
   }
@@ -63,7 +56,7 @@ public final class SchemaRegistry {
   }
 
   /** The log of one term, and the records for its snapshots, which include those that are not committed yet. */
-  private record LedLog(Journal journal, Map<String, TypeSchemas> records) {
+  private record LedLog(Journal journal, Map<String, TypeSchemas> records, SchemaBudget budget) {
   }
 
   private final ActorClasses classes;
@@ -71,6 +64,7 @@ public final class SchemaRegistry {
   private final Scheduler clock;
   private final Map<String, TypeSchemas> committed = new ConcurrentSkipListMap<>();
   private final AtomicInteger exchanges = new AtomicInteger(); // without an answer so far
+  private final AtomicBoolean hasNews = new AtomicBoolean(); // a schema was noted after the latest exchange began
   private volatile LedLog led; // null until this host leads partition 0
   private boolean hasWarned; // on the core's thread
 
@@ -89,9 +83,15 @@ public final class SchemaRegistry {
 
   /** Call this when the host can reach a leader. With partitions, the host may have had no records to replay. */
   public Future<Void> open() {
-    classes.schemas().whenNoted(this::exchange);
+    classes.schemas().whenNoted(this::report);
     look();
     return directory.partitions() == 1 ? Future.succeededFuture() : clock.atMost(LONGEST_WAIT_MS, exchange());
+  }
+
+  /** Each exchange has all unstored schemas, so a thousand new types must not begin a thousand exchanges. */
+  private void report() {
+    hasNews.set(true);
+    look();
   }
 
   /** Call this every second. */
@@ -131,6 +131,7 @@ public final class SchemaRegistry {
   }
 
   Future<?> exchange() {
+    hasNews.set(false);
     Map<Value, Value> revisions = new LinkedHashMap<>();
     committed.forEach((name, type) -> revisions.put(Value.of(name), Value.of(type.revision())));
     List<NewSchema> unstored = new ArrayList<>();
@@ -142,6 +143,9 @@ public final class SchemaRegistry {
           exchanges.decrementAndGet();
           if (answer.succeeded()) {
             answer.result().forEach(this::adopt);
+          }
+          if (hasNews.get()) {
+            look();
           }
         });
   }
@@ -182,7 +186,9 @@ public final class SchemaRegistry {
 
   /** A term begins. Callable from any thread. */
   void lead(Journal ofTerm, Map<String, TypeSchemas> records) {
-    led = new LedLog(ofTerm, records);
+    SchemaBudget budget = new SchemaBudget();
+    records.values().forEach(budget::put);
+    led = new LedLog(ofTerm, records, budget);
   }
 
   private Future<List<TypeSchemas>> answer(ExchangeSchemas asked) {
@@ -210,7 +216,7 @@ public final class SchemaRegistry {
     for (; schemas.size() >= fewest; schemas.remove(0)) {
       TypeSchemas next = new TypeSchemas(before.name(), before.revision() + 1, List.copyOf(schemas),
           before.storedVersion());
-      if (fits(next, led.records.values())) {
+      if (led.budget.fits(next)) {
         return next;
       }
     }
@@ -218,20 +224,9 @@ public final class SchemaRegistry {
       hasWarned = true;
       log.warn("the schema of '{}' is not remembered, so older classes may decline its values. A cluster remembers {}; "
           + "to remove those of unused types, export the journal and import it without their lines", before.name(),
-          LIMITS);
+          SchemaBudget.LIMITS);
     }
     return before;
-  }
-
-  /** Returns whether the record is within the {@link #LIMITS}, together with those of the other names. */
-  public static boolean fits(TypeSchemas type, Collection<TypeSchemas> all) {
-    List<TypeSchemas> others = all.stream().filter(other -> !other.name().equals(type.name())).toList();
-    return type.schemas().size() <= MOST_OF_TYPE && weigh(type) <= MOST_BYTES_OF_TYPE && others.size() < MOST_TYPES
-        && weigh(type) + others.stream().mapToLong(SchemaRegistry::weigh).sum() <= MOST_BYTES;
-  }
-
-  private static long weigh(TypeSchemas type) {
-    return type.name().length() + Weight.of(Value.list(type.schemas()), MOST_BYTES);
   }
 
   /** Stores the changed record, and completes when the other hosts have it. */
@@ -244,6 +239,7 @@ public final class SchemaRegistry {
       return Future.succeededFuture();
     }
     term.records.put(name, next); // before the journal: later snapshots must contain it
+    term.budget.put(next);
     return clock.here(term.journal.append(next, Runnable::run)).compose(durable -> {
       adopt(next);
       return Future.join(directory.otherHosts().stream().map(host -> directory.ask(host, new SchemasStored(next)))
