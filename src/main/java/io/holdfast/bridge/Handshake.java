@@ -4,6 +4,7 @@ import io.holdfast.access.Users;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.session.Session;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -155,6 +156,7 @@ public final class Handshake {
         "session", session.id(), "secret", base64(session.secret()), "lease", session.leaseMs(), "resumed", resumed,
         "cluster", node.isPresent(), "frame", options.frameBytes, "calls", options.callsInFlight);
     Map<Value, Value> more = new LinkedHashMap<>(answer.entries());
+    more.put(Value.of(IdempotencyKey.FEATURE), Value.of(true));
     if (request.confirms()) {
       more.put(Value.of("confirms"), Value.of(true));
     }

@@ -44,9 +44,7 @@ final class ClientCall extends Call {
 
   /** What to send if the call has waited here: the floor has risen since, and hosts keep few answers above it. */
   CallData presentData() {
-    CallData data = data();
-    return !caller().repeatable() ? data : new CallData(data.target(), data.operation(), data.arguments(),
-        calls.numbers().present(caller()), data.deadlineMs(), data.guard(), data.origin(), data.trace());
+    return caller().repeatable() ? data().withCaller(calls.numbers().present(caller())) : data();
   }
 
   /** Makes it in the present session: it was never sent in its own, which was lost. */

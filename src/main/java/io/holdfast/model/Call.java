@@ -40,6 +40,7 @@ public abstract class Call {
   private Runnable cancel; // guarded by this, as is cancelled
   private boolean cancelled;
   private volatile boolean toConfirm;
+  private volatile boolean isReplay;
   private volatile Call repeat; // gets the same answer, as does its own repeat; null for none
   private CallSpan span; // null unless it is traced at an object
   private Rescue rescue; // null if nobody takes the call over
@@ -152,6 +153,16 @@ public abstract class Call {
   /** The caller has to confirm the answer. Called before the call is answered. */
   public void toConfirm() {
     toConfirm = true;
+  }
+
+  /** Whether the answer is that of an earlier call with the same idempotency key. */
+  public final boolean isReplay() {
+    return isReplay;
+  }
+
+  /** The call gets the answer of an earlier call with the same idempotency key. Called before it is answered. */
+  public void markReplay() {
+    isReplay = true;
   }
 
   /** Answers the call with a result, unless it has been answered. */
@@ -337,6 +348,11 @@ public abstract class Call {
   /** The lock that protects the call; null for none. */
   public final Guard guard() {
     return data.guard();
+  }
+
+  /** Null if the call has none. */
+  public final IdempotencyKey idempotencyKey() {
+    return data.idempotencyKey();
   }
 
   /** The operation of an object that led to this call; null when none did, or none is known. */

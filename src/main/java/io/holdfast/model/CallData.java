@@ -12,10 +12,17 @@ import org.jetbrains.annotations.ApiStatus;
  * @param guard the lock that protects the call; null for none
  * @param origin the operation of an object that led to the call; null when none did, or none is known
  * @param trace null when the call is part of none
+ * @param idempotencyKey null for none
  */
 @ApiStatus.Internal
 public record CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
-    Guard guard, Origin origin, TraceContext trace) {
+    Guard guard, Origin origin, TraceContext trace, IdempotencyKey idempotencyKey) {
+
+  /** A call without an idempotency key. */
+  public CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
+      Guard guard, Origin origin, TraceContext trace) {
+    this(target, operation, arguments, caller, deadlineMs, guard, origin, trace, null);
+  }
 
   /** A call that is part of no trace. */
   public CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
@@ -25,7 +32,8 @@ public record CallData(CallTarget target, String operation, Arguments arguments,
 
   /** The same caller, on the same terms, asks for something else. */
   public CallData asking(CallTarget other, String otherOperation, Arguments otherArguments) {
-    return new CallData(other, otherOperation, otherArguments, caller, deadlineMs, guard, origin, trace);
+    return new CallData(other, otherOperation, otherArguments, caller, deadlineMs, guard, origin, trace,
+        idempotencyKey);
   }
 
   /** The same call for this incarnation of its object alone. */
@@ -35,6 +43,16 @@ public record CallData(CallTarget target, String operation, Arguments arguments,
 
   /** The same call with this deadline. */
   public CallData withDeadline(long newDeadlineMs) {
-    return new CallData(target, operation, arguments, caller, newDeadlineMs, guard, origin, trace);
+    return new CallData(target, operation, arguments, caller, newDeadlineMs, guard, origin, trace, idempotencyKey);
+  }
+
+  /** The same call by this caller. */
+  public CallData withCaller(Caller other) {
+    return new CallData(target, operation, arguments, other, deadlineMs, guard, origin, trace, idempotencyKey);
+  }
+
+  /** The same call with this idempotency key, which may be null. */
+  public CallData withIdempotencyKey(IdempotencyKey key) {
+    return new CallData(target, operation, arguments, caller, deadlineMs, guard, origin, trace, key);
   }
 }

@@ -43,6 +43,12 @@ public class PromisedCall extends Call {
         super.toConfirm();
         original.toConfirm();
       }
+
+      @Override
+      public void markReplay() {
+        super.markReplay();
+        original.markReplay();
+      }
     };
     call.madeBy(original.author());
     original.onCancel(call::cancel);

@@ -8,6 +8,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
 
@@ -32,6 +33,9 @@ final class CallChecks {
     }
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw TurnQueue.passedBeforeItRan(call);
+    }
+    if (call.idempotencyKey() != null) {
+      throw IdempotencyKey.refusalOf(call);
     }
     HoldfastException refusal = call.refusalOfTurn();
     if (refusal != null) {

@@ -9,6 +9,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
 import io.holdfast.value.DictValue;
@@ -30,7 +31,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <pre>{"op": "put", "args": {"item": 1, "wait": 0}, "timeout": 5000,
  *  "session": "…", "holder": "…", "call": 7, "floor": 5, "open": [3], "incarnation": 3,
- *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…"}</pre>
+ *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…", "idempotency_key": "…"}</pre>
  *
  * <p>Only {@code op} is required; null means left out, and unknown fields are ignored. {@code args} is an object by
  * name or an array by position; {@code timeout} is in milliseconds. To add a field, add it to {@link #SETTERS} and to
@@ -55,6 +56,7 @@ public final class CallFields {
       Map.entry("holder", (call, value) -> call.holder = value == NoneValue.NONE ? "" : text("holder", value)),
       Map.entry("session", (call, value) -> call.session = text("session", value)),
       Map.entry("guard", (call, value) -> call.guard = guard(value)),
+      Map.entry(IdempotencyKey.FIELD, (call, value) -> call.idempotencyKey = idempotencyKey(value)),
       Map.entry(TraceContext.PARENT, (call, value) -> call.traceParent = header(value)),
       Map.entry(TraceContext.STATE, (call, value) -> call.traceState = header(value)));
 
@@ -90,6 +92,8 @@ public final class CallFields {
   public String traceParent;
   /** Null when there is none. */
   public String traceState;
+  /** Null when there is none. */
+  public IdempotencyKey idempotencyKey;
 
   public CallFields() {
     clear();
@@ -110,6 +114,7 @@ public final class CallFields {
     origin = null;
     traceParent = null;
     traceState = null;
+    idempotencyKey = null;
   }
 
   /** As below, with the caller that the body names. */
@@ -131,7 +136,7 @@ public final class CallFields {
     long deadlineMs = timeoutMs == Call.NO_DEADLINE ? Call.NO_DEADLINE
         : nowMs + Math.min(timeoutMs, LONGEST_TIMEOUT_MS);
     return new CallData(new CallTarget(object, incarnation), operation, arguments, caller, deadlineMs, guard, origin,
-        TraceContext.of(traceParent, traceState));
+        TraceContext.of(traceParent, traceState), idempotencyKey);
   }
 
   // ---------------------------------------------------------------- reading
@@ -242,6 +247,10 @@ public final class CallFields {
     return new Guard(lock == null ? null : text("lock", lock), token == null ? 0 : integer("token", token));
   }
 
+  private static IdempotencyKey idempotencyKey(Value value) {
+    return value == NoneValue.NONE ? null : new IdempotencyKey(text(IdempotencyKey.FIELD, value));
+  }
+
   // ---------------------------------------------------------------- writing
 
   /**
@@ -270,6 +279,9 @@ public final class CallFields {
     }
     if (call.trace() != null) {
       call.trace().headers().forEach((name, header) -> out.raw(',').text(name).raw(':').text(header));
+    }
+    if (call.idempotencyKey() != null) {
+      out.raw(',').text(IdempotencyKey.FIELD).raw(':').text(call.idempotencyKey().text());
     }
     if (call.guard() != null) {
       out.raw(GUARD).text(call.guard().lock()).raw(TOKEN).number(call.guard().token()).raw('}');

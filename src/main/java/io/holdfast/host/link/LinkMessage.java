@@ -45,6 +45,10 @@ import java.util.function.Consumer;
  */
 final class LinkMessage {
   static final String CALL = "call";
+  /** A call with an idempotency key. A host of 0.4 would ignore the key in a {@link #CALL}, but refuses this type. */
+  private static final String KEYED_CALL = "keyed_call";
+  /** The answer that follows is that of an earlier call with the same idempotency key. */
+  static final String REPLAY = "replay";
   static final String RESULT = "result";
   static final String ERR = "err";
   /** The object is not at this node; nothing ran. The message may name the node that has it. */
@@ -103,7 +107,8 @@ final class LinkMessage {
    */
   static Buffer call(long id, Call made, long nowMs) {
     CallData call = made.data();
-    FrameOutput out = field(confirms(begin(CALL, id), made.confirms()), "object").text(call.target().name());
+    String type = call.idempotencyKey() == null ? CALL : KEYED_CALL;
+    FrameOutput out = field(confirms(begin(type, id), made.confirms()), "object").text(call.target().name());
     if (call.caller().session() != null) {
       field(out, "session").text(call.caller().session());
     }
@@ -218,7 +223,7 @@ final class LinkMessage {
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       in.nextToken();
       switch (name) {
-        case "type" -> type = in.getText();
+        case "type" -> type = in.getText().equals(KEYED_CALL) ? CALL : in.getText();
         case "id", "address" -> id = in.getValueAsLong();
         case "object" -> object = in.getText();
         case "at" -> at = in.getText();

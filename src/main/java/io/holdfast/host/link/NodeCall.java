@@ -66,6 +66,9 @@ public final class NodeCall extends Call {
 
   @Override
   protected void answered(Value result, HoldfastException failure) {
+    if (isReplay()) {
+      from.tell(LinkMessage.REPLAY, id);
+    }
     Buffer frame;
     try {
       frame = failure == null ? LinkMessage.result(id, result, isToConfirm()) : LinkMessage.failure(id, failure);

@@ -158,7 +158,7 @@ public final class RemoteNode {
     }
   }
 
-  private void tell(String type, long id) {
+  void tell(String type, long id) {
     outbox.add(LinkMessage.write(type, id));
   }
 
@@ -183,6 +183,12 @@ public final class RemoteNode {
           tell(LinkMessage.FORGOTTEN, id);
         }
       }
+      case LinkMessage.REPLAY -> {
+        SentCall sent = outgoing.get(id);
+        if (sent != null) {
+          sent.call.markReplay();
+        }
+      }
       case LinkMessage.CANCEL -> {
         NodeCall call = incoming.get(id);
         if (call != null) {
@@ -192,7 +198,8 @@ public final class RemoteNode {
       case LinkMessage.UNKNOWN_TYPE -> {
         if (!LinkMessage.isAnswer(message.unknown)) {
           answered(id, sent -> sent.call.fail(new Unavailable(sent.call + " did not run: the version of Holdfast at "
-              + "node " + node + " does not know messages of the type '" + message.unknown + "'; update that host")));
+              + "node " + node + " does not know " + (sent.call.idempotencyKey() != null ? "idempotency keys"
+                  : "messages of the type '" + message.unknown + "'") + "; update that host")));
         }
       }
       case LinkMessage.MALFORMED -> log.warn("{}: a message from {} was dropped: {}", nodeId, node,

@@ -27,6 +27,7 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
@@ -86,7 +87,9 @@ public final class Router implements Routes {
     }
     audit.watch(call, who);
     noteAuthor(call, who);
-    if (isBatch(call)) {
+    if (hasMisplacedKey(call)) {
+      call.fail(IdempotencyKey.refusalOf(call));
+    } else if (isBatch(call)) {
       atFirstObject(call, batch -> accessFilter.call(batch, who));
     } else {
       accessFilter.call(call, who);
@@ -97,7 +100,9 @@ public final class Router implements Routes {
   public void call(Call call) {
     audit.watch(call, Principal.TRUSTED);
     noteAuthor(call, Principal.TRUSTED);
-    if (isBatch(call)) {
+    if (hasMisplacedKey(call)) {
+      call.fail(IdempotencyKey.refusalOf(call));
+    } else if (isBatch(call)) {
       atFirstObject(call, batch -> call(batch, host));
     } else {
       call(call, host);
@@ -113,6 +118,12 @@ public final class Router implements Routes {
       call.madeBy(new Author(Author.AuthorKind.CLIENT, who.name(),
           session != null ? sessions.nameOf(session) : source != null ? source.entrance() : ""));
     }
+  }
+
+  /** An object whose name only looks like that of an actor refuses the key itself. */
+  private static boolean hasMisplacedKey(Call call) {
+    return call.idempotencyKey() != null && (ActorNames.type(call.target().name()) == null
+        || call.operation().equals(JointTurn.OPERATION));
   }
 
   private static boolean isBatch(Call call) {
