@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -218,13 +219,21 @@ public final class HttpEntrance {
     routes.get("/api/clients").handler(request -> calls.get(request, "clients"));
     routes.get("/api/objects").handler(request -> calls.get(request, "list"));
     routes.get("/api/objects/:name").handler(calls::describe);
+    routes.getWithRegex(ObjectPaths.OBJECT).handler(ObjectPaths::object).handler(calls::describe);
     routes.get("/api/states").handler(states::search);
     routes.get("/api/states/:name").handler(states::read);
     routes.get("/api/states/:name/live").handler(states::follow);
-    routes.get("/api/states/:actor/entries").handler(states::entries);
+    routes.get("/api/states/:name/entries").handler(states::entries);
+    routes.getWithRegex(ObjectPaths.ACTOR + "state").handler(ObjectPaths::actor).handler(states::read);
+    routes.getWithRegex(ObjectPaths.ACTOR + "live").handler(ObjectPaths::actor).handler(states::follow);
+    routes.getWithRegex(ObjectPaths.ACTOR + "entries").handler(ObjectPaths::actor).handler(states::entries);
     routes.get("/api/openapi.json").handler(this::describe);
-    post(routes, "/api/host/:operation");
-    post(routes, "/api/objects/:name/:operation");
+    withBody(() -> routes.post("/api/host/:operation")).handler(calls::post);
+    withBody(() -> routes.post("/api/objects/:name/:operation")).handler(calls::post);
+    withBody(() -> routes.postWithRegex(ObjectPaths.OBJECT + "/" + ObjectPaths.OPERATION))
+        .handler(ObjectPaths::objectOfCall).handler(calls::post);
+    withBody(() -> routes.postWithRegex(ObjectPaths.ACTOR + ObjectPaths.OPERATION))
+        .handler(ObjectPaths::actor).handler(calls::post);
     routes.route("/api/*").handler(request -> HttpAnswers.error(request, new NoSuchOperation(
         "there is no such address; api/openapi.json lists all")));
   }
@@ -234,9 +243,10 @@ public final class HttpEntrance {
         .onSuccess(page -> HttpAnswers.json(request, 200, page)).onFailure(request::fail);
   }
 
-  private void post(Router routes, String path) {
-    routes.post(path).handler(bodies::reserve);
-    routes.post(path).handler(body(options.bodyBytes)).handler(bodies::arrived).handler(calls::post);
+  /** Makes the route twice, because Vert.x lets no handler of ours stand before the one that reads the body. */
+  private Route withBody(Supplier<Route> route) {
+    route.get().handler(bodies::reserve);
+    return route.get().handler(body(options.bodyBytes)).handler(bodies::arrived);
   }
 
   private void showMetrics(RoutingContext request) {

@@ -50,7 +50,7 @@ final class StateRoutes {
 
   void entries(RoutingContext request) {
     Map<String, Value> arguments = query(request);
-    arguments.put("actor", Value.of(request.pathParam("actor")));
+    arguments.put("actor", Value.of(request.pathParam("name")));
     answer(request, "actor_entries", Arguments.named(arguments));
   }
 

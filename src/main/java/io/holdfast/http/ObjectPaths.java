@@ -1,0 +1,103 @@
+package io.holdfast.http;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.ActorNames;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the name of an object in a path that may have it in several segments. A proxy may turn {@code %2F} into a
+ * slash, so both mean the same here, and only the last segment says what to do with the object.
+ *
+ * <p>Each handler stores the name as the path parameter {@code name}, where routes with one segment have it.
+ */
+final class ObjectPaths {
+  /** The start of a route's pattern: the type and the key of an actor. One more segment must follow. */
+  static final String ACTOR = "/api/actors/[^/]+/.+/";
+  /** A route's pattern for the name of any object. */
+  static final String OBJECT = "/api/objects/.+";
+  /** The end of a route's pattern. */
+  static final String OPERATION = "(?<operation>[^/]+)";
+  /** The query parameter for a key that no path can carry. */
+  static final String KEY = "key";
+  private static final String KEY_IS_IN_QUERY = "-";
+  private static final String NAME = "name";
+  /** Routing has dropped such a segment, so the request would reach another object. */
+  private static final Pattern LOST_SEGMENT = Pattern.compile("/(?:\\.|%2[eE]){0,2}/");
+
+  private ObjectPaths() {
+  }
+
+  /** A handler for {@code api/actors/TYPE/KEY/…}. */
+  static void actor(RoutingContext request) {
+    String[] typeAndKey = withoutLastSegment(after("api/actors/", request)).split("/", 2);
+    String type = typeAndKey[0];
+    if (!ActorNames.TYPE.matcher(type).matches()) {
+      throw new BadArguments("'" + HoldfastException.shortened(type) + "' is not the type of an actor; the path is "
+          + "api/actors/TYPE/KEY/OPERATION, and a type has lower-case letters, digits and _");
+    }
+    goOn(request, ActorNames.of(type, key(request, decoded(typeAndKey[1]))));
+  }
+
+  /** A handler for {@code api/objects/NAME}. */
+  static void object(RoutingContext request) {
+    goOn(request, decoded(after("api/objects/", request)));
+  }
+
+  /** A handler for {@code api/objects/NAME/OPERATION}. */
+  static void objectOfCall(RoutingContext request) {
+    goOn(request, decoded(withoutLastSegment(after("api/objects/", request))));
+  }
+
+  private static void goOn(RoutingContext request, String name) {
+    request.pathParams().put(NAME, name);
+    request.next();
+  }
+
+  private static String key(RoutingContext request, String inPath) {
+    List<String> inQuery = request.queryParam(KEY);
+    if (inQuery.isEmpty()) {
+      return inPath;
+    }
+    if (inQuery.size() > 1 || !inPath.equals(KEY_IS_IN_QUERY)) {
+      throw new BadArguments("this address has more than one key; with ?key=, write - for the key in the path");
+    }
+    request.queryParams().remove(KEY); // It is no argument of the call.
+    return inQuery.get(0);
+  }
+
+  private static String after(String route, RoutingContext request) {
+    String sent = request.request().path();
+    if (LOST_SEGMENT.matcher(sent).find(Math.max(0, sent.indexOf(route)))) {
+      throw new BadArguments("a path cannot have an empty segment, '.' or '..'; put such a key into the query, as in "
+          + "api/actors/TYPE/-/OPERATION?key=KEY");
+    }
+    return request.normalizedPath().substring(Requests.base(request).length() + route.length());
+  }
+
+  private static String withoutLastSegment(String path) {
+    return path.substring(0, path.lastIndexOf('/'));
+  }
+
+  /**
+   * Vert.x would replace bytes that are not UTF-8, and read unescaped ones as Latin-1. Both would give a key that the
+   * client did not mean.
+   */
+  private static String decoded(String path) {
+    ByteBuffer bytes = ByteBuffer.allocate(path.length());
+    for (int i = 0; i < path.length(); i += path.charAt(i) == '%' ? 3 : 1) {
+      bytes.put((byte) (path.charAt(i) == '%' ? HexFormat.fromHexDigits(path, i + 1, i + 3) : path.charAt(i)));
+    }
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
+    } catch (CharacterCodingException e) {
+      throw new BadArguments("the path is not UTF-8; write each byte of a letter's UTF-8 as % and two hex digits");
+    }
+  }
+}
