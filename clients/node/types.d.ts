@@ -1984,6 +1984,12 @@ export interface Host {
   reload(): Promise<string[]>;
 
   /**
+   * Fails with BadArguments unless the actor's class marks this operation as one that only reads. Runs nothing.
+   * Clients call it before they follow the operation's answers. A user needs the permission to watch the actor.
+   */
+  requireReading(actor: string, operation: string): Promise<void>;
+
+  /**
    * Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without 'id',
    * does so with all of that actor. Returns how many there were.
    */

@@ -433,6 +433,7 @@ exports.TYPES = {
     overview: '',
     partitions: '',
     reload: '',
+    require_reading: 'actor operation',
     retry_messages: 'actor id',
     revert_actor: 'actor number state entries',
     stats: '',

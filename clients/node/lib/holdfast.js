@@ -131,14 +131,16 @@ class Holdfast {
     return this.#states.mend(type, key, changes, options);
   }
 
-  /** The state of an actor now, and the latest one after each change. */
+  /** The state of an actor now, and after each change. With a proxy and a question: each new answer. */
   follow(type, key, options) {
-    return this.#states.follow(type, key, options);
+    return typeof key === 'function' ? this.#states.followAnswers(type, key, options)
+      : this.#states.follow(type, key, options);
   }
 
-  /** Waits for a state that meets a condition. */
+  /** Waits for a state that meets a condition. With a proxy and a question: for such an answer. */
   until(type, key, holds, options) {
-    return this.#states.until(type, key, holds, options);
+    return typeof key === 'function' ? this.#states.untilAnswer(type, key, holds, options)
+      : this.#states.until(type, key, holds, options);
   }
 
   /** Its reference has no incarnation, because it means the name. Its type may be named as a built-in one is. */

@@ -1,13 +1,16 @@
 'use strict';
 // Reads, searches, mends and follows the states of actors: docs/states.md.
 const { setTimeout: sleep } = require('node:timers/promises');
-const { inspect } = require('node:util');
+const { inspect, isDeepStrictEqual } = require('node:util');
 const { actorName } = require('./actor-names.js');
 const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
+const { Question } = require('./question.js');
+const { TARGET } = require('./shared-object.js');
 
 const PAGE = 1_000;
 const WAIT_MS = 20_000;
+const WAIT_WITHOUT_STATE_MS = 1_000;
 const FIRST_PAUSE_MS = 50;
 const LONGEST_PAUSE_MS = 1_000;
 
@@ -25,6 +28,29 @@ function conditionsOf(where) {
   if (isPlain(where)) return Object.entries(where).map(([path, value]) => [path, '=', value]);
   throw new TypeError(`'where' is an object such as {status: 'paid'}, or a list such as [['total', '>=', 100]], not ${
     inspect(where)}`);
+}
+
+/** A copy, because the program may change the answer that it gets. */
+function comparable(answer) {
+  try {
+    return [structuredClone(answer)];
+  } catch { // the question has made something else of the operation's result
+    return whole(answer);
+  }
+}
+
+function requireCondition(holds, of) {
+  if (typeof holds !== 'function') {
+    throw new TypeError(`the condition is a function of the ${of}, not ${inspect(holds)}`);
+  }
+}
+
+function nameOf(actor) {
+  const reference = actor?.[TARGET]?.reference;
+  if (reference?.incarnation !== 0 || !reference.name.includes('/')) {
+    throw new TypeError('a question is for an actor; pass what holdfast.actor() returns before it');
+  }
+  return reference.name;
 }
 
 /** The states of one client. */
@@ -113,11 +139,40 @@ class States {
   }
 
   async until(type, key, holds, options) {
-    if (typeof holds !== 'function') {
-      throw new TypeError(`the condition is a function of the state, not ${inspect(holds)}`);
-    }
+    requireCondition(holds, 'state');
     for await (const { state } of this.follow(type, key, options)) {
       if (state !== null && await holds(state)) return state;
+    }
+  }
+
+  /**
+   * Reads the number of the state before it asks, and then waits for another number, so no change can pass unnoticed
+   * between an answer and the wait. It also asks if the wait ends without a change: an answer may depend on the time.
+   */
+  async* followAnswers(actor, ask, { signal } = {}) {
+    const name = nameOf(actor);
+    const question = new Question(this.#host.with({ signal }), actor.with({ signal }), name, ask);
+    let [seen, waitMs, last] = [null, 0, undefined];
+    const round = async (host) => {
+      seen = (await host.actorState(name, seen, waitMs)).number;
+      waitMs = 0; // after a failure, it asks again without waiting for a change
+      return question.ask();
+    };
+    for (;;) {
+      const answer = await this.#read(round, signal, Infinity);
+      const copy = comparable(answer);
+      const isNews = !isDeepStrictEqual(copy, last);
+      last = copy;
+      // The number 0 comes again after a deletion, so it does not prove that a new answer still holds.
+      waitMs = isNews && seen === 0 ? WAIT_WITHOUT_STATE_MS : WAIT_MS;
+      if (isNews) yield answer;
+    }
+  }
+
+  async untilAnswer(actor, ask, holds, options) {
+    requireCondition(holds, 'answer');
+    for await (const answer of this.followAnswers(actor, ask, options)) {
+      if (await holds(answer)) return answer;
     }
   }
 }

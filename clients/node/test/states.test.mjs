@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { errors } from '../index.js';
+import { TARGET } from '../lib/shared-object.js';
 import { States } from '../lib/states.js';
 
 /** States whose host gives these answers, and the calls that it has got. */
@@ -13,7 +14,7 @@ function scripted(answers, patience = 60_000) {
     if (next instanceof Error) throw next;
     return next;
   };
-  return [new States({ with: () => ({ actorState: answer, actorStates: answer }) }, { patience }), calls];
+  return [new States({ with: () => ({ actorState: answer, actorStates: answer, requireReading: () => {} }) }, { patience }), calls];
 }
 
 test('a follower goes on after a failover, and ends when it is denied', async () => {
@@ -25,6 +26,19 @@ test('a follower goes on after a failover, and ends when it is denied', async ()
   }, errors.Denied);
   assert.deepEqual(numbers, [1, 5]);
   assert.deepEqual(calls.map(([, seen]) => seen), [null, 1, 1, 1, 1, 5]);
+});
+
+test('a question is asked again after a failure without a wait, and an equal answer is skipped', async () => {
+  const [states, calls] = scripted([0, 1, 1, 2, 3].map((number) => ({ number })));
+  const answers = [[], new errors.Unavailable('no worker'), ['tea'], ['tea'], new errors.Denied('no more')];
+  const items = () => (answers[0] instanceof Error ? Promise.reject(answers.shift()) : answers.shift());
+  const cart = { [TARGET]: { reference: { name: 'cart/1', incarnation: 0 } }, with: () => ({ items }) };
+  const seen = [];
+  await assert.rejects(async () => {
+    for await (const now of states.followAnswers(cart, (c) => c.items())) seen.push(now.pop());
+  }, errors.Denied);
+  assert.deepEqual(seen, [undefined, 'tea']);
+  assert.deepEqual(calls.map(([, ...wait]) => wait), [[null, 0], [0, 1_000], [1, 0], [1, 20_000], [2, 20_000]]);
 });
 
 test('a search repeats a page, passes an empty one, and asks no further than it is read', async () => {

@@ -333,6 +333,11 @@ class HostOperations(Proxy):
         settings that do need one. Fails with BadArguments, which names all errors, if the settings are wrong."""
         return self._call("reload")
 
+    def require_reading(self, actor: str, operation: str) -> None:
+        """Fails with BadArguments unless the actor's class marks this operation as one that only reads. Runs nothing.
+        Clients call it before they follow the operation's answers. A user needs the permission to watch the actor."""
+        return self._call("require_reading", actor, operation)
+
     def retry_messages(self, actor: str, id: str = '') -> int:
         """Sends a failed message of an actor again, behind its later ones, or tries one now that waits. Without 'id',
         does so with all of that actor. Returns how many there were."""

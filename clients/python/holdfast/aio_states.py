@@ -1,5 +1,6 @@
 """The same as `states`, for asyncio."""
 import asyncio
+import inspect
 from functools import partial
 from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Tuple, Type, TypeVar, Union, overload
 
@@ -7,15 +8,17 @@ from .actor_names import Key, actor_at
 from .aio_namesakes import states_or_namesake
 from .errors import HoldfastError
 from .namesakes import chosen_by
+from .questions import Asking, is_question
 from .remembered_schemas import OtherSchemas, with_schemas
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
 from .times import Time
 
 A = TypeVar("A")
+R = TypeVar("R")
 
 
-async def _read(reading: Reading, ask: Callable[[], Awaitable[Data]]) -> Data:
+async def _read(reading: Reading, ask: Callable[[], Awaitable[R]]) -> R:
     while True:
         try:
             return await ask()
@@ -30,6 +33,23 @@ async def _next(following: Following) -> Data:
             return stored
 
 
+async def _next_answer(asking: Asking) -> Any:
+    async def call(operation: str, /, *args: Any, **named: Any) -> Any:
+        if asking.needs_check(operation):
+            with asking.checking(operation) as host:
+                await host.require_reading(asking.name, operation)
+        return await asking.method(operation)(*args, **named)
+
+    async def ask() -> Tuple[int, Any]:
+        number, answer = (await asking.ask())["number"], asking.put(call)
+        return number, await answer if inspect.isawaitable(answer) else answer
+
+    while True:
+        number, answer = await _read(asking, ask)
+        if asking.is_new_answer(number, answer):
+            return answer
+
+
 class States:
     """With a class, a state is an instance of it that has the attributes. With the name of a type, it is a dict."""
 
@@ -41,6 +61,11 @@ class States:
         if start := self._actors.starter(self._line.settings, self._host is not None):
             await asyncio.to_thread(start)
         return self.host
+
+    async def _asking(self, actor: Any, question: Any, timeout: Optional[Time]) -> Asking:
+        if actor._making is not None:
+            await actor
+        return Asking(await self._host_of_states(), actor, question, timeout)
 
     async def _converted(self: Any, kind: Any, read: Callable[[OtherSchemas], A]) -> A:
         return await with_schemas(self.host, kind, read)
@@ -114,10 +139,21 @@ class States:
     @overload
     def follow(self, type: str, key: Key) -> AsyncIterator[Optional[Data]]: ...
 
+    @overload
+    def follow(self, actor: A, question: Callable[[A], Awaitable[R]], /) -> AsyncIterator[R]: ...
+
+    @overload
+    def follow(self, actor: A, question: Callable[[A], R], /) -> AsyncIterator[R]: ...
+
     @chosen_by(states_or_namesake)
-    async def follow(self, type: Union[str, Type[A]], key: Key) -> AsyncIterator[Any]:
-        """The state now, and the latest one after each change: `async for state in m.follow(Order, "42")`."""
-        following = Following(await self._host_of_states(), type, key, None)
+    async def follow(self, type: Any, key: Any) -> AsyncIterator[Any]:
+        """The state now, and the latest one after each change: `async for state in m.follow(Order, "42")`. Or each new
+        answer of a reading operation: `async for bid in m.follow(auction, lambda a: a.highest())`."""
+        if is_question(type, key):
+            asking = await self._asking(type, key, None)
+            while True:
+                yield await _next_answer(asking)
+        following = Following(await self._host_of_states(), actor_at(type, key).name, None)
         while True:
             yield (await self._converted(type, partial(found_in, type, await _next(following)))).state
 
@@ -129,11 +165,25 @@ class States:
     async def until(self, type: str, key: Key, condition: Callable[[Data], object],
                     timeout: Optional[Time] = None) -> Data: ...
 
+    @overload
+    async def until(self, actor: A, question: Callable[[A], Awaitable[R]], /, condition: Callable[[R], object],
+                    timeout: Optional[Time] = None) -> R: ...
+
+    @overload
+    async def until(self, actor: A, question: Callable[[A], R], /, condition: Callable[[R], object],
+                    timeout: Optional[Time] = None) -> R: ...
+
     @chosen_by(states_or_namesake)
-    async def until(self, type: Union[str, Type[A]], key: Key, condition: Callable[[Any], object],
+    async def until(self, type: Any, key: Any, condition: Callable[[Any], object],
                     timeout: Optional[Time] = None) -> Any:
-        """Waits until the actor has a state that meets the condition, and returns it."""
-        following = Following(await self._host_of_states(), type, key, timeout)
+        """Waits until the actor has a state that meets the condition, and returns it. Or waits for an answer of a
+        reading operation: `await m.until(auction, lambda a: a.bid_of("ann"), is_decided)`."""
+        if is_question(type, key):
+            asking = await self._asking(type, key, timeout)
+            while not condition(answer := await _next_answer(asking)):
+                pass
+            return answer
+        following = Following(await self._host_of_states(), actor_at(type, key).name, timeout)
         while True:
             state = await self._converted(type, partial(typed, type, await _next(following)))
             if state is not None and condition(state):

@@ -9,6 +9,7 @@ from .actor_names import actor_at, is_actor_class
 from .calls import within
 from .errors import BadArguments, Denied, HoldfastError, NoSuchObject
 from .proxies import Remote
+from .questions import is_question
 from .values import Reference
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -64,8 +65,8 @@ def states_or_namesake(manager: Any, method: Method, args: Args, named: Named) -
 
 
 def has_code(args: Args, named: Named) -> bool:
-    """Whether the arguments have a class of actors, or a function after a type and a key."""
-    return any(map(is_actor_class, (*args, *named.values()))) or any(
+    """Whether the arguments have a class of actors, a function after a type and a key, or a question for an actor."""
+    return is_question(*args[:2]) or any(map(is_actor_class, (*args, *named.values()))) or any(
         map(inspect.isroutine, (*args[2:3], named.get("condition"), named.get("change"))))
 
 

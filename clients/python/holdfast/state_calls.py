@@ -4,7 +4,7 @@ import re
 import time
 from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union, overload
 
-from .actor_names import Key, actor_at
+from .actor_names import actor_at
 from .backoff import backoff_pause
 from .calls import within
 from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
@@ -174,23 +174,30 @@ class Reading:
 class Following(Reading):
     """Where a follower is."""
 
-    def __init__(self, host: Any, kind: Any, key: Key, timeout: Optional[Time]) -> None:
+    def __init__(self, host: Any, name: str, timeout: Optional[Time]) -> None:
         super().__init__(host, in_seconds(timeout))
-        self._name = actor_at(kind, key).name
+        self.name = name
         self._seen: Optional[int] = None
+        self._wait_s = WAIT_S
 
     def ask(self) -> Any:
         """Calls the host."""
         left = self.left()
         if not left and self._seen is not None:
-            raise Timeout("the state of '%s' has not met the condition in time; look at it with m.state(), or wait "
-                          "longer" % self._name)
-        host = within(self.host, min(left + ANSWER_S, 2 * WAIT_S))
-        return host.actor_state(self._name, self._seen, min(left, WAIT_S))
+            raise self.too_late()
+        return self.in_time(self.host).actor_state(self.name, self._seen, min(left, self._wait_s))
+
+    def in_time(self, proxy: Any) -> Any:
+        """The proxy, with a deadline for its next call."""
+        return within(proxy, min(self.left() + ANSWER_S, 2 * WAIT_S))
+
+    def too_late(self) -> Timeout:
+        return Timeout("the state of '%s' has not met the condition in time; look at it with m.state(), or wait longer"
+                       % self.name)
 
     def pause_after(self, error: HoldfastError) -> float:
         if isinstance(error, (Unavailable, Unknown)) and not self.left():
-            raise Timeout("the state of '%s' could not be read in time (%s); wait longer" % (self._name, error)) \
+            raise Timeout("the state of '%s' could not be read in time (%s); wait longer" % (self.name, error)) \
                 from error
         return super().pause_after(error)
 

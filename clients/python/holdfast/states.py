@@ -1,19 +1,21 @@
 """The methods of a manager for the states of actors."""
 import time
-from typing import Any, Callable, Iterator, Optional, Tuple, Type, TypeVar, Union, overload
+from typing import Any, Callable, Coroutine, Iterator, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .errors import HoldfastError
 from .namesakes import chosen_by, states_or_namesake
+from .questions import Asking, is_question
 from .remembered_schemas import OtherSchemas, schemas_from
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
 from .times import Time
 
 A = TypeVar("A")
+R = TypeVar("R")
 
 
-def _read(reading: Reading, ask: Callable[[], Data]) -> Data:
+def _read(reading: Reading, ask: Callable[[], R]) -> R:
     while True:
         try:
             return ask()
@@ -26,6 +28,19 @@ def _followed(following: Following) -> Iterator[Data]:
         stored = _read(following, following.ask)
         if following.is_news(stored):
             yield stored
+
+
+def _answers(asking: Asking) -> Iterator[Any]:
+    def call(operation: str, /, *args: Any, **named: Any) -> Any:
+        if asking.needs_check(operation):
+            with asking.checking(operation) as host:
+                host.require_reading(asking.name, operation)
+        return asking.method(operation)(*args, **named)
+
+    while True:
+        number, answer = _read(asking, lambda: (asking.ask()["number"], asking.put(call)))
+        if asking.is_new_answer(number, answer):
+            yield answer
 
 
 class States:
@@ -130,11 +145,20 @@ class States:
     @overload
     def follow(self, type: str, key: Key) -> Iterator[Optional[Data]]: ...
 
+    @overload
+    def follow(self, actor: A, question: Callable[[A], Coroutine[Any, Any, R]], /) -> Iterator[R]: ...
+
+    @overload
+    def follow(self, actor: A, question: Callable[[A], R], /) -> Iterator[R]: ...
+
     @chosen_by(states_or_namesake)
-    def follow(self, type: Union[str, Type[A]], key: Key) -> Iterator[Any]:
+    def follow(self, type: Any, key: Any) -> Iterator[Any]:
         """The state now, and the latest one after each change; None while there is none. It can skip states, and goes
-        on through lost connections and changes of the leader."""
-        following = Following(self._host_of_states(), type, key, None)
+        on through lost connections and changes of the leader. With a proxy and a question in place of the type and the
+        key, it gives each new answer of a reading operation: `m.follow(auction, lambda a: a.highest())`."""
+        if is_question(type, key):
+            return _answers(Asking(self._host_of_states(), type, key, None))
+        following = Following(self._host_of_states(), actor_at(type, key).name, None)
         return (found_in(type, stored, self._schemas_of(type)).state for stored in _followed(following))
 
     @overload
@@ -144,11 +168,22 @@ class States:
     def until(self, type: str, key: Key, condition: Callable[[Data], object],
               timeout: Optional[Time] = None) -> Data: ...
 
+    @overload
+    def until(self, actor: A, question: Callable[[A], Coroutine[Any, Any, R]], /, condition: Callable[[R], object],
+              timeout: Optional[Time] = None) -> R: ...
+
+    @overload
+    def until(self, actor: A, question: Callable[[A], R], /, condition: Callable[[R], object],
+              timeout: Optional[Time] = None) -> R: ...
+
     @chosen_by(states_or_namesake)
-    def until(self, type: Union[str, Type[A]], key: Key, condition: Callable[[Any], object],
-              timeout: Optional[Time] = None) -> Any:
+    def until(self, type: Any, key: Any, condition: Callable[[Any], object], timeout: Optional[Time] = None) -> Any:
         """Waits until the actor has a state that meets the condition, and returns it. It can skip states, so give a
-        condition that stays true. Fails with Timeout."""
-        for stored in _followed(Following(self._host_of_states(), type, key, timeout)):
+        condition that stays true. Fails with Timeout. With a proxy and a question in place of the type and the key, it
+        waits for an answer of a reading operation: `m.until(auction, lambda a: a.bid_of("ann"), is_decided)`."""
+        if is_question(type, key):
+            return next(each for each in _answers(Asking(self._host_of_states(), type, key, timeout))
+                        if condition(each))
+        for stored in _followed(Following(self._host_of_states(), actor_at(type, key).name, timeout)):
             if (state := typed(type, stored, self._schemas_of(type))) is not None and condition(state):
                 return state

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 import holdfast
 import holdfast.aio
-from holdfast import Actor, ActorKit, ActorState, BadArguments, Message, state_calls
+from holdfast import Actor, ActorKit, ActorState, BadArguments, Message, questions, state_calls
 from holdfast.actor_names import defined
 
 from .host import starts_hosts
@@ -68,6 +68,12 @@ class Atlas(Actor, type="python_atlas"):
 
     def add(self, name: str) -> None:
         self.towns[name] = Town(name)
+
+    @holdfast.reads
+    def beginning(self, prefix: str = "") -> List[Town]:
+        if prefix == "?":
+            raise KeyError(prefix)
+        return [town for _, town in self.towns.items(prefix=prefix or None)]
 
 
 del defined[Sale._type], defined[Atlas._type]  # or the private hosts of other tests would run them
@@ -233,6 +239,53 @@ class HostTest(unittest.TestCase):
             async with holdfast.aio.Manager(*self.at) as m:
                 return [each async for each in m.entries("python_atlas", self.key, "towns", prefix="U")]
         self.assertEqual([("Ulm", {"name": "Ulm", "zip": "089"})], asyncio.run(with_asyncio()))
+
+    def test_the_answers_of_a_reading_operation_are_followed_and_awaited(self) -> None:
+        atlas = self.m.actor(Atlas, self.key)
+        follower = self.m.follow(atlas, lambda asked: asked.beginning(prefix="U"))
+        self.assertEqual([], next(follower))
+        atlas.add("Ulm")
+        self.assertEqual([Town("Ulm")], next(follower))
+        self.assertEqual([Town("Ulm")], self.m.until(atlas, Atlas.beginning, bool, timeout=0))
+        self.assertRaisesRegex(holdfast.Timeout, "no answer", self.m.until, atlas, Atlas.beginning, lambda _: 0, 0.01)
+        self.assertRaises(KeyError, self.m.until, atlas, lambda asked: asked.beginning("?"), bool)
+        self.assertRaisesRegex(TypeError, "that it is given", self.m.until, atlas, lambda _: atlas.beginning(), bool)
+        for proxy in atlas, self.m.actor("python_atlas", self.key):
+            self.assertRaisesRegex(BadArguments, "not marked", next, self.m.follow(proxy, lambda one: one.add("Bonn")))
+        self.assertEqual(1, self.m.until(atlas, lambda asked: len(asked.beginning()), bool))
+
+    def test_answers_with_asyncio(self) -> None:
+        async def count(asked: Any) -> int:
+            return len(await asked.beginning())
+
+        async def main() -> None:
+            async with holdfast.aio.Manager(*self.at) as m:
+                for kind, town in (Atlas, Town()), ("python_atlas", {"name": "Ulm", "zip": "089"}):
+                    atlas = m.actor(kind, self.key + str(kind is Atlas))
+                    follower = m.follow(atlas, count)
+                    self.assertEqual(0, await follower.__anext__())
+                    found = asyncio.create_task(m.until(atlas, lambda asked: asked.beginning("U"), bool))
+                    with self.assertRaisesRegex(BadArguments, "not marked"):
+                        await m.until(atlas, lambda asked: asked.add("Bonn"), bool)
+                    await atlas.add("Ulm")
+                    self.assertEqual([[town], 1], [await found, await follower.__anext__()])
+                    await follower.aclose()
+                    with self.assertRaises(holdfast.Timeout):
+                        await m.until(atlas, count, lambda now: now > 1, timeout=0.01)
+        asyncio.run(main())
+
+    def test_a_question_outlasts_its_worker_skips_equal_answers_and_trusts_the_class_at_an_old_host(self) -> None:
+        atlas, old = self.m.actor(Atlas, self.key), holdfast.NoSuchOperation("host has no operation")
+        answers = [["Ulm"], holdfast.Unavailable("no worker"), ["Ulm"], []]
+        of_host = [{"number": 1}, old, {"number": 2}, {"number": 2}, {"number": 3}, {"number": 3}, old]
+        with mock.patch.object(type(self.m.host), "_call", side_effect=of_host) as asked, \
+                mock.patch("holdfast.states.time"), \
+                mock.patch.object(questions.Asking, "method", return_value=mock.Mock(side_effect=answers)):
+            follower = self.m.follow(atlas, Atlas.beginning)
+            self.assertEqual(["Ulm", []], [next(follower).pop(), next(follower)])
+            self.assertRaises(holdfast.NoSuchOperation, next, self.m.follow(atlas, lambda one: one.add("Bonn")))
+        self.assertEqual([(1, 20_000), (2, 20_000)], [each.args[2:] for each in asked.call_args_list[2:5:2]])
+        self.assertEqual((1, 0), asked.call_args_list[3].args[2:])
 
     def test_entries_go_on_after_a_failover_and_after_the_key_0(self) -> None:
         def page(key: int, then: Optional[int]) -> Dict[str, Any]:

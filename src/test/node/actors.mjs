@@ -1,6 +1,7 @@
 // Calls the actors of the shop: actors.mjs HOST:PORT KEY calls|states|entries|removal
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
 import { HoldfastError, connect } from '../../../clients/node/index.js';
 
 const [at, key, part] = process.argv.slice(2);
@@ -54,11 +55,36 @@ async function states() {
     return { items: {} };
   }), { code: 'StaleToken' });
 
+  await answers();
   await assert.rejects(holdfast.until('cart', 'seen*1', () => false, { signal: AbortSignal.timeout(1) }),
     { name: 'TimeoutError' });
   const ended = assert.rejects(follower.next(), HoldfastError);
   await holdfast.close();
   await ended;
+}
+
+async function answers() {
+  const cart = holdfast.actor('cart', 'asked');
+  const teas = holdfast.follow(cart, async (c) => (await c.items()).tea);
+  assert.equal((await teas.next()).value, undefined);
+  await assert.rejects(holdfast.until(cart, (c) => c.add('tea', 1), () => true), /cart.add is not marked/);
+  await assert.rejects(holdfast.until(cart, (c) => c.itms(), () => true), { code: 'NoSuchOperation' });
+  await assert.rejects(holdfast.until(cart, () => cart.items(), () => true), /the proxy that it is given/);
+  await assert.rejects(holdfast.until('cart', (c) => c.items(), () => true), /holdfast.actor\(\)/);
+  await assert.rejects(holdfast.until(cart, (c) => c.items(), () => false, { signal: AbortSignal.timeout(50) }),
+    { name: 'TimeoutError' });
+
+  const [example] = /^const items = await holdfast.until\(cart[^`]*/m.exec(await readFile('docs/node.md', 'utf8'));
+  const shown = [];
+  const show = (now) => {
+    shown.push(now);
+    throw new RangeError('enough');
+  };
+  const guide = new Function('holdfast', 'cart', 'show', `return (async () => { ${example} })();`);
+  const ended = assert.rejects(guide(holdfast, cart, show), RangeError);
+  await cart.add('tea', 2);
+  await ended;
+  assert.deepEqual([shown, (await teas.next()).value], [[{ tea: 2 }], 2]);
 }
 
 /** The guestbook 1 has the lines -999 to 1500, and the guests "ana" and "bo". */

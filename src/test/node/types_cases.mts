@@ -55,6 +55,14 @@ await cart.add('tea', 'two');
 holdfast.actor('cart');
 await holdfast.actor('cart', '42').items();
 
+const auction = holdfast.actor<{ bid_of(name: string): Promise<number | null> }>('auction', 7);
+(await holdfast.until(auction, (a) => a.bid_of('ann'), (bid): bid is number => bid !== null)).toFixed();
+// @ts-expect-error: the answer may be null
+for await (const bid of holdfast.follow(auction, (a) => a.bid_of('ann'))) bid.toFixed();
+// @ts-expect-error: a name is text
+await holdfast.until(auction, (a) => a.bid_of(1), Boolean);
+await holdfast.until(holdfast.actor('cart', 42), (c) => c.items(), (items) => items.tea > 1);
+
 interface Order { status: 'paying' | 'paid'; total: number }
 // @ts-expect-error: it may have no state
 (await holdfast.state<Order>('order', 42)).state.total.toFixed();

@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.TypedReads;
 import io.holdfast.overview.StatePage;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -51,15 +50,11 @@ public final class ActorSearch<S> extends StateStream<S> {
     }
 
     @Override
-    public Future<TypedReads> reads(RunningClasses classes) {
-      return classes.readsOf(prefix, type);
-    }
-
-    @Override
-    public List<ActorState<S>> take(Value answer, TypedReads reads) {
+    public Future<List<ActorState<S>>> take(Value answer, RunningClasses classes) {
       StatePage page = JavaValues.toJava(answer, StatePage.class);
       after = page.next();
-      return page.states().stream().map(stored -> new ActorState<>(stored, type, reads)).toList();
+      return classes.readsOf(prefix, type)
+          .map(reads -> page.states().stream().map(stored -> new ActorState<>(stored, type, reads)).toList());
     }
   }
 

@@ -74,9 +74,21 @@ public final class ActorState<S> {
     return stored.entries().orElse(Map.of());
   }
 
-  /** What this change has done to the entries. Only the items of the queue of {@code ChangesTo} have that. */
+  /** What this change has done to all entries, as they are stored. Only the items of {@code ChangesTo} have that. */
   public List<ChangedEntries> changed() {
     return stored.changed().orElse(List.of());
+  }
+
+  /**
+   * What this change has done to the entries of one name, with their classes. If it has left them alone, the result is
+   * empty. Only the items of the queue of {@code ChangesTo} have changes.
+   *
+   * @param keys {@code String}, {@code Long} or {@code Integer}; {@code Object} takes any
+   * @param values their class; {@code Object} or {@code Value} take any
+   */
+  public <K, V> EntryChanges<K, V> changed(String name, Class<K> keys, Class<V> values) {
+    return new EntryChanges<>(changed().stream().filter(each -> each.name().equals(name)).findFirst()
+        .orElseGet(() -> new ChangedEntries(name, false, List.of(), List.of())), keys, values, reads);
   }
 
   /** All of this as data. */

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CancelSignal {
   private final Future<?> signal;
   private final Set<ClientCall> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<PagedStream<?, ?>> streams = ConcurrentHashMap.newKeySet();
 
   private CancelSignal(Future<?> signal) {
     this.signal = signal;
@@ -18,7 +20,10 @@ final class CancelSignal {
 
   static CancelSignal of(Future<?> signal) {
     CancelSignal calls = new CancelSignal(signal);
-    signal.onComplete(given -> calls.underWay.forEach(ClientCall::cancel));
+    signal.onComplete(given -> {
+      calls.underWay.forEach(ClientCall::cancel);
+      calls.streams.forEach(CancelSignal::cancel);
+    });
     return calls;
   }
 
@@ -32,6 +37,22 @@ final class CancelSignal {
 
   void remove(ClientCall call) {
     underWay.remove(call);
+  }
+
+  /** A stream ends with the signal, whatever it waits for. */
+  void add(PagedStream<?, ?> stream) {
+    streams.add(stream);
+    if (signal.isComplete()) {
+      cancel(stream);
+    }
+  }
+
+  void remove(PagedStream<?, ?> stream) {
+    streams.remove(stream);
+  }
+
+  private static void cancel(PagedStream<?, ?> stream) {
+    stream.fail(new Cancelled("the signal of the actor's proxy has cancelled the read"));
   }
 
   /** How many calls it would cancel. */

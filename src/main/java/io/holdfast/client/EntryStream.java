@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.TypedReads;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -55,16 +54,11 @@ public final class EntryStream<K, V> extends PagedStream<ActorEntry<K, V>, Entry
     }
 
     @Override
-    public Future<TypedReads> reads(RunningClasses classes) {
-      return classes.readsOf(text("actor"), values);
-    }
-
-    @Override
-    public List<ActorEntry<K, V>> take(Value answer, TypedReads reads) {
+    public Future<List<ActorEntry<K, V>>> take(Value answer, RunningClasses classes) {
       EntryPage page = JavaValues.toJava(answer, EntryPage.class);
       after = page.next();
-      return page.entries().stream().map(stored -> new ActorEntry<>(text("name"), stored, keys, values, reads))
-          .toList();
+      return classes.readsOf(text("actor"), values).map(reads -> page.entries().stream()
+          .map(stored -> new ActorEntry<>(text("name"), stored, keys, values, reads)).toList());
     }
 
     private String text(String argument) {

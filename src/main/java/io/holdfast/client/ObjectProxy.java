@@ -126,7 +126,7 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
         .map(stored.converting(operation.resultReader()));
   }
 
-  private Future<?> call(OperationModel operation, Object[] arguments) {
+  Future<?> call(OperationModel operation, Object[] arguments) {
     Arguments values;
     int wait = operation.waitParameter();
     if (wait >= 0 && arguments[wait] == null) {

@@ -6,7 +6,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
-import io.holdfast.model.TypedReads;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -14,13 +13,14 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.streams.ReadStream;
-import java.util.ArrayDeque;
+import java.util.LinkedList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 
 /**
- * States or entries of actors, as they are read from the host. The stream asks for more only when its handler has taken
- * the earlier ones, so one that is paused costs nothing.
+ * States, entries or answers of actors, as they are read from the host. The stream asks for more only when its handler
+ * has taken the earlier ones, so one that is paused costs nothing.
  *
  * <p>It goes on through lost connections and changes of the leader. After any other failure it calls the exception
  * handler, and no handler again. Handlers run on the context on which the stream was made; if there was none, on an
@@ -42,10 +42,12 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     /** Of the next call; null if there are no more items. */
     Arguments next();
 
-    /** The new items in its answer. */
-    List<T> take(Value answer, TypedReads reads);
+    /** The new items that follow from its answer. To get them, the source may make calls of its own. */
+    Future<List<T>> take(Value answer, RunningClasses classes);
 
-    Future<TypedReads> reads(RunningClasses classes);
+    /** The stream has ended, and wants no more from such calls. */
+    default void close() {
+    }
 
     /** How often in a row a call may fail for a passing reason. */
     default int retries() {
@@ -53,7 +55,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     }
   }
 
-  /** What the streams of one client share. @param open those that wait for an answer */
+  /** What the streams of one client share. @param open those that wait for an answer or a retry */
   record Shared(CallMaker calls, Set<PagedStream<?, ?>> open, RunningClasses classes) {
   }
 
@@ -63,7 +65,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   final CancelSignal cancel; // null for none
 
   // on the context
-  private final ArrayDeque<T> items = new ArrayDeque<>();
+  private final Queue<T> items = new LinkedList<>(); // the answer of an operation may be null
   private Handler<T> handler;
   private Handler<Throwable> exceptionHandler;
   private Handler<Void> endHandler;
@@ -71,6 +73,8 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   private ClientCall asking; // null while nothing is asked
   private boolean isBusy; // it tells the handler, or pauses after a failure
   private int failures; // in a row
+  private long retry = -1; // the timer of the latest pause
+  private volatile Throwable passingFailure; // null if the latest attempt has succeeded
   private boolean hasEnded;
   private Throwable failure; // null unless that has ended it
 
@@ -88,6 +92,11 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
 
   void fail(HoldfastException reason) {
     run(() -> end(reason));
+  }
+
+  /** Why the stream has to try again; null if it does not. */
+  Throwable passingFailure() {
+    return passingFailure;
   }
 
   /** The stream begins when it has this handler. */
@@ -177,35 +186,43 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     ClientCall call = client.calls.newCall(CallTarget.of(""), source.operation(), arguments, answer);
     asking = call;
     client.open.add(this);
-    Future<TypedReads> reads = answer.future().compose(page -> source.reads(client.classes));
-    reads.onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
-      client.open.remove(this);
-      if (cancel != null) {
-        cancel.remove(call);
-      }
+    Future<List<T>> taken = answer.future()
+        .compose(page -> hasEnded ? Future.succeededFuture() : source.take((Value) page, client.classes));
+    taken.onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
       asking = null;
       if (!hasEnded && done.succeeded()) {
+        stopWaiting();
         failures = 0;
-        items.addAll(source.take((Value) answer.future().result(), done.result()));
+        passingFailure = null;
+        items.addAll(done.result());
         tell();
       } else if (!hasEnded) {
-        failed(done.cause());
+        failed(done.cause(), answer.future().succeeded() || client.calls.mayReconnect());
       }
     }));
     if (cancel != null) {
-      cancel.add(call);
+      cancel.add(this);
     }
     client.calls.send(call);
   }
 
-  private void failed(Throwable why) {
+  private void stopWaiting() {
+    client.open.remove(this);
+    if (cancel != null) {
+      cancel.remove(this);
+    }
+  }
+
+  /** @param hasHost whether the host has answered, or may come back */
+  private void failed(Throwable why, boolean hasHost) {
     boolean isPassing = why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout;
-    if (!isPassing || !client.calls.mayReconnect() || failures >= source.retries()) {
+    if (!isPassing || !hasHost || failures >= source.retries()) {
       end(why);
       return;
     }
     isBusy = true;
-    context.setTimer(BACKOFF.pauseMs(failures++), again -> {
+    passingFailure = why;
+    retry = context.setTimer(BACKOFF.pauseMs(failures++), again -> {
       isBusy = false;
       tell();
     });
@@ -219,6 +236,9 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     hasEnded = true;
     failure = why;
     items.clear();
+    stopWaiting();
+    context.owner().cancelTimer(retry);
+    source.close();
     if (asking != null) {
       asking.cancel();
     }

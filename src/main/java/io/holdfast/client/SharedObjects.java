@@ -577,11 +577,35 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   /**
-   * Completes with the first state that {@link #follow} gives and for which the condition holds. So use a condition
-   * that stays true. It waits for ever, unless the proxy was made by {@link #within} or {@link #cancelledBy}.
+   * Gives the answer of a reading operation now, and asks again after each change of the actor's state or entries,
+   * until the stream is closed: {@code objects.follow(auction, Auction::highest)}. An answer that equals the last one
+   * is skipped. An operation that is not marked {@code reads} is not called, and fails the stream with {@code
+   * BadArguments}.
+   *
+   * @param actor what {@link #actor} returns
+   * @param question calls an operation of the proxy that it is given, and returns its {@code Future}. It runs again
+   *     and again, on the stream's context
+   */
+  public <T, R> AnswerStream<R> follow(T actor, Function<? super T, Future<R>> question) {
+    return states.follow(actor, question);
+  }
+
+  /**
+   * Completes with the first state that {@link #follow(Object, Class)} gives and for which the condition holds. So use
+   * a condition that stays true. It waits for ever, unless the proxy was made by {@link #within} or {@link
+   * #cancelledBy}.
    */
   public <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {
     return states.until(actor, type, condition);
+  }
+
+  /**
+   * Completes with the first answer that {@link #follow(Object, Function)} gives and for which the condition holds:
+   * {@code objects.until(auction, a -> a.bidOf("ann"), Bid::isDecided)}. Use a condition that stays true. It also gets
+   * answers that are null. It waits for ever, unless the proxy was made by {@link #within} or {@link #cancelledBy}.
+   */
+  public <T, R> Future<R> until(T actor, Function<? super T, Future<R>> question, Predicate<? super R> condition) {
+    return states.until(actor, question, condition);
   }
 
   /**

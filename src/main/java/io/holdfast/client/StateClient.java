@@ -22,13 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** What {@link SharedObjects} does with the states of actors. Thread-safe. */
 final class StateClient {
   /** How long the host waits for a change before it answers without one, so that a dead connection is noticed. */
-  private static final long WAIT_MS = 20_000;
+  static final long WAIT_MS = 20_000;
 
   private final Vertx vertx;
   private final HostOperations host;
@@ -56,16 +57,12 @@ final class StateClient {
     }
 
     @Override
-    public Future<TypedReads> reads(RunningClasses classes) {
-      return classes.readsOf(actor, type);
-    }
-
-    @Override
-    public List<ActorState<S>> take(Value answer, TypedReads reads) {
+    public Future<List<ActorState<S>>> take(Value answer, RunningClasses classes) {
       StoredState state = JavaValues.toJava(answer, StoredState.class);
       Value before = seen;
       seen = Value.of(state.number());
-      return seen.equals(before) ? List.of() : List.of(new ActorState<>(state, type, reads));
+      return seen.equals(before) ? Future.succeededFuture(List.of())
+          : classes.readsOf(actor, type).map(reads -> List.of(new ActorState<>(state, type, reads)));
     }
 
     @Override
@@ -126,27 +123,43 @@ final class StateClient {
   }
 
   <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {
-    Promise<S> reached = streams.calls().promise();
-    StateStream<S> states = follow(actor, type);
+    return CallFutures.map(first(actor, "state", follow(actor, type),
+        now -> now.exists() && condition.test(now.state())), ActorState::state);
+  }
+
+  <T, R> AnswerStream<R> follow(T actor, Function<? super T, Future<R>> question) {
+    return new AnswerStream<>(streams, context(), new Question<>(host, nameOf(actor), actor, question),
+        termsOf(actor).cancel());
+  }
+
+  <T, R> Future<R> until(T actor, Function<? super T, Future<R>> question, Predicate<? super R> condition) {
+    return CallFutures.of(first(actor, "answer", follow(actor, question), condition));
+  }
+
+  /** The first item that meets the condition within the time of the actor's proxy. Then the stream is closed. */
+  private <T> Future<T> first(Object actor, String what, PagedStream<T, ?> stream, Predicate<? super T> condition) {
+    Promise<T> reached = streams.calls().promise();
     long timeoutMs = termsOf(actor).timeoutMs();
     long timer = timeoutMs == CallTerms.DEFAULT_TIMEOUT || timeoutMs == Long.MAX_VALUE ? -1
-        : vertx.setTimer(Math.max(1, timeoutMs), late -> reached.tryFail(new Timeout("'" + nameOf(actor) + "' has had "
-            + "no such state within " + timeoutMs + " ms; wait longer, or look at its state")));
+        : vertx.setTimer(Math.max(1, timeoutMs), late -> {
+          Throwable why = stream.passingFailure();
+          reached.tryFail(new Timeout("'" + nameOf(actor) + "' has had no such " + what + " within " + timeoutMs
+              + " ms" + (why == null ? "" : " (" + why.getMessage() + ")") + "; wait longer, or look at its state"));
+        });
     reached.future().onComplete(over -> {
       vertx.cancelTimer(timer);
-      states.close();
+      stream.close();
     });
-    states.exceptionHandler(reached::tryFail).handler(now -> {
+    stream.exceptionHandler(reached::tryFail).handler(item -> {
       try {
-        S state = now.state();
-        if (now.exists() && condition.test(state)) {
-          reached.tryComplete(state);
+        if (condition.test(item)) {
+          reached.tryComplete(item);
         }
       } catch (RuntimeException | Error thrown) {
         reached.tryFail(thrown);
       }
     });
-    return CallFutures.of(reached.future());
+    return reached.future();
   }
 
   /** A record has the form of the present class. Any other type has that of the state that was read. */

@@ -289,6 +289,11 @@ public interface HostOperations {
       + "no operation, and needs no class. A user needs the permission to watch the actor.", reads = true)
   Future<StoredState> actorState(String actor, @Default("null") Optional<Long> seen, Wait wait);
 
+  @Operation(value = "Fails with BadArguments unless the actor's class marks this operation as one that only reads. "
+      + "Runs nothing. Clients call it before they follow the operation's answers. A user needs the permission to "
+      + "watch the actor.", reads = true)
+  Future<Void> requireReading(String actor, String operation);
+
   @Operation(value = "Searches the states of the actors whose names start with 'prefix', which is TYPE/ or longer. "
       + "Returns at most 'limit' (1 to 1000) for which all conditions of 'where' hold. A condition is text such as "
       + "total>=100, or a list [path, operator, value]. A page may be short or even empty although 'next' says that "

@@ -169,6 +169,10 @@ class ActorClientsIT {
     assertThat(allowed("one")).containsExactly("cart/500 add");
     assertThat(allowed("reader")).containsExactly("cart/500 items", "cart/500 facts");
     assertThat(allowed("typed")).containsExactly("cart/500 add", "cart/501 add", "cart/500 items", "cart/500 facts");
+    assertThat(shop.run("call", "--user", "one", "--authkey-file", "one.key", "", "require_reading", "cart/500", "add")
+        .onlyError()).contains("Denied");
+    succeeded(shop.run("call", "--user", "reader", "--authkey-file", "reader.key", "", "require_reading", "cart/500",
+        "items"));
     assertThat(shop.run("ls", "--user", "one", "--authkey-file", "one.key").out()).hasSize(2).last().asString()
         .startsWith("cart/500 ");
     ServedShop.until("the messages have arrived, which no user could send",

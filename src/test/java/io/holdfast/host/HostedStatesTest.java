@@ -160,9 +160,19 @@ class HostedStatesTest {
     covers.close();
     await(book.expel("ana"));
     SharedQueue<StoredState> queue = objects.queue(Guestbook.CHANGES, StoredState.class);
-    assertThat(IntStream.range(0, 4).mapToObj(each -> ActorState.of(await(queue.get()), Cover.class).changed()))
-        .last().isEqualTo(List.of(new ChangedEntries("guests", false, List.of(), List.of(Value.of("ana"))),
-            new ChangedEntries("lines", true, List.of(), List.of())));
+    List<ActorState<Cover>> changes = IntStream.range(0, 4)
+        .mapToObj(each -> ActorState.of(await(queue.get()), Cover.class)).toList();
+    assertThat(changes.get(3).changed()).containsExactly(
+        new ChangedEntries("guests", false, List.of(), List.of(Value.of("ana"))),
+        new ChangedEntries("lines", true, List.of(), List.of()));
+    assertThat(changes.get(2).changed("lines", Long.class, Greeting.class).put())
+        .map(line -> Map.entry(line.key(), line.value()))
+        .containsExactly(Map.entry(1L, new Greeting("hello", 1)), Map.entry(2L, new Greeting("hello", 2)));
+    assertThat(changes).map(change -> change.changed("lines", Long.class, Greeting.class).cleared())
+        .containsExactly(false, false, false, true);
+    assertThat(changes.get(3).changed("guests", String.class, Boolean.class).removed()).containsExactly("ana");
+    assertThatThrownBy(changes.get(3).changed("guests", Long.class, Boolean.class)::removed)
+        .isInstanceOf(Failed.class).hasMessageContaining("\"ana\" of 'guests'");
   }
 
   @Test

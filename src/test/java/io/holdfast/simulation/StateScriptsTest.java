@@ -4,6 +4,7 @@ import static io.holdfast.simulation.SimulatedCluster.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Auction;
 import io.holdfast.actor.Guestbook;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
@@ -89,6 +90,21 @@ class StateScriptsTest {
       loseLeader(cluster, cluster.promises.layout().partitionOf("guestbook/0"), at);
       assertThat(pages).map(page -> JavaValues.toJava(cluster.world.await("a page", page), EntryPage.class).entries())
           .containsOnly(List.of(new StoredEntry(Value.of("ana"), 1, Value.of(true))));
+    });
+  }
+
+  @Test
+  void eachHostSaysWhetherAnOperationOnlyReads() {
+    Deployment classes = new Deployment(() -> Actors.of(Auction.AuctionActor.class), List.of(Ledger.TYPE));
+    SimulatedCluster.run(Seeds.of(0), PARTITIONS, classes, cluster -> {
+      cluster.world.until("the type is known", 60_000, () -> cluster.promises.layout().spreadsActor("auction/0"));
+      for (SimulatedHost at : cluster.hosts()) {
+        Future<Value> refused = cluster.command(at, "require_reading", Value.of("auction/0"), Value.of("close"));
+        cluster.world.await("a check", cluster.command(at, "require_reading", Value.of("auction/0"),
+            Value.of("highest")));
+        cluster.world.until("the refusal", 60_000, refused::isComplete);
+        assertThat(refused.cause()).hasMessageContaining("auction.close is not marked");
+      }
     });
   }
 

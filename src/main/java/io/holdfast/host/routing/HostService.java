@@ -541,6 +541,22 @@ public final class HostService implements HostOperations {
   }
 
   @Override
+  public Future<Void> requireReading(String actor, String operation) {
+    return atLeader(actor, table -> {
+      String type = ActorNames.type(actor);
+      TypeModel model = actors.classes().model(type);
+      if (model == null) {
+        throw new Unavailable(actors.classes().missing(type));
+      } else if (!model.operation(operation).reads()) {
+        throw new BadArguments(type + "." + operation + " is not marked as an operation that only reads, so it was not "
+            + "called: asking again would repeat its effects. Follow another operation, or mark this one with "
+            + "@Operation(reads = true) or @holdfast.reads");
+      }
+      return Future.succeededFuture();
+    }, "require_reading", actor, operation);
+  }
+
+  @Override
   public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
     return actorStates(prefix, List.of(Permission.ALL), where, after, limit);
   }
@@ -605,8 +621,13 @@ public final class HostService implements HostOperations {
     return ActorNames.type(name);
   }
 
-  /** Runs the task at the leader of the actor. */
   private <T> Future<T> repair(String actor, Function<ActorRepair, Future<T>> task, String operation,
+      Object... arguments) {
+    return atLeader(actor, table -> task.apply(new ActorRepair(table)), operation, arguments);
+  }
+
+  /** Runs the task at the leader of the actor. */
+  private <T> Future<T> atLeader(String actor, Function<ActorTable, Future<T>> task, String operation,
       Object... arguments) {
     String type = typeOfActor(actor);
     if (!directory.decides(actor)) {
@@ -617,7 +638,7 @@ public final class HostService implements HostOperations {
       throw new NoSuchObject("'" + HoldfastException.shortened(actor) + "' is no actor: "
           + actors.classes().missing(type));
     }
-    return task.apply(new ActorRepair(table));
+    return task.apply(table);
   }
 
   // ---------------------------------------------------------------- the cluster

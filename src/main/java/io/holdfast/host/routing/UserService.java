@@ -205,6 +205,11 @@ final class UserService implements HostOperations {
   }
 
   @Override
+  public Future<Void> requireReading(String actor, String operation) {
+    return host.requireReading(watched(actor), operation);
+  }
+
+  @Override
   public Future<EntryPage> actorEntries(String actor, String name, Optional<Value> from, Optional<Value> through,
       Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse, int limit) {
     return host.actorEntries(watched(actor), name, from, through, before, prefix, after, reverse, limit);

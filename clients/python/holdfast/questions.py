@@ -1,0 +1,101 @@
+"""What threads and asyncio share when they follow the answers of an actor's reading operation."""
+import contextlib
+import functools
+import io
+import operator
+import pickle
+from typing import Any, Callable, Iterator, Optional, Set
+
+from .actor_names import class_at, proxy_type
+from .errors import HoldfastError, NoSuchOperation, Timeout
+from .state_calls import WAIT_S, Following
+from .times import Time
+
+WAIT_WITHOUT_STATE_S = 1.0
+
+
+def is_question(actor: Any = None, question: Any = None) -> bool:
+    """Whether the first arguments of `follow` or `until` are a proxy and a function, and not a type and a key."""
+    return hasattr(type(actor), "_kind") and not isinstance(actor, type) and callable(question)
+
+
+class _ReadOnly:
+    """The proxy that a question gets."""
+
+    def __init__(self, call: Callable[..., Any]) -> None:
+        self._call = call
+
+    def __getattr__(self, operation: str) -> Callable[..., Any]:
+        if operation.startswith("_"):
+            raise AttributeError(operation)
+        return functools.partial(self._call, operation)
+
+
+class Asking(Following):
+    """Asks an actor the same question after each of its changes. The number of the state is read before the question,
+    and the next round waits for another number. So no change can pass unnoticed between an answer and the wait."""
+
+    def __init__(self, host: Any, actor: Any, question: Any, timeout: Optional[Time]) -> None:
+        if proxy_type(actor._at):
+            raise TypeError("'%s' is no actor; pass what m.actor() returns" % actor._at.name)
+        super().__init__(host, actor._at.name, timeout)
+        self._actor, self._kind = actor, actor._kind or class_at(self.name)
+        name = getattr(question, "__name__", "")
+        is_method = getattr(self._kind, name, None) is question  # it must run in the actor, not here
+        self._question = operator.methodcaller(name) if is_method else question
+        self._reading: Set[str] = set()
+        self._last: Any = None
+        self._error: Optional[HoldfastError] = None
+
+    def put(self, call: Callable[..., Any]) -> Any:
+        """Runs the question. @param call: gets the name and the arguments of each operation that the question calls"""
+        return self._question(_ReadOnly(call))
+
+    def needs_check(self, operation: str) -> bool:
+        return operation not in self._reading
+
+    @contextlib.contextmanager
+    def checking(self, operation: str) -> Iterator[Any]:
+        """Gives the host for `require_reading`. One of version 0.4 cannot say, so there the program's class counts."""
+        try:
+            yield self.in_time(self.host)
+        except NoSuchOperation:
+            if not hasattr(getattr(self._kind, operation, None), "_holdfast_reads"):
+                raise
+        self._reading.add(operation)
+
+    def method(self, operation: str) -> Any:
+        return getattr(self.in_time(self._actor), operation)
+
+    def is_new_answer(self, number: int, answer: Any) -> bool:
+        """@param number: of the state, before the question was asked"""
+        if not self._reading:
+            raise TypeError("the question for '%s' must call an operation of the proxy that it is given; write it as "
+                            "lambda auction: auction.highest()" % self.name)
+        before, self._last = self._last, _comparable(answer)
+        is_new = bool(before != self._last)
+        self._seen, self._failures, self._error = number, 0, None
+        # The number 0 comes again after a deletion, so it does not prove that a new answer still holds.
+        self._wait_s = WAIT_WITHOUT_STATE_S if is_new and not number else WAIT_S
+        return is_new
+
+    def pause_after(self, error: HoldfastError) -> float:
+        pause = super().pause_after(error)
+        self._wait_s, self._error = 0.0, error
+        return pause
+
+    def too_late(self) -> Timeout:
+        return Timeout("no answer of '%s' has met the condition in time%s; wait longer, or look at its state"
+                       % (self.name, "" if self._error is None else " (%s)" % self._error))
+
+
+def _comparable(answer: Any) -> Any:
+    """A pickle is a copy, which the program cannot change. It also compares arrays, and classes without __eq__."""
+    file = io.BytesIO()
+    pickler = pickle.Pickler(file)
+    pickler.fast = True  # or it would matter which equal parts are the same object
+    try:
+        pickler.dump(answer)
+    except (pickle.PicklingError, AttributeError, TypeError, ValueError, RecursionError):
+        return [answer]
+    return file.getvalue()
