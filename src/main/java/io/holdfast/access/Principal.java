@@ -12,16 +12,18 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Principal {
   /** Everybody who has the shared key, runs in this JVM or is another node of the cluster. May do everything. */
-  public static final Principal TRUSTED = new Principal(null, null, "", () -> { });
+  public static final Principal TRUSTED = new Principal(null, null, null, "", () -> { });
   private static final int MOST_SHOWN = 5;
 
   private final User user;
+  private final UserToken token; // null unless the user has shown a token
   private final Refusals refusals;
   private final String address;
   private final Runnable onRevoked;
 
-  Principal(User user, Refusals refusals, String address, Runnable onRevoked) {
+  Principal(User user, UserToken token, Refusals refusals, String address, Runnable onRevoked) {
     this.user = user;
+    this.token = token;
     this.refusals = refusals;
     this.address = address;
     this.onRevoked = onRevoked;
@@ -118,6 +120,11 @@ public final class Principal {
     if (user != null) {
       user.leave(this);
     }
+  }
+
+  /** Whether it has shown a token that this entry of its user does not have. */
+  boolean lacksToken(UserEntry entry) {
+    return token != null && !entry.tokens().contains(token);
   }
 
   void revoked() {

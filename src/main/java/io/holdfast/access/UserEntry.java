@@ -12,15 +12,16 @@ import org.jetbrains.annotations.ApiStatus;
  * @param certificate the subject that the user's client certificate must have; any, or no certificate, when absent
  * @param inbound event-bus addresses that the user may send and publish to, if the host permits them
  * @param outbound event-bus addresses that the user may register at, if the host permits them
+ * @param tokens the bearer tokens with which programs act as this user over HTTP
  */
 @ApiStatus.Internal
 public record UserEntry(String name, UserKey key, Optional<String> certificate, List<Permission> permissions,
-    List<NamePattern> inbound, List<NamePattern> outbound) {
-  /** The greatest number of permissions, and of patterns of addresses either way. */
+    List<NamePattern> inbound, List<NamePattern> outbound, List<UserToken> tokens) {
+  /** The greatest number of permissions, of tokens, and of patterns of addresses either way. */
   public static final int MOST_ITEMS = 100;
   /** The longest subject of a certificate, in characters. */
   public static final int LONGEST_SUBJECT = 1_000;
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,99}");
+  static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,99}");
 
   /** @throws BadUsersFile saying what is allowed */
   public UserEntry {
@@ -29,6 +30,16 @@ public record UserEntry(String name, UserKey key, Optional<String> certificate, 
     permissions = limited("permissions", permissions);
     inbound = limited("inbound addresses", inbound);
     outbound = limited("outbound addresses", outbound);
+    tokens = limited("tokens", tokens);
+    if (tokens.stream().map(UserToken::name).distinct().count() < tokens.size()) {
+      throw new BadUsersFile("two tokens have the same name; give each token of a user a name of its own");
+    }
+  }
+
+  /** A user without tokens. */
+  public UserEntry(String name, UserKey key, Optional<String> certificate, List<Permission> permissions,
+      List<NamePattern> inbound, List<NamePattern> outbound) {
+    this(name, key, certificate, permissions, inbound, outbound, List.of());
   }
 
   /** Creates a user without permissions. */
@@ -38,7 +49,12 @@ public record UserEntry(String name, UserKey key, Optional<String> certificate, 
 
   /** The same user with other permissions. */
   public UserEntry withPermissions(List<Permission> others) {
-    return new UserEntry(name, key, certificate, others, inbound, outbound);
+    return new UserEntry(name, key, certificate, others, inbound, outbound, tokens);
+  }
+
+  /** The same user with other tokens. */
+  public UserEntry withTokens(List<UserToken> others) {
+    return new UserEntry(name, key, certificate, permissions, inbound, outbound, others);
   }
 
   static void requireName(String name) {

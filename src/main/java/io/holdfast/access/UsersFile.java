@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,7 +47,7 @@ public record UsersFile(Map<String, UserEntry> users) {
 
   private static final JsonMapper MAPPER = new JsonMapper();
 
-  /** @throws BadUsersFile if there are too many, or two have the same key */
+  /** @throws BadUsersFile if there are too many, or two have the same key or token */
   public UsersFile {
     requireFew(users.size());
     Map<UserKey, String> owners = new HashMap<>();
@@ -56,7 +58,19 @@ public record UsersFile(Map<String, UserEntry> users) {
             + "' has the same key; give each user a key of their own");
       }
     });
+    requireOwnTokens(users);
     users = Collections.unmodifiableMap(new LinkedHashMap<>(users));
+  }
+
+  private static void requireOwnTokens(Map<String, UserEntry> users) {
+    Map<String, String> owners = new HashMap<>();
+    users.forEach((name, user) -> user.tokens().forEach(token -> {
+      String other = owners.put(token.sha256(), name);
+      if (other != null) {
+        throw new BadUsersFile("users." + name + ".tokens: '" + other + "' has the token '" + token.name()
+            + "' already; make a new one with 'holdfast users token'");
+      }
+    }));
   }
 
   private static void requireFew(int users) {
@@ -147,13 +161,29 @@ public record UsersFile(Map<String, UserEntry> users) {
 
   private static UserEntry user(String name, JsonNode node) {
     UserEntry.requireName(name);
-    requireFields(node, "certificate", "inbound", "key", "outbound", "permissions");
+    requireFields(node, "certificate", "inbound", "key", "outbound", "permissions", "tokens");
     return new UserEntry(name, at("key", () -> new UserKey(text(node.path("key")))),
         node.hasNonNull("certificate") ? Optional.of(at("certificate", () -> text(node.path("certificate"))))
             : Optional.empty(),
         items(node, "permissions", UserEntry.MOST_ITEMS, UsersFile::permission),
         items(node, "inbound", UserEntry.MOST_ITEMS, UsersFile::pattern),
-        items(node, "outbound", UserEntry.MOST_ITEMS, UsersFile::pattern));
+        items(node, "outbound", UserEntry.MOST_ITEMS, UsersFile::pattern),
+        items(node, "tokens", UserEntry.MOST_ITEMS, UsersFile::token));
+  }
+
+  private static UserToken token(JsonNode node) {
+    requireFields(node, "created", "expires", "name", "sha256");
+    return new UserToken(at("name", () -> text(node.path("name"))), at("sha256", () -> text(node.path("sha256"))),
+        time(node, "created"), time(node, "expires"));
+  }
+
+  private static Optional<Instant> time(JsonNode parent, String field) {
+    try {
+      return !parent.hasNonNull(field) ? Optional.empty()
+          : Optional.of(Instant.parse(at(field, () -> text(parent.get(field)))));
+    } catch (DateTimeParseException malformed) {
+      throw new BadUsersFile("must be a time such as 2027-03-31T12:00:00Z").within(field);
+    }
   }
 
   private static Permission permission(JsonNode node) {
@@ -214,11 +244,17 @@ public record UsersFile(Map<String, UserEntry> users) {
    * Replaces the file atomically, with mode 0600. It keeps its owner, and a group that may read it. Blocks.
    *
    * @throws IOException if it cannot be written; the old file is then unchanged
+   * @throws BadUsersFile if it would be too long to be read again
    */
   public void write(Path file) throws IOException {
+    byte[] content = text().getBytes(StandardCharsets.UTF_8);
+    if (content.length > MAX_BYTES) {
+      throw new BadUsersFile("the file of users would be longer than " + MAX_BYTES + " bytes, which no host reads; "
+          + "revoke old tokens, and give users patterns, not single names");
+    }
     DurableFiles.createDirectories(file.toAbsolutePath().getParent());
     DurableFiles.replacePrivate(target(file), draft -> {
-      Files.write(draft, text().getBytes(StandardCharsets.UTF_8));
+      Files.write(draft, content);
       FileModes.keepReaders(file, draft); // otherwise a change by root would lock the host out
     });
   }
@@ -244,6 +280,13 @@ public record UsersFile(Map<String, UserEntry> users) {
       }
       texts(node, "inbound", user.inbound().stream().map(NamePattern::text).toList());
       texts(node, "outbound", user.outbound().stream().map(NamePattern::text).toList());
+      // Without tokens there is no such field, so that hosts before version 0.5 can read the file.
+      for (UserToken token : user.tokens()) {
+        ObjectNode one = node.withArrayProperty("tokens").addObject().put("name", token.name())
+            .put("sha256", token.sha256());
+        token.created().ifPresent(time -> one.put("created", time.toString()));
+        token.expires().ifPresent(time -> one.put("expires", time.toString()));
+      }
     });
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n";
   }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -27,7 +29,8 @@ public final class UsersReload {
   private volatile Object seen;
   private Vertx vertx; // null until it starts
   private long timer;
-  private boolean looking; // on the timer's context only
+  private CompletableFuture<Void> latestLook = CompletableFuture.completedFuture(null); // guarded by this
+  private boolean isLookWaiting; // likewise: the latest look has not begun
 
   /** Reads the file. Blocks. @param shown the file as messages name it @throws BadUsersFile if it cannot be used */
   public UsersReload(Path file, String shown) {
@@ -53,17 +56,27 @@ public final class UsersReload {
   public void start(Vertx vertx, long everyMs) {
     this.vertx = vertx;
     timer = vertx.setPeriodic(everyMs, tick -> look());
+    users.refreshWith(this::look);
   }
 
-  private void look() {
-    if (looking) { // a slow disk
-      return;
+  /** Completes after a look that begins later than this call. However slow the disk is, one runs and one waits. */
+  private synchronized CompletionStage<Void> look() {
+    if (!isLookWaiting) {
+      isLookWaiting = true;
+      CompletableFuture<Void> before = latestLook;
+      CompletableFuture<Void> next = new CompletableFuture<>();
+      latestLook = next;
+      before.thenRun(() -> beginLook(next));
     }
-    looking = true;
+    return latestLook;
+  }
+
+  private synchronized void beginLook(CompletableFuture<Void> done) {
+    isLookWaiting = false;
     OwnThreads.HOST.run(vertx, () -> {
       readIfChanged();
       return null;
-    }).onComplete(done -> looking = false);
+    }).onComplete(over -> done.complete(null));
   }
 
   private void readIfChanged() {

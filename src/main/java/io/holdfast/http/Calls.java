@@ -59,7 +59,7 @@ final class Calls {
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     request.response().closeHandler(gone -> call.clientGone());
     call.session = known.session().id();
-    known.session().called();
+    known.makes(call);
     host.router().call(call, known.who());
     return call;
   }

@@ -2,6 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
@@ -25,6 +26,7 @@ final class HttpCall extends Call {
   private final int longestAnswer;
   private final Promise<Value> answer = Promise.promise();
   private volatile boolean clientHasGone;
+  private volatile boolean revoked;
 
   /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
   String session;
@@ -49,6 +51,12 @@ final class HttpCall extends Call {
       clientHasGone = true;
       cancel();
     }
+  }
+
+  /** The client's user or token is valid no more. A call that still waits fails with {@link Denied}. */
+  void revoke() {
+    revoked = true;
+    cancel();
   }
 
   @Override
@@ -88,6 +96,9 @@ final class HttpCall extends Call {
     context.runOnContext(here -> {
       if (failure == null) {
         answer.complete(result);
+      } else if (revoked && failure instanceof Cancelled) {
+        answer.fail(new Denied(this + " was cancelled: its token is revoked or has expired, or its user was removed or "
+            + "has another key; ask an operator of the host"));
       } else {
         answer.fail(failure);
       }

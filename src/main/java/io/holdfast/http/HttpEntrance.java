@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
@@ -16,6 +17,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
@@ -195,7 +197,7 @@ public final class HttpEntrance {
     }
     routes.route().handler(requests::requireOwnName);
     if (!onlyHere) {
-      page(routes, "/metrics").handler(this::requireSignedIn).handler(this::requireStats);
+      page(routes, "/metrics").handler(this::requireSignedIn).handler(this::noteUse).handler(this::requireStats);
     }
     page(routes, "/metrics").handler(this::showMetrics);
     api(routes);
@@ -210,10 +212,10 @@ public final class HttpEntrance {
 
   private void api(Router routes) {
     routes.route("/api/*").handler(requests::requireOwnOrigin).handler(Requests::takeAsJson);
-    routes.get("/api/session").handler(signIns::show);
+    routes.get("/api/session").handler(this::requireSignedIn).handler(signIns::show); // It renews no lease.
     routes.post("/api/session").handler(body(STRANGER_BODY_BYTES)).handler(signIns::step);
     routes.delete("/api/session").handler(signIns::signOut);
-    routes.route("/api/*").handler(this::requireSignedIn);
+    routes.route("/api/*").handler(this::requireSignedIn).handler(this::noteUse);
     routes.get("/api/overview").handler(request -> calls.get(request, "overview"));
     routes.get("/api/live").handler(live::open);
     routes.get("/api/clients").handler(request -> calls.get(request, "clients"));
@@ -275,15 +277,47 @@ public final class HttpEntrance {
   }
 
   private void requireSignedIn(RoutingContext request) {
-    SignedIn known = signIns.of(request);
-    if (known == null) {
-      HttpAnswers.error(request, HttpAnswers.NOT_SIGNED_IN, SignIns.notSignedIn());
-      return;
+    Future<SignedIn> who = signIns.of(request);
+    boolean holdsBody = !who.isComplete() && !request.request().isEnded();
+    if (holdsBody) {
+      request.request().pause();
     }
+    who.onComplete(found -> {
+      if (holdsBody) {
+        request.request().resume();
+      }
+      if (found.failed()) {
+        turnAway(request, found.cause());
+      } else if (!request.response().closed()) {
+        request.put(SIGNED_IN, found.result()).next();
+      }
+    });
+  }
+
+  private void turnAway(RoutingContext request, Throwable why) {
+    boolean hasToken = Bearers.shown(request).isPresent();
+    HttpConnection connection = request.request().connection();
+    if (hasToken && strangers.contains(connection)) { // Otherwise such connections could take the places of new ones.
+      if (request.request().version() != HttpVersion.HTTP_2) {
+        request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+      }
+      request.addEndHandler(done -> connection.shutdown(CLOSE_MS, TimeUnit.MILLISECONDS));
+    }
+    if (why instanceof Denied denied) {
+      request.response().putHeader("WWW-Authenticate",
+          "Bearer realm=\"holdfast\"" + (hasToken ? ", error=\"invalid_token\"" : ""));
+      HttpAnswers.error(request, HttpAnswers.NOT_SIGNED_IN, denied);
+    } else {
+      request.fail(why);
+    }
+  }
+
+  private void noteUse(RoutingContext request) {
+    SignedIn known = request.get(SIGNED_IN);
     knows(request.request().connection());
     known.asked();
     request.addEndHandler(done -> known.answered(host.clock().nowMs()));
-    request.put(SIGNED_IN, known).next();
+    request.next();
   }
 
   // ---------------------------------------------------------------- what others use

@@ -32,8 +32,8 @@ public final class HttpOptions {
   /** The default port. */
   public static final int DEFAULT_PORT = 7872;
 
-  /** By default there are at most 1,000 connections. */
-  public static final int DEFAULT_CONNECTIONS = 1_000;
+  /** By default there are at most 20,000 connections, of which streams of states take at most half. */
+  public static final int DEFAULT_CONNECTIONS = 20_000;
   /** By default arguments and results have at most 1 MiB. */
   public static final int DEFAULT_BODY_BYTES = 1 << 20;
 
@@ -44,7 +44,7 @@ public final class HttpOptions {
   boolean openMetrics;
   List<NamePattern> namedObjects = List.of();
   int connections = DEFAULT_CONNECTIONS;
-  int strangers = 200;
+  int strangers = 1_000; // a proxy may open a connection for each request
   long strangerMs = 30_000;
   int bodyBytes = DEFAULT_BODY_BYTES;
   int signedIn = 1_000;
@@ -52,7 +52,7 @@ public final class HttpOptions {
   long signedInMs = 12 * 3_600_000;
   int wrongKeys = 100;
   int viewers = 100;
-  int stateStreams = 10_000; // an HTTP/2 connection can have many
+  int stateStreams = DEFAULT_CONNECTIONS / 2; // in HTTP/1, each has a connection of its own
   long viewMs = 300_000;
   long longestCallMs = 60_000;
   long loopMs = 5_000; // that an event loop may be busy with one task
@@ -138,7 +138,7 @@ public final class HttpOptions {
     return this;
   }
 
-  /** Sets the users who have keys of their own; default none. */
+  /** Sets the users who have keys and tokens of their own; default none. */
   public HttpOptions setUsers(Users users) {
     this.users = users;
     return this;
@@ -186,7 +186,7 @@ public final class HttpOptions {
 
   // ---------------------------------------------------------------- limits
 
-  /** Sets the greatest number of connections; default 1,000. */
+  /** Sets the greatest number of connections; default 20,000. */
   public HttpOptions setConnections(int connections) {
     this.connections = atLeastOne("limits.http.connections", connections);
     return this;

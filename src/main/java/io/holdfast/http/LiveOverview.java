@@ -44,8 +44,8 @@ final class LiveOverview {
   }
 
   /**
-   * Begins a stream. Its first event is the answer to a call of the user, so that permissions apply. It ends after some
-   * minutes, and the browser begins another: so a permission that was taken away does not last.
+   * Begins a stream. Its first event is the answer to a call of the user, so that permissions apply. It ends when the
+   * user loses the permission, and otherwise after some minutes; the browser then begins another.
    */
   void open(RoutingContext request) {
     if (viewers.size() >= options.viewers) {
@@ -84,7 +84,8 @@ final class LiveOverview {
   private void next() {
     long now = host.clock().nowMs();
     for (Viewer each : List.copyOf(viewers)) {
-      if (each.who().isOver() || now >= each.untilMs()) {
+      if (each.who().isOver() || now >= each.untilMs()
+          || !each.who().who().may("", SignIns.HOST.name(), OPERATION, true)) {
         end(each);
       }
     }

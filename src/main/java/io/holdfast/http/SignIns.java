@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
 import io.holdfast.access.Principal;
+import io.holdfast.access.UserToken;
 import io.holdfast.bridge.Handshake;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -10,7 +11,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.session.ClientInfo;
-import io.holdfast.host.session.Session;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
@@ -26,15 +26,15 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Signs people and programs in, and knows who is signed in. They prove their key as clients of the bridge do, so that
- * it never leaves the browser, and get a cookie. Thread-safe.
+ * it never leaves the browser, and get a cookie. Or they send a token with each request. Thread-safe.
  */
 final class SignIns {
   static final long LINK_MS = 600_000;
@@ -46,6 +46,7 @@ final class SignIns {
   private final Requests requests;
   private final ConnectionLimiter limiter;
   private final Challenges challenges;
+  private final Bearers bearers;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, SignedIn> byCookie = new ConcurrentHashMap<>();
   private final AtomicInteger delayed = new AtomicInteger(); // answers to wrong keys
@@ -60,15 +61,32 @@ final class SignIns {
     this.requests = requests;
     this.limiter = limiter;
     challenges = new Challenges(host.clock());
+    bearers = new Bearers(host, options, requests, limiter);
   }
 
   // ---------------------------------------------------------------- who is there
 
-  /** Who makes the request; null if nobody is signed in. */
-  SignedIn of(RoutingContext request) {
+  /**
+   * Finds who makes the request. A token of Holdfast decides alone. A cookie goes before any other bearer token,
+   * because a proxy may add its own to every request.
+   *
+   * @return fails with {@link Denied} if the client is not known
+   */
+  Future<SignedIn> of(RoutingContext request) {
+    Optional<String> token = Bearers.shown(request);
+    SignedIn known = token.filter(text -> text.startsWith(UserToken.PREFIX)).isPresent() ? null
+        : byCookie.get(cookie(request));
+    if (known != null && !known.isOver()) {
+      return Future.succeededFuture(known);
+    }
+    return token.map(text -> bearers.admit(request, text)).orElseGet(() -> Future.failedFuture(new Denied(
+        "sign in first, or send the header 'Authorization: Bearer TOKEN'; 'holdfast users token' makes a token")));
+  }
+
+  /** Empty if the request has none. */
+  private static String cookie(RoutingContext request) {
     Cookie cookie = request.request().getCookie(cookieName(request));
-    SignedIn known = cookie == null ? null : byCookie.get(cookie.getValue());
-    return known == null || known.isOver() ? null : known;
+    return cookie == null ? "" : cookie.getValue();
   }
 
   /** Cookies do not know ports, and several hosts may run on one machine. */
@@ -78,16 +96,7 @@ final class SignIns {
 
   /** Says who is signed in, and which of the host's own operations that user may call. */
   void show(RoutingContext request) {
-    SignedIn known = of(request);
-    if (known == null) {
-      HttpAnswers.error(request, HttpAnswers.NOT_SIGNED_IN, notSignedIn());
-    } else {
-      HttpAnswers.json(request, 200, new DictValue(described(known)));
-    }
-  }
-
-  static Denied notSignedIn() {
-    return new Denied("sign in first: the page does it, and docs/http.md shows it for programs");
+    HttpAnswers.json(request, 200, new DictValue(described(request.get(HttpEntrance.SIGNED_IN))));
   }
 
   private static Map<Value, Value> described(SignedIn known) {
@@ -128,14 +137,17 @@ final class SignIns {
     if (!challenges.isValid(challenge)) {
       throw new Denied("the challenge is too old; ask for another with {\"op\": \"hello\"}");
     }
-    SignedIn next = new SignedIn(newSecret(), host.clock().nowMs());
+    SignedIn next = new SignedIn(host.clock().nowMs());
+    String cookie = newSecret();
     Handshake.Login proof;
     Principal who;
     try {
       proof = Handshake.prove(challenge, body, options.keys, options.users);
       who = proof.claim().isEmpty() ? Principal.TRUSTED : proof.claim().get()
-          .proved(Requests.certificate(request), requests.peer(request), () -> end(next))
-          .orElseThrow(() -> Handshake.denied(true));
+          .proved(Requests.certificate(request), requests.peer(request), () -> {
+            next.revoke();
+            end(cookie);
+          }).orElseThrow(() -> Handshake.denied(true));
     } catch (Denied wrongKey) {
       refuseLater(request, body, wrongKey);
       return;
@@ -144,8 +156,9 @@ final class SignIns {
       if (!challenges.spend(challenge)) {
         throw new Denied("the challenge was used before; ask for another with {\"op\": \"hello\"}");
       }
-      begin(request, next, who, new ClientInfo(proof.name(), proof.language().isEmpty() ? "http" : proof.language(),
-          requests.peer(request), false), Handshake.has(body, "lease") ? proof.leaseMs() : 0,
+      ClientInfo client = new ClientInfo(proof.name(), proof.language().isEmpty() ? "http" : proof.language(),
+          requests.peer(request), false);
+      begin(request, cookie, next, who, client, Handshake.has(body, "lease") ? proof.leaseMs() : 0,
           Map.of(Value.of("proof"), Value.of(base64(AuthProof.server(proof.key(), challenge, proof.nonce())))));
     } catch (HoldfastException refused) {
       who.leave();
@@ -170,32 +183,22 @@ final class SignIns {
    * @param leaseMs 0 if the client wants to hold nothing
    * @param more fields of the answer
    */
-  private void begin(RoutingContext request, SignedIn next, Principal who, ClientInfo client, long leaseMs,
-      Map<Value, Value> more) {
+  private void begin(RoutingContext request, String cookie, SignedIn next, Principal who, ClientInfo client,
+      long leaseMs, Map<Value, Value> more) {
     makeRoom();
-    next.is(who, host.sessions().open(leaseMs, who.name(), client, true, new Session.Attachment() {
-      @Override
-      public Future<Void> displaced() { // never: nobody is told the secret, so no other connection can resume it
-        return Future.succeededFuture();
-      }
-
-      @Override
-      public boolean isInUse() {
-        return leaseMs > 0 || next.idleMs(host.clock().nowMs()) <= options.listedMs;
-      }
-    }));
-    byCookie.put(next.cookie(), next);
+    next.begin(host, who, client, leaseMs, options.listedMs);
+    byCookie.put(cookie, next);
     (next.mayHold() ? next.session().kept() : Future.<Void>succeededFuture()).onComplete(kept -> {
       if (kept.failed()) {
-        end(next);
+        end(cookie);
         HttpAnswers.error(request, new Unavailable("the session was not kept, so that it cannot be used: "
             + kept.cause().getMessage()));
         return;
       }
       if (next.isOver()) { // the user was removed meanwhile
-        end(next);
+        end(cookie);
       }
-      request.response().addCookie(Cookie.cookie(cookieName(request), next.cookie()).setHttpOnly(true)
+      request.response().addCookie(Cookie.cookie(cookieName(request), cookie).setHttpOnly(true)
           .setSameSite(CookieSameSite.STRICT).setSecure(requests.isSecure(request)).setPath(Requests.base(request)));
       Map<Value, Value> answer = described(next);
       answer.putAll(more);
@@ -208,10 +211,10 @@ final class SignIns {
   private void makeRoom() {
     if (byCookie.size() >= options.signedIn) {
       long now = host.clock().nowMs();
-      SignedIn idle = byCookie.values().stream().filter(each -> !each.mayHold())
-          .max(Comparator.comparingLong(each -> each.idleMs(now))).orElseThrow(() -> new TooLarge(options.signedIn
-              + " programs are signed in with a session, the limit; sign out with DELETE api/session"));
-      end(idle);
+      end(byCookie.entrySet().stream().filter(each -> !each.getValue().mayHold())
+          .max(Comparator.comparingLong(each -> each.getValue().idleMs(now))).map(Map.Entry::getKey)
+          .orElseThrow(() -> new TooLarge(options.signedIn + " programs are signed in with a session, the limit; sign "
+              + "out with DELETE api/session")));
     }
   }
 
@@ -231,42 +234,39 @@ final class SignIns {
       limiter.refused(requests.peer(request), "tried to sign in with a link that is not valid");
       throw new Denied("this link has been used, or is too old: sign in with the key");
     }
-    SignedIn next = new SignedIn(newSecret(), host.clock().nowMs());
-    begin(request, next, Principal.TRUSTED, new ClientInfo("browser", "http", requests.peer(request), false), 0,
-        Map.of());
+    begin(request, newSecret(), new SignedIn(host.clock().nowMs()), Principal.TRUSTED,
+        new ClientInfo("browser", "http", requests.peer(request), false), 0, Map.of());
   }
 
   // ---------------------------------------------------------------- the end
 
   void signOut(RoutingContext request) {
-    SignedIn known = of(request);
-    if (known != null) {
-      end(known);
-    }
+    end(cookie(request));
     request.response().removeCookie(cookieName(request));
     request.response().setStatusCode(204).end();
   }
 
-  private void end(SignedIn known) {
-    known.end();
-    if (byCookie.remove(known.cookie(), known)) {
-      known.who().leave();
-      host.sessions().end(known.session());
+  private void end(String cookie) {
+    SignedIn known = byCookie.remove(cookie);
+    if (known != null) {
+      known.leave(host);
     }
   }
 
   /** Ends sessions whose lease is over, and signs out who has asked nothing for half a day. */
   void sweep() {
     long now = host.clock().nowMs();
-    for (SignedIn each : List.copyOf(byCookie.values())) {
+    byCookie.forEach((cookie, each) -> {
       if (each.isOver() || each.idleMs(now) > (each.mayHold() ? each.session().leaseMs() : options.signedInMs)) {
-        end(each);
+        end(cookie);
       }
-    }
+    });
+    bearers.sweep();
   }
 
   void close() {
-    List.copyOf(byCookie.values()).forEach(this::end);
+    byCookie.keySet().forEach(this::end);
+    bearers.close();
   }
 
   private String newSecret() {

@@ -1,30 +1,54 @@
 package io.holdfast.http;
 
 import io.holdfast.access.Principal;
+import io.holdfast.host.Host;
+import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.vertx.core.Future;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Somebody who signs in, with a browser or a program. {@link SignIns} begins and ends it. Thread-safe. */
+/** A client with a cookie of {@link SignIns}, or with a token that {@link Bearers} has checked. Thread-safe. */
 final class SignedIn {
-  private final String cookie;
+  private final Set<HttpCall> calls = ConcurrentHashMap.newKeySet(); // unanswered
   private final AtomicInteger unanswered = new AtomicInteger(); // requests
   private volatile long lastHeardMs;
   private volatile boolean over;
+  private volatile boolean revoked;
   private Principal who; // these two are set before anybody else sees this
   private Session session;
 
-  SignedIn(String cookie, long nowMs) {
-    this.cookie = cookie;
+  SignedIn(long nowMs) {
     lastHeardMs = nowMs;
   }
 
-  void is(Principal known, Session session) {
+  /**
+   * Opens its session.
+   *
+   * @param leaseMs 0 if the client wants to hold nothing
+   * @param listedMs after so long a silence, a client without a lease is not shown among the clients
+   */
+  void begin(Host host, Principal known, ClientInfo client, long leaseMs, long listedMs) {
     who = known;
-    this.session = session;
+    session = host.sessions().open(leaseMs, who.name(), client, true, new Session.Attachment() {
+      @Override
+      public Future<Void> displaced() { // never: nobody is told the secret, so no other connection can resume it
+        return Future.succeededFuture();
+      }
+
+      @Override
+      public boolean isInUse() {
+        return leaseMs > 0 || idleMs(host.clock().nowMs()) <= listedMs;
+      }
+    });
   }
 
-  String cookie() {
-    return cookie;
+  /** Ends what {@link #begin} has begun. */
+  void leave(Host host) {
+    end();
+    who.leave();
+    host.sessions().end(session);
   }
 
   Principal who() {
@@ -46,8 +70,29 @@ final class SignedIn {
   }
 
   void answered(long nowMs) {
-    lastHeardMs = nowMs;
+    heard(nowMs);
     unanswered.decrementAndGet();
+  }
+
+  void heard(long nowMs) {
+    lastHeardMs = nowMs;
+  }
+
+  /** Notes a call of the client. Most calls do not belong to its session, so its end would not cancel them. */
+  void makes(HttpCall call) {
+    session.called();
+    calls.add(call);
+    call.answer().onComplete(answered -> calls.remove(call));
+    if (revoked) {
+      call.revoke();
+    }
+  }
+
+  /** The user or the token is valid no more: streams end, and waiting calls are cancelled. */
+  void revoke() {
+    revoked = true;
+    end();
+    calls.forEach(HttpCall::revoke);
   }
 
   /** How long nothing has been asked or answered. */

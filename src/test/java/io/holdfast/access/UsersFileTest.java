@@ -136,6 +136,16 @@ class UsersFileTest {
   }
 
   @Test
+  void aFileThatNoHostWouldReadIsNotWritten() {
+    List<NamePattern> wide = Stream.generate(() -> new NamePattern("x".repeat(250))).limit(100).toList();
+    List<Permission> many = Stream.generate(() -> new Permission(wide, List.of(), List.of("get"))).limit(100).toList();
+    UsersFile users = UsersFile.EMPTY.with(user("ana", KEY).withPermissions(many))
+        .with(user("bob", KEY + "b").withPermissions(many));
+    assertThatThrownBy(() -> users.write(file())).hasMessageContaining("longer than 4194304 bytes");
+    assertThat(file()).doesNotExist();
+  }
+
+  @Test
   void theFileIsOfBoundedLength() throws IOException {
     UsersFile.EMPTY.with(user("ana", KEY)).write(file());
     byte[] content = Files.readAllBytes(file());

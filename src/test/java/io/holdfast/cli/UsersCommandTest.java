@@ -128,7 +128,7 @@ class UsersCommandTest {
     assertThat(failed(2, "add", "bob", "--certificate", "bob")).contains("RFC 2253");
     assertThat(failed(2, "allow", "ana", "a*b", "get")).contains("'a*b'");
     assertThat(failed(2, "allow", "ana", "a")).contains("OPERATION");
-    assertThat(failed(2)).contains("add, ls, rm, allow, deny or check");
+    assertThat(failed(2)).contains("add, ls, rm, allow, deny, check, token, tokens or revoke");
     assertThat(failed(2, "ad")).contains("ad");
     Files.writeString(directory.resolve("taken"), "");
     assertThat(failed(2, "add", "bob", "--key-file", "taken")).contains("--key-file").contains("the file exists");

@@ -42,12 +42,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "users", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Manage users, each with their own key and permissions.",
+      "Manage users, each with their own key, tokens and permissions.",
       "They are stored in the file of the setting access.users. A running host applies changes within a second; "
           + "see docs/access.md."
     },
     subcommands = {UsersCommand.Add.class, UsersCommand.Ls.class, UsersCommand.Rm.class, UsersCommand.Allow.class,
-        UsersCommand.Deny.class, UsersCommand.CheckCall.class},
+        UsersCommand.Deny.class, UsersCommand.CheckCall.class, TokenCommands.MakeToken.class,
+        TokenCommands.ListTokens.class, TokenCommands.RevokeTokens.class},
     synopsisSubcommandLabel = "COMMAND",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -56,11 +57,13 @@ import picocli.CommandLine.Parameters;
       "  holdfast users allow ana jobs '*' --type queue   allow everything on jobs, if it is a queue",
       "  holdfast users check ana orders/1 put            ask whether a call is allowed, and why",
       "  holdfast users deny ana 'orders/*' put           withdraw a permission",
+      "  holdfast users token ana --name ci --expires 90d print a new bearer token for HTTP",
+      "  holdfast users revoke ana ci                     revoke that token",
       "  holdfast users ls                                list users and permissions",
       "  holdfast users rm ana                            remove a user and close her connections",
       "",
-      "Exit codes: 0 success, or allowed; 1 denied, no such user or permission, or the user exists already; 2 bad "
-          + "usage, or a file cannot be used."
+      "Exit codes: 0 success, or allowed; 1 denied, no such user, permission or token, or the user or token exists "
+          + "already; 2 bad usage, or a file cannot be used."
     })
 @ApiStatus.Internal
 public final class UsersCommand implements CliCommand {
@@ -68,11 +71,12 @@ public final class UsersCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    throw new UsageException("users: give a command: add, ls, rm, allow, deny or check; see 'holdfast users --help'");
+    throw new UsageException("users: give a command: add, ls, rm, allow, deny, check, token, tokens or revoke; see "
+        + "'holdfast users --help'");
   }
 
   /** A command on the file of users. */
-  private abstract static class OfFile implements CliCommand {
+  abstract static class OfFile implements CliCommand {
     @Option(names = "--file", paramLabel = "FILE", defaultValue = "conf/users.json",
         description = "The file of users (default ${DEFAULT-VALUE}).")
     private String file;
@@ -129,10 +133,15 @@ public final class UsersCommand implements CliCommand {
       terminal.say(why);
       return ExitCode.FAILED;
     }
+
+    final int noSuchUser(Terminal terminal, String name) {
+      return failed(terminal, "no user " + UsageException.shown(name) + " in " + file + "; list the users with "
+          + "'holdfast users ls'");
+    }
   }
 
   /** A command about one user of the file. */
-  private abstract static class OfUser extends OfFile {
+  abstract static class OfUser extends OfFile {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the user.")
     private String name;
 
@@ -140,15 +149,14 @@ public final class UsersCommand implements CliCommand {
     final int change(Terminal terminal) throws IOException {
       UsersFile users = read(terminal);
       UserEntry user = users.users().get(name);
-      return user != null ? change(terminal, users, user) : failed(terminal, "no user " + UsageException.shown(name)
-          + " in " + file() + "; list the users with 'holdfast users ls'");
+      return user != null ? change(terminal, users, user) : noSuchUser(terminal, name);
     }
 
     abstract int change(Terminal terminal, UsersFile users, UserEntry user) throws IOException;
   }
 
   @Command(name = "add", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
-      description = {"Add a user with a random key and no permissions. Creates the file of users if needed.",
+      description = {"Add a user with a random key. Creates the file of users if needed.",
           "The key is stored in the file of users and, with --key-file, in a file for the user. It is never printed."})
   static final class Add extends OfFile {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the user: up to 100 letters, digits and "
@@ -163,6 +171,10 @@ public final class UsersCommand implements CliCommand {
         description = "Also require a client certificate with this subject, for example CN=ana,O=Example.")
     private String certificate;
 
+    @Option(names = "--allow", paramLabel = "PATTERN",
+        description = "Allow all operations of the objects whose names match; repeatable. Default: no permissions.")
+    private List<String> allowed = List.of();
+
     @Override
     int change(Terminal terminal) throws IOException {
       UsersFile users = Files.exists(terminal.resolve(file())) ? read(terminal) : UsersFile.EMPTY;
@@ -174,16 +186,19 @@ public final class UsersCommand implements CliCommand {
       byte[] random = new byte[KEY_BYTES];
       new SecureRandom().nextBytes(random);
       UserKey key = new UserKey(HexFormat.of().formatHex(random));
-      UsersFile more = users.with(UserEntry.of(name, key, Optional.ofNullable(certificate)));
+      UsersFile more = users.with(UserEntry.of(name, key, Optional.ofNullable(certificate))
+          .withPermissions(allowed.stream().distinct().map(pattern ->
+              new Permission(List.of(new NamePattern(pattern)), List.of(), List.of(Permission.ALL))).toList()));
       if (keyFile != null) {
         writeKey(terminal.resolve(keyFile), key);
       }
       write(terminal, more);
-      terminal.say("added '" + name + "' to " + file() + " without permissions; next: holdfast users allow " + name
-          + " 'PATTERN' OPERATION…");
+      terminal.say("added '" + name + "' to " + file() + (!allowed.isEmpty() ? ""
+          : " without permissions; next: holdfast users allow " + name + " 'PATTERN' OPERATION…"));
       terminal.say("to connect: holdfast ls --user " + name + " --authkey-file "
           + (keyFile == null ? "FILE, a file with the user's key from " + file() : keyFile));
-      terminal.say("a host uses this file if its setting access.users names it");
+      terminal.say("for a token to use over HTTP: holdfast users token " + name);
+      terminal.say("a host uses this file if --users or its setting access.users names it");
       return ExitCode.OK;
     }
 

@@ -74,6 +74,10 @@ public final class ServeCommand implements CliCommand {
           + "the data directory, generated at the first start).")
   private String authkeyFile;
 
+  @Option(names = "--users", paramLabel = "FILE",
+      description = "Also admit the users and tokens in this file, which 'holdfast users' writes.")
+  private String users;
+
   @Option(names = "--data", paramLabel = "DIR", description = "Keep objects and the key in this directory (default "
       + "./data).")
   private String data;
@@ -218,6 +222,7 @@ public final class ServeCommand implements CliCommand {
     settings.override(Setting.BRIDGE, bridge, "--bridge");
     settings.override(Setting.PYTHON, python, "--python");
     settings.override(Setting.HTTP, http, "--http");
+    settings.override(Setting.ACCESS_USERS, users, "--users");
     settings.override(Setting.DATA, data, "--data");
     settings.override(Setting.IN_MEMORY, inMemory, "--in-memory");
     settings.override(Setting.DECLARE, declare, "--declare");
