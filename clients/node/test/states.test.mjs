@@ -14,7 +14,8 @@ function scripted(answers, patience = 60_000) {
     if (next instanceof Error) throw next;
     return next;
   };
-  return [new States({ with: () => ({ actorState: answer, actorStates: answer, requireReading: () => {} }) }, { patience }), calls];
+  const host = { actorState: answer, actorStates: answer, requireReading: () => {} };
+  return [new States({ with: () => host }, { patience }), calls];
 }
 
 test('a follower goes on after a failover, and ends when it is denied', async () => {

@@ -28,7 +28,7 @@ async def _read(reading: Reading, ask: Callable[[], Awaitable[R]]) -> R:
 
 async def _next(following: Following) -> Data:
     while True:
-        stored = await _read(following, following.ask)
+        stored: Data = await _read(following, following.ask)
         if following.is_news(stored):
             return stored
 
