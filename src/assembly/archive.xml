@@ -32,6 +32,7 @@
         <include>examples/**</include>
       </includes>
       <excludes>
+        <exclude>conf/users.json</exclude>
         <exclude>**/__pycache__/**</exclude>
         <exclude>**/node_modules/**</exclude>
         <exclude>clients/*/test/**</exclude>
