@@ -64,8 +64,7 @@ final class ClassFields {
   private static final ClassValue<Boolean> FLAT = new ClassValue<>() {
     @Override
     protected Boolean computeValue(Class<?> record) {
-      return Arrays.stream(record.getDeclaredMethods()) // the compiler's equals() is final
-          .allMatch(method -> !method.getName().equals("equals") || Modifier.isFinal(method.getModifiers()))
+      return hasCompilersEquals(record)
           && Arrays.stream(record.getRecordComponents()).map(RecordComponent::getType).allMatch(type ->
               type.isPrimitive() || type.isEnum()
                   || ObjectContents.isScalar(type) && Modifier.isFinal(type.getModifiers()));
@@ -78,6 +77,11 @@ final class ClassFields {
   /** Returns true for a record of numbers, text and the like: if its {@code equals} says so, two are the same. */
   static boolean isFlat(Class<?> record) {
     return FLAT.get(record);
+  }
+
+  static boolean hasCompilersEquals(Class<?> record) {
+    return Arrays.stream(record.getDeclaredMethods()) // the compiler's equals() is final
+        .allMatch(method -> !method.getName().equals("equals") || Modifier.isFinal(method.getModifiers()));
   }
 
   /** Empty for Java's own classes and for lambdas. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -114,15 +115,31 @@ final class CollectionConversions {
         made.put(read, entry("value", item, v, k));
       });
       return SortedParts.restore(value, made, type);
-    }, map -> {
-      Map<Value, Value> entries = new LinkedHashMap<>(((Map<?, ?>) map).size() * 4 / 3 + 1);
-      ((Map<?, ?>) map).forEach((k, v) -> {
-        if (entries.put(keyOf(k, key), item.toValue(v)) != null) {
-          throw new IllegalArgumentException("two keys of a map are equal as values: " + key.toKey(k));
-        }
-      });
-      return SortedParts.note(map, new DictValue(entries));
+    }, map -> dict((Map<?, ?>) map, key, (name, object) -> item.toValue(object)));
+  }
+
+  /** The same for a map in a state: each item may take over what was under its key. */
+  static Conversion reusingMap(Conversion map, Conversion key, Conversion item) {
+    return new ReusingConversion(map) {
+      @Override
+      public Value toValueAfter(Value earlier, Object objects) {
+        Map<Value, Value> before = earlier instanceof DictValue dict ? dict.entries() : Map.of();
+        return objects == null ? Value.none()
+            : dict((Map<?, ?>) objects, key, (name, object) -> item.toValueAfter(before.get(name), object));
+      }
+    };
+  }
+
+  /** @param item converts the object under a key */
+  private static Value dict(Map<?, ?> map, Conversion key, BiFunction<Value, Object, Value> item) {
+    Map<Value, Value> entries = new LinkedHashMap<>(map.size() * 4 / 3 + 1);
+    map.forEach((k, v) -> {
+      Value name = keyOf(k, key);
+      if (entries.put(name, item.apply(name, v)) != null) {
+        throw new IllegalArgumentException("two keys of a map are equal as values: " + key.toKey(k));
+      }
     });
+    return SortedParts.note(map, new DictValue(entries));
   }
 
   private static Value keyOf(Object object, Conversion key) {

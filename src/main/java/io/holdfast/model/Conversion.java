@@ -29,6 +29,15 @@ interface Conversion {
    */
   Value toValue(Object object);
 
+  /**
+   * The same for a part of a state, which may take over parts of the value that was in its place.
+   *
+   * @param earlier what this method has returned for the state before; null for none
+   */
+  default Value toValueAfter(Value earlier, Object object) {
+    return toValue(object);
+  }
+
   /** The same as a key of a dict or a member of a set: lists become tuples there. */
   default Value toKey(Object object) {
     return key(toValue(object));

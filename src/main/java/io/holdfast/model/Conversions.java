@@ -39,6 +39,8 @@ final class Conversions {
     PARAMETER_FROM_ACTOR(true, true),
     /** What a client reads, and what a plain class is called with or keeps as its state. */
     ANY(true, true),
+    /** The state of an actor. As {@link #ANY}, but what an operation leaves as it is, is not converted again. */
+    STATE_OF_ACTOR(true, true),
     /** What a plain class returns: it is never read back into that class. */
     PLAIN_RESULT(true, false);
 
@@ -62,6 +64,7 @@ final class Conversions {
   private final TypeUse use;
   private final Map<JavaType, Conversion> found = new HashMap<>();
   private final List<AnnotatedRecord> annotated = new ArrayList<>();
+  private boolean passesValuesOn;
 
   Conversions(TypeUse use) {
     this.use = use;
@@ -108,6 +111,7 @@ final class Conversions {
     if (scalar != null) {
       return scalar;
     }
+    passesValuesOn |= Value.class.isAssignableFrom(raw) || OPEN.contains(raw);
     if (Value.class.isAssignableFrom(raw)) {
       return raw == Value.class ? Conversion.of("any value", value -> value, Value.class::cast)
           : Conversion.of(kind(raw), raw::cast, Value.class::cast);
@@ -127,19 +131,35 @@ final class Conversions {
     if (Map.class.isAssignableFrom(raw)) {
       JavaType[] parts = type.findTypeParameters(Map.class);
       JavaType key = part(parts, 0);
-      return CollectionConversions.map(raw, key(key), of(part(parts, 1)), use.reads,
+      Conversion keys = key(key);
+      Conversion items = of(part(parts, 1));
+      Conversion map = CollectionConversions.map(raw, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)));
+      return reuses() ? CollectionConversions.reusingMap(map, keys, items) : map;
     }
     if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
-      return CollectionConversions.collection(raw, of(part(type.findTypeParameters(Iterable.class), 0)), use.reads);
+      Conversion items = of(part(type.findTypeParameters(Iterable.class), 0));
+      Conversion all = CollectionConversions.collection(raw, items, use.reads);
+      return reuses() && raw != Iterable.class && !Set.class.isAssignableFrom(raw) ? new ReusingList(all, raw, items)
+          : all;
     }
     if (raw.isEnum()) {
       return EnumConversion.of(raw);
     }
-    if (raw.isRecord()) {
-      return record(type);
+    if (raw.isRecord() || SealedConversion.isOne(raw)) {
+      Conversion plain = raw.isRecord() ? record(type) : new SealedConversion(type, this);
+      return reuses() ? ImmutableRecord.orPlain(type, plain) : plain;
     }
-    return SealedConversion.isOne(raw) ? new SealedConversion(type, this) : BeanConversion.of(type, this, use.reads);
+    return BeanConversion.of(type, this, use.reads);
+  }
+
+  private boolean reuses() {
+    return use == TypeUse.STATE_OF_ACTOR;
+  }
+
+  /** Returns true if one of the types so far can hold a {@link Value} that a user's code has made. */
+  boolean passesValuesOn() {
+    return passesValuesOn;
   }
 
   /** The conversion of a record that is never null. */
@@ -229,6 +249,11 @@ final class Conversions {
     @Override
     public Value toValue(Object object) {
       return made.toValue(object);
+    }
+
+    @Override
+    public Value toValueAfter(Value earlier, Object object) {
+      return made.toValueAfter(earlier, object);
     }
 
     @Override

@@ -83,8 +83,8 @@ public final class EntryModel {
     CopyCheck.between(object, copy).losses().stream().findFirst().ifPresent(loss -> {
       throw new IllegalStateException(loss.what());
     });
-    SortedParts sorted = isImmutable ? SortedParts.NONE : SortedParts.toValue(conversion, object).sorted();
-    if (!sorted.equals(SortedParts.NONE) && !sorted.equals(SortedParts.toValue(conversion, copy).sorted())) {
+    SortedParts sorted = isImmutable ? SortedParts.NONE : SortedParts.toValue(conversion, null, object).sorted();
+    if (!sorted.equals(SortedParts.NONE) && !sorted.equals(SortedParts.toValue(conversion, null, copy).sorted())) {
       throw new IllegalStateException("a sorted map or set in it would come back unsorted, unless it is declared as "
           + "SortedMap or SortedSet");
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.RecordEntries;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
@@ -39,6 +40,7 @@ public final class RecordShape implements Conversion {
   private final Conversion[] conversions;
   private final MethodHandle[] accessors;
   private final boolean[] absentIfEmpty;
+  private final boolean mayLackComponents;
   private final LazyHandle constructor;
   private final Class<?> state; // null unless it has a record of that name, as a user's item of ChangesTo has
 
@@ -72,6 +74,7 @@ public final class RecordShape implements Conversion {
     conversions = new Conversion[components.length];
     accessors = new MethodHandle[components.length];
     absentIfEmpty = new boolean[components.length];
+    mayLackComponents = Arrays.stream(components).anyMatch(each -> each.isAnnotationPresent(AbsentIfEmpty.class));
     state = Arrays.stream(components).filter(each -> each.getName().equals("state"))
         .map(each -> TypeFactory.defaultInstance().resolveMemberType(each.getGenericType(), record.getBindings()))
         .map(each -> each.hasRawClass(Optional.class) ? each.containedTypeOrUnknown(0) : each)
@@ -204,11 +207,34 @@ public final class RecordShape implements Conversion {
     if (object == null) {
       return Value.none();
     }
+    Value[] parts = new Value[names.length];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = value(object, i);
+    }
+    return dict(parts);
+  }
+
+  @Override
+  public Value toValueAfter(Value earlier, Object object) {
+    if (object == null) {
+      return Value.none();
+    }
+    Map<Value, Value> before = earlier instanceof DictValue dict ? dict.entries() : Map.of();
+    Value[] parts = new Value[names.length];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = conversions[i].toValueAfter(before.get(names[i]), part(object, i));
+    }
+    return dict(parts);
+  }
+
+  private DictValue dict(Value[] parts) {
+    if (!mayLackComponents) {
+      return RecordEntries.dict(names, parts);
+    }
     Map<Value, Value> entries = new LinkedHashMap<>(2 * names.length);
     for (int i = 0; i < names.length; i++) {
-      Value part = value(object, i);
-      if (!absentIfEmpty[i] || part != Value.none()) {
-        entries.put(names[i], part);
+      if (!absentIfEmpty[i] || parts[i] != Value.none()) {
+        entries.put(names[i], parts[i]);
       }
     }
     return new DictValue(entries);

@@ -69,9 +69,10 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
     }
   }
 
-  static Noted toValue(Conversion conversion, Object state) {
+  /** @param earlier as for {@link Conversion#toValueAfter} */
+  static Noted toValue(Conversion conversion, Value earlier, Object state) {
     Map<Value, Sorting> marks = new IdentityHashMap<>(2);
-    Value value = with(marks, () -> conversion.toValue(state));
+    Value value = with(marks, () -> conversion.toValueAfter(earlier, state));
     if (marks.isEmpty()) {
       return new Noted(value, NONE, Map.of());
     }

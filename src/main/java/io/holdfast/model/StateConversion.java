@@ -24,12 +24,17 @@ final class StateConversion implements Conversion {
 
   @Override
   public Value toValue(Object state) {
+    return toValueAfter(null, state);
+  }
+
+  @Override
+  public Value toValueAfter(Value earlier, Object state) {
     RecordForm form = RecordForm.current();
     if (form == RecordForm.PLAIN || form == RecordForm.ANNOTATED_ONLY) {
-      return record.toValue(state);
+      return record.toValueAfter(earlier, state);
     }
     long before = AnnotatedRecord.usesByThread();
-    Value annotated = write(RecordForm.ANNOTATED, state);
+    Value annotated = RecordForm.ANNOTATED.attempt(() -> record.toValueAfter(earlier, state));
     if (annotated != null && AnnotatedRecord.usesByThread() == before) {
       return annotated;
     }

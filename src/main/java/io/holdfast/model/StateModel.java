@@ -12,9 +12,8 @@ import io.holdfast.model.CopyCheck.Kind;
 import io.holdfast.model.CopyCheck.Loss;
 import io.holdfast.model.SchemaReader.ReadFor;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.ListValue;
+import io.holdfast.value.StateJson;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,6 +31,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class StateModel {
   /** The largest state, in bytes of JSON. Each change writes all of it. */
   public static final int MOST_BYTES = 1 << 20;
+  /** A state is encoded as deep as in its fact, so that it meets the limit on nesting here. */
+  private static final int DEPTH_IN_FACT = 2;
   private static final String OLDER = "this version of the class is older than the state; run the newer class here, "
       + "or let a host that has it lead ('holdfast cluster move'). To roll back, run 'holdfast migrate --to' there";
 
@@ -42,6 +43,7 @@ public final class StateModel {
   private final Conversion shape;
   private final boolean showsChanges;
   private final boolean isImmutable;
+  private final boolean mayShareLists; // with the user's code, so an earlier value may have changed since
   private final boolean upgrades;
   private final boolean isOfActor;
   private final Strictness strictness;
@@ -56,7 +58,9 @@ public final class StateModel {
     this.isOfActor = isOfActor;
     this.strictness = strictness;
     recordClass = record;
-    shape = shapeOf(record);
+    Conversions parts = new Conversions(isOfActor ? Conversions.TypeUse.STATE_OF_ACTOR : Conversions.TypeUse.ANY);
+    shape = shapeOf(record, parts);
+    mayShareLists = parts.passesValuesOn();
     schema = new JavaSchemas().stateOf(record);
     showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
     isImmutable = ClassFields.isFlat(record)
@@ -118,7 +122,7 @@ public final class StateModel {
     return state;
   }
 
-  private Conversion shapeOf(Class<?> state) {
+  private Conversion shapeOf(Class<?> state, Conversions parts) {
     boolean isOneValue = JacksonMarks.isOneValue(state);
     if (isOneValue && state.getRecordComponents().length > 1 && strictness.isStrict()) { // nothing is lost
       throw new IllegalArgumentException("the state " + state.getName() + " has a @JsonValue, but a state is stored by "
@@ -126,7 +130,6 @@ public final class StateModel {
     }
     try {
       JavaType record = TypeFactory.defaultInstance().constructType(state);
-      Conversions parts = new Conversions(Conversions.TypeUse.ANY);
       Conversion shape = isOneValue ? new RecordShape(record, parts) : parts.record(record); // a state is a dict
       StoredKind.ofComponents(state);
       if (strictness.isStrict() && RecordForm.current() != RecordForm.PLAIN) {
@@ -255,7 +258,7 @@ public final class StateModel {
    * @throws Failed if that throws, or the record is null or has no value
    */
   public Written write(Supplier<?> source) {
-    Written written = convert(source);
+    Written written = convert(source, null);
     if (!showsChanges) {
       try {
         written.standing = CopyCheck.between(written.state, copyToCheck(written)).losses();
@@ -305,7 +308,7 @@ public final class StateModel {
   /** A strict class must not rely on the parts that are stored against its annotations. */
   private Object copyToCheck(Written written) {
     return copyOf(strictness.isStrict() && !showsChanges
-        ? RecordForm.checked(strictness, () -> toWritten(written.state)) : written);
+        ? RecordForm.checked(strictness, () -> toWritten(written.state, written)) : written);
   }
 
   private Object copyOf(Written written) {
@@ -319,36 +322,37 @@ public final class StateModel {
    * @throws Failed as {@link #write(Supplier)}, and if the call of a strict class has changed only what is not written
    */
   public Written write(Supplier<?> source, Written before) {
-    return after(before, convert(source));
+    return after(before, convert(source, before));
   }
 
   /** As {@link #write(Supplier, Written)}, for a plain class. Its {@code restore()} may be tried once. */
   @SuppressWarnings("unchecked") // the record is that of its state()
   public Written writeOf(StateForm<?> instance, Written before) {
-    Written written = convert(instance::state);
+    Written written = convert(instance::state, before);
     written.owner = (StateForm<Record>) instance;
     return after(before, written);
   }
 
-  private Written convert(Supplier<?> source) {
+  private Written convert(Supplier<?> source, Written before) {
     try {
       Object state = source.get();
       if (state == null) {
         throw new IllegalStateException("it is null");
       }
-      return toWritten(state);
+      return toWritten(state, before);
     } catch (RuntimeException | Error e) {
       throw cannotBeKept(e);
     }
   }
 
-  private Written toWritten(Object state) {
-    SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, state)
+  /** @param before its unchanged parts are taken over; null for none */
+  private Written toWritten(Object state, Written before) {
+    DictValue earlier = before == null ? null : before.parts;
+    SortedParts.Noted noted = isOfActor && !isImmutable ? SortedParts.toValue(shape, earlier, state)
         : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
     if (noted.value() instanceof DictValue parts) {
-      // nested as deep as in its fact, so that the limit on nesting is met here
       return new Written(state, parts, noted.sorted(), noted.sortings(),
-          ValueJson.toBytes(new ListValue(List.of(Value.list(parts)))));
+          StateJson.encode(parts, DEPTH_IN_FACT, mayShareLists ? null : earlier));
     }
     throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
   }
@@ -367,8 +371,9 @@ public final class StateModel {
 
   /** @throws HoldfastException when the state is too large, unreadable, or of a strict class and would not come back */
   public Written requireStorable(Written state) {
-    if (state.json.length > MOST_BYTES) {
-      throw new TooLarge("the state of " + type.getName() + " has " + state.json.length + " bytes as JSON, and the "
+    int bytes = state.json.length + DEPTH_IN_FACT * "[]".length();
+    if (bytes > MOST_BYTES) {
+      throw new TooLarge("the state of " + type.getName() + " has " + bytes + " bytes as JSON, and the "
           + "limit is " + MOST_BYTES + "; keep less in one object, and large data in "
           + (isOfActor ? "Entries" : "a dict or list"));
     }

@@ -19,7 +19,12 @@ final class ValueWriter {
     } else if (value instanceof IntValue number) {
       integer(out, number.value());
     } else if (value instanceof DictValue dict) {
-      dict(out, dict.entries(), depth);
+      if (dict.entries() instanceof RecordEntries entries && entries.hasRecord()
+          && out.getOutputTarget() instanceof StateJson.Splicer splicer) {
+        splicer.writeRecord(out, dict, depth);
+      } else {
+        dict(out, dict.entries(), depth);
+      }
     } else if (value instanceof ListValue list) {
       items(out, list.items(), depth);
     } else if (value == NoneValue.NONE) {
@@ -78,7 +83,7 @@ final class ValueWriter {
     out.writeEndArray();
   }
 
-  private static void dict(JsonGenerator out, Map<Value, Value> entries, int depth) throws IOException {
+  static void dict(JsonGenerator out, Map<Value, Value> entries, int depth) throws IOException {
     ValueJson.requireDepth(depth);
     if (!ValueJson.hasTextKeys(entries)) {
       pairs(out, entries, depth);

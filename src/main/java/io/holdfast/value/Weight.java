@@ -51,8 +51,13 @@ public final class Weight {
       unseen.push(each);
       while (!unseen.isEmpty() && weight < enough) {
         Value next = unseen.pop();
-        weight += aroundEach + own(next);
-        References.parts(next, push);
+        StateJson kept = aroundEach == 0 && next instanceof DictValue dict ? StateJson.keptBy(dict, 0) : null;
+        if (kept != null) {
+          weight += kept.weight;
+        } else {
+          weight += aroundEach + own(next);
+          References.parts(next, push);
+        }
       }
       if (weight >= enough) {
         return enough;

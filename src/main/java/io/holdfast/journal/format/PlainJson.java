@@ -5,6 +5,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.StateJson;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -14,7 +15,7 @@ import java.util.Map;
 /**
  * Writes the same bytes as {@link ValueJson}, but only for the values that most facts consist of: whole numbers, ASCII
  * text without escapes, and lists and dicts of these. For a small record, a JSON generator would take more time than
- * everything else.
+ * everything else. A state that has its {@link StateJson} is copied, whatever it contains.
  */
 final class PlainJson {
   private static final int MOST_DEPTH = 8;
@@ -35,6 +36,11 @@ final class PlainJson {
     } else if (value instanceof IntValue number) {
       return number(out, number.value());
     } else if (value instanceof DictValue dict) {
+      byte[] kept = StateJson.kept(dict, depth);
+      if (kept != null) {
+        out.raw(kept, 0, kept.length);
+        return true;
+      }
       return depth < MOST_DEPTH && dict(out, dict, depth);
     } else if (value instanceof ListValue list) {
       return depth < MOST_DEPTH && list(out, list, depth);
