@@ -67,6 +67,10 @@ public final class ActorCalls {
     keepers.add(KeeperProcess.start("counters", own, "", "counters", directory.resolve("counters"), count));
     keepers.add(KeeperProcess.start("with message, reminder", own, options, "senders", directory.resolve("senders"),
         count));
+    if (!against.isEmpty()) {
+      keepers.add(KeeperProcess.start("the same of " + Path.of(against).getFileName(), against + "/target/classes"
+          + File.pathSeparator + own, options, "senders", directory.resolve("earlier-senders"), count));
+    }
     if (pekko.isEmpty()) {
       System.out.println("Pekko is left out: it could not be built; see target/pekko.log");
       return;
@@ -78,8 +82,8 @@ public final class ActorCalls {
   }
 
   /** What the rounds of one contestant gave. */
-  private static final class Figures {
-    private final double[] rates;
+  static final class Figures {
+    final double[] rates;
     private final Histogram latencies = new Histogram(3);
     private long cpuNanos;
     private long calls;
@@ -87,9 +91,19 @@ public final class ActorCalls {
     Figures(int rounds) {
       rates = new double[rounds];
     }
+
+    /** The processor time of its whole process for each call. */
+    double cpuMicros() {
+      return cpuNanos / 1e3 / calls;
+    }
   }
 
   private List<Figures> measure(int inFlight, int rounds) throws IOException {
+    return measure(keepers, inFlight, rounds, millis);
+  }
+
+  /** Lets the keepers run their rounds in turn. */
+  static List<Figures> measure(List<KeeperProcess> keepers, int inFlight, int rounds, long millis) throws IOException {
     List<Figures> all = keepers.stream().map(keeper -> new Figures(rounds)).toList();
     for (int round = 0; round < rounds; round++) {
       for (int i = 0; i < keepers.size(); i++) {
@@ -111,7 +125,7 @@ public final class ActorCalls {
       Figures figures = all.get(i);
       System.out.printf(Locale.ROOT, "%-9d %-24s %,9.0f %,8.0f %,8.0f %7.1f   %s%n", inFlight, keepers.get(i).name(),
           Ratios.median(figures.rates), figures.latencies.getValueAtPercentile(50) / 1e3,
-          figures.latencies.getValueAtPercentile(99) / 1e3, figures.cpuNanos / 1e3 / figures.calls,
+          figures.latencies.getValueAtPercentile(99) / 1e3, figures.cpuMicros(),
           i == 0 ? "" : Ratios.of(all.get(0).rates, figures.rates));
     }
   }

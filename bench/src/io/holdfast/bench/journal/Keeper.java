@@ -12,6 +12,10 @@ interface Keeper {
    */
   void keep(int target, Runnable kept);
 
+  /** Sets up the work of the next rounds, if the keeper has several kinds. */
+  default void prepare(String work) {
+  }
+
   /** Runs what begins a round, on a thread that may call {@link #keep}. */
   default void run(Runnable begin) {
     begin.run();

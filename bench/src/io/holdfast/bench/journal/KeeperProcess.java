@@ -57,14 +57,23 @@ final class KeeperProcess implements AutoCloseable {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  Callers.Result round(int callers, long millis) throws IOException {
-    process.getOutputStream().write((callers + " " + millis + "\n").getBytes(StandardCharsets.US_ASCII));
+  /** See {@link Keeper#prepare}. The name of the work has no space. */
+  void prepare(String work) throws IOException {
+    ask(work);
+  }
+
+  private String ask(String question) throws IOException {
+    process.getOutputStream().write((question + "\n").getBytes(StandardCharsets.US_ASCII));
     process.getOutputStream().flush();
     String line = said.readLine();
     if (line == null) {
       throw new IOException(name + " has ended");
     }
-    String[] parts = line.split(" ");
+    return line;
+  }
+
+  Callers.Result round(int callers, long millis) throws IOException {
+    String[] parts = ask(callers + " " + millis).split(" ");
     return new Callers.Result(Double.parseDouble(parts[0]), Histogram.decodeFromByteBuffer(
         ByteBuffer.wrap(Base64.getDecoder().decode(parts[2])), 0), Long.parseLong(parts[1]));
   }
@@ -83,7 +92,8 @@ final class KeeperProcess implements AutoCloseable {
 
   /**
    * Is told {@code host DIRECTORY}, {@code ratis DIRECTORY GROUPS BYTES RECORDS}, {@code file DIRECTORY BYTES},
-   * {@code actors|senders|counters DIRECTORY COUNT}, or {@code pekko DIRECTORY COUNT FSYNC}.
+   * {@code actors|senders|counters DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
+   * {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
@@ -94,11 +104,18 @@ final class KeeperProcess implements AutoCloseable {
           Integer.parseInt(arguments[4]));
       case "actors", "senders", "counters" -> new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
+      case "carts" -> new CartKeeper(directory);
+      case "pekko-carts" -> new PekkoCartKeeper(directory);
       default -> new FileKeeper(directory.resolve("log"), Integer.parseInt(arguments[2]));
     };
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] parts = line.split(" ");
+      if (parts.length == 1) {
+        keeper.prepare(line);
+        out.println();
+        continue;
+      }
       Callers.Result result = Callers.run(keeper, Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
       ByteBuffer latencies = ByteBuffer.allocate(result.latencies().getNeededByteBufferCapacity());
       int length = result.latencies().encodeIntoByteBuffer(latencies);

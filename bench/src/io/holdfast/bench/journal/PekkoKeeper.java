@@ -13,7 +13,12 @@ final class PekkoKeeper implements Keeper {
   @SuppressWarnings("unchecked") // PekkoTallies is one
   PekkoKeeper(Path directory, int count, boolean fsync) throws ReflectiveOperationException {
     this.count = count;
-    tallies = (ObjIntConsumer<Runnable>) Class.forName("io.holdfast.bench.pekko.PekkoTallies")
+    tallies = (ObjIntConsumer<Runnable>) start(directory, count, fsync);
+  }
+
+  /** Returns a {@code PekkoTallies}. */
+  static Object start(Path directory, int count, boolean fsync) throws ReflectiveOperationException {
+    return Class.forName("io.holdfast.bench.pekko.PekkoTallies")
         .getConstructor(Path.class, int.class, boolean.class).newInstance(directory, count, fsync);
   }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
@@ -28,6 +29,9 @@ public final class PekkoTallies implements ObjIntConsumer<Runnable>, AutoCloseab
   private record Read(Runnable done) {
   }
 
+  private record Store(Supplier<byte[]> change, Runnable done) {
+  }
+
   private static final class Tally extends AbstractPersistentActor {
     private long total;
 
@@ -47,7 +51,16 @@ public final class PekkoTallies implements ObjIntConsumer<Runnable>, AutoCloseab
           .match(Add.class, add -> persist(add.amount(), amount -> {
             total += amount;
             add.done().run();
-          })).build();
+          })).match(Store.class, this::store).build();
+    }
+
+    private void store(Store store) {
+      byte[] state = store.change().get();
+      if (state == null) {
+        store.done().run();
+      } else {
+        persist(state, stored -> store.done().run());
+      }
     }
   }
 
@@ -92,6 +105,11 @@ public final class PekkoTallies implements ObjIntConsumer<Runnable>, AutoCloseab
   @Override
   public void accept(Runnable done, int actor) {
     actors[actor].tell(new Add(1, done), ActorRef.noSender());
+  }
+
+  /** Runs the change in that actor, and {@code done} when the journal has the state that it returns; null for none. */
+  public void store(int actor, Supplier<byte[]> change, Runnable done) {
+    actors[actor].tell(new Store(change, done), ActorRef.noSender());
   }
 
   @Override
