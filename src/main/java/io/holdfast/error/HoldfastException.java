@@ -319,7 +319,11 @@ public abstract sealed class HoldfastException extends RuntimeException {
       this(type, message, arguments, remoteStack, instance, List.of());
     }
 
-    /** The same, with the names of the exception's superclasses. @param superclasses see {@link #superclasses} */
+    /**
+     * The same, with the names of the exception's superclasses.
+     *
+     * @param superclasses see {@link #superclasses}
+     */
     public Failed(String type, String message, List<?> arguments, String remoteStack, Object instance,
         Collection<String> superclasses) {
       super(ErrorCode.FAILED, message == null ? type : message);

@@ -133,7 +133,11 @@ public final class Archive implements Closeable {
     return backups().stream().filter(name -> name.timeMs() <= timeMs).reduce((earlier, later) -> later);
   }
 
-  /** Reads the manifests of these backups. @param damaged takes those that cannot be read */
+  /**
+   * Reads the manifests of these backups.
+   *
+   * @param damaged takes those that cannot be read
+   */
   public void describe(List<RoundName> backups, Consumer<Summary> each, Consumer<DamagedFile> damaged)
       throws IOException {
     try (ParallelRequests<RoundName, Summary> read = new ParallelRequests<>(backups, ParallelRequests.SMALL,

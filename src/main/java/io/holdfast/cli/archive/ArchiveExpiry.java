@@ -73,7 +73,11 @@ final class ArchiveExpiry {
     }
   }
 
-  /** Only when a later round names this one is it certain which attempt counts. @param name null if it is missing */
+  /**
+   * Only when a later round names this one is it certain which attempt counts.
+   *
+   * @param name null if it is missing
+   */
   private void deleteOtherAttempts(RoundName name) throws IOException {
     Round round = name == null ? null : archive.intact(name).orElse(null);
     if (round != null) {

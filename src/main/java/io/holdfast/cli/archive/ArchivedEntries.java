@@ -79,7 +79,11 @@ final class ArchivedEntries implements PastEntries {
     }
   }
 
-  /** Pieces overlap after a round that has copied everything again. @return false if the reader has had enough */
+  /**
+   * Pieces overlap after a round that has copied everything again.
+   *
+   * @return false if the reader has had enough
+   */
   private boolean entries(Log log, Reader reader) throws IOException {
     long[] next = {RestorePoint.firstAfter(log.snapshot())};
     try (ParallelRequests<Blob, byte[]> files = archive.read(log.pieces().stream().map(Piece::file).toList())) {

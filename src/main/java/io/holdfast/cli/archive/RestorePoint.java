@@ -32,7 +32,11 @@ record RestorePoint(List<Log> logs) {
         added.schema() != null || before == null ? added.schema() : before.schema());
   }
 
-  /** The index of the entry with which the log goes on. @param snapshot null if there is none */
+  /**
+   * The index of the entry with which the log goes on.
+   *
+   * @param snapshot null if there is none
+   */
   static long firstAfter(Snapshot snapshot) {
     return snapshot == null ? 0 : snapshot.index() + 1;
   }
