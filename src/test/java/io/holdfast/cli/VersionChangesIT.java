@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.FailedMessage;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 class VersionChangesIT {
   private static final List<String> WAITING = List.of("message", "reminder", "task", "outcome", "continuation");
+  private static final int PYTHON_PARTS = 5;
   private static final String HELD_BACK = "held back";
   private static final String DECLINED = "declined: ";
 
@@ -96,12 +98,21 @@ class VersionChangesIT {
     }
   }
 
+  @Test
+  void pythonReadsTheRightValueOrDeclinesAndPreflightHasSaidWhich() throws Exception {
+    inPython(0);
+  }
+
+  @ReleaseTest
+  @RepeatedTest(PYTHON_PARTS - 1)
+  void pythonDoesSoForTheOtherChanges(RepetitionInfo part) throws Exception {
+    inPython(part.getCurrentRepetition());
+  }
+
   /** In parts, because the schema of each Python class has the tasks of all classes in its worker. */
-  @RepeatedTest(5)
-  void pythonReadsTheRightValueOrDeclinesAndPreflightHasSaidWhich(RepetitionInfo part) throws Exception {
+  private void inPython(int part) throws Exception {
     List<Subject> all = Subject.all(false);
-    subjects = all.subList(all.size() * (part.getCurrentRepetition() - 1) / part.getTotalRepetitions(),
-        all.size() * part.getCurrentRepetition() / part.getTotalRepetitions());
+    subjects = all.subList(all.size() * part / PYTHON_PARTS, all.size() * (part + 1) / PYTHON_PARTS);
     try (PythonRelease first = new PythonRelease(1, subjects); PythonRelease second = new PythonRelease(2, subjects)) {
       thereAndBack(first, second);
     }

@@ -32,7 +32,8 @@ class PythonClientIT extends ContractHost {
   /** These start one host or interpreter after the other. */
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
-      "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips");
+      "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
+      "tests.test_names", "tests.test_revert");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
