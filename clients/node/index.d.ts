@@ -77,24 +77,24 @@ export interface Holdfast extends Types {
     changes: StateChanges<S> | ((state: S) => StateChanges<S> | Promise<StateChanges<S>>),
     options?: Abortable): Promise<void>;
   /**
-   * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
-   * changes of the leader.
-   */
-  follow<S = any>(type: string, key: string | Integer,
-    options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
-  /**
    * The answer of a reading operation now, and each new answer after a change of the actor's state or entries:
    * `follow(auction, (a) => a.highest())`. An operation that is not marked as reading is refused with BadArguments.
    */
   follow<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>,
     options?: Abortable): AsyncGenerator<R, never>;
-  /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
-  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: Abortable): Promise<S>;
+  /**
+   * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
+   * changes of the leader.
+   */
+  follow<S = any>(type: string, key: string | Integer,
+    options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
   /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
   until<A extends SharedObject, R, S extends R>(actor: A, question: (actor: A) => PromiseLike<R>,
     holds: (answer: R) => answer is S, options?: Abortable): Promise<S>;
   until<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>, holds: (answer: R) => unknown,
     options?: Abortable): Promise<R>;
+  /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
+  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: Abortable): Promise<S>;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
@@ -205,6 +205,11 @@ export interface Terms {
    * guard is a Hold, they reject with the reason of its signal once that is aborted.
    */
   guard?: { lock: string; token: number; signal?: AbortSignal };
+  /**
+   * For an actor: it runs the first call with this key, and a repeat gets the first answer, also in another process.
+   * 1 to 255 characters. `undefined` is a TypeError, so that a missing id does not go unnoticed.
+   */
+  idempotencyKey?: string;
   /** With true, the proxy means the present object alone, not the next one of its name. */
   pinned?: boolean;
 }

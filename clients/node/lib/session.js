@@ -136,9 +136,9 @@ class Session {
    * Makes a call.
    *
    * @param {{name: string, op: string, args: string, holder?: string, incarnation?: number, guard?: object,
-   *     timeout?: number, holds?: boolean, persists?: boolean}} call `name` is empty for the host itself, `args` is
-   *     JSON. With `holds` the session may hold something after it. With `persists` it goes on after its deadline,
-   *     until the host has it or the session has ended. Gets `repeatedMs` when it is sent again
+   *     idempotencyKey?: string, timeout?: number, holds?: boolean, persists?: boolean}} call `name` is empty for the
+   *     host itself, `args` is JSON. With `holds` the session may hold something after it. With `persists` it goes on
+   *     after its deadline, until the host has it or the session has ended. Gets `repeatedMs` when it is sent again
    * @returns {Promise<unknown>} the result
    */
   call(call) {
@@ -195,6 +195,12 @@ class Session {
   }
 
   #transmit(call) {
+    if (call.idempotencyKey !== undefined && this.#link.welcome.idempotency_keys !== true) {
+      const why = 'the host has an earlier version, which would ignore the idempotency key; upgrade the host';
+      this.#end(call).reject(call.sentMs === undefined ? new errors.Unavailable(`${call.op} did not run: ${why}`)
+        : new errors.Unknown(`${call.op} may have run, and was not repeated: ${why}`));
+      return;
+    }
     call.sentMs = performance.now();
     const { floor, open } = this.#numbers;
     let body = `{"op":${JSON.stringify(call.op)},"args":${call.args},"call":${call.number},"floor":${floor}`;
@@ -202,6 +208,7 @@ class Session {
     if (call.holder) body += `,"holder":${JSON.stringify(call.holder)}`;
     if (call.incarnation) body += `,"incarnation":${call.incarnation}`;
     if (call.guard) body += `,"guard":${JSON.stringify(call.guard)}`;
+    if (call.idempotencyKey !== undefined) body += `,"idempotency_key":${JSON.stringify(call.idempotencyKey)}`;
     if (call.trace) body += call.trace;
     if (call.deadlineMs < Infinity) body += `,"timeout":${Math.max(0, Math.ceil(call.deadlineMs - call.sentMs))}`;
     const address = call.name === '' ? 'holdfast.objects' : `holdfast.object.${call.name}`;

@@ -14,8 +14,8 @@ const CALL = Symbol('call');
 /** What a proxy means. */
 const TARGET = Symbol('target');
 
-/** The hold that guards the calls of a proxy; undefined if there is none. */
-const GUARD = Symbol('guard');
+/** The terms of a proxy's calls, as with() has set them. */
+const TERMS = Symbol('terms');
 
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
@@ -165,16 +165,19 @@ class Caller {
     if (terms.timeout !== undefined && !(Number.isFinite(terms.timeout) && terms.timeout >= 0)) {
       throw new TypeError(`'timeout' is a number of milliseconds, not ${inspect(terms.timeout)}`);
     }
+    if ('idempotencyKey' in terms && typeof terms.idempotencyKey !== 'string') { // A missing id must not go unnoticed.
+      throw new TypeError(`'idempotencyKey' is a string, not ${inspect(terms.idempotencyKey)}`);
+    }
     return new Caller(this.#session, this.#holder, { ...this.#terms, ...terms });
   }
 
-  get guard() {
-    return this.#terms.guard;
+  get terms() {
+    return this.#terms;
   }
 
   async call(target, operation, given, args = operation.encode(given)) {
     const madeMs = performance.now();
-    const { signal, guard, timeout = operation.timeout(given) } = this.#terms;
+    const { signal, guard, idempotencyKey, timeout = operation.timeout(given) } = this.#terms;
     signal?.throwIfAborted();
     if (guard?.signal?.aborted) throw guard.signal.reason; // the lock was lost
     target.prepare(operation, given);
@@ -190,7 +193,7 @@ class Caller {
       for (let gone; ;) {
         call = {
           op: operation.name, args, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
-          guard: guard && { lock: guard.lock, token: guard.token },
+          guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
           persists: hold !== undefined && operation.releases,
         };
         if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
@@ -247,8 +250,8 @@ class SharedObject {
   }
 
   /**
-   * The same object and holder, with other terms for its calls: `timeout` in ms, `signal` and `guard`. With `pinned` it
-   * means the present object alone, and not the next one of its name.
+   * The same object and holder, with other terms for its calls: `timeout` in ms, `signal`, `guard` and
+   * `idempotencyKey`. With `pinned` it means the present object alone, and not the next one of its name.
    */
   with({ pinned = false, ...terms }) {
     return new this.constructor(this.#caller.with(terms), pinned ? this.#target.pinned() : this.#target);
@@ -269,8 +272,8 @@ class SharedObject {
     return this.#target;
   }
 
-  get [GUARD]() {
-    return this.#caller.guard;
+  get [TERMS]() {
+    return this.#caller.terms;
   }
 
   [CALL](operation, given, args) {
@@ -349,4 +352,4 @@ class SharedObject {
   }
 }
 
-module.exports = { CALL, Caller, GUARD, Operation, SharedObject, TARGET, Target };
+module.exports = { CALL, Caller, Operation, SharedObject, TARGET, TERMS, Target };

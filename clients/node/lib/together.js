@@ -1,6 +1,6 @@
 'use strict';
 const { errors } = require('./errors.js');
-const { CALL, GUARD, TARGET } = require('./shared-object.js');
+const { CALL, TARGET, TERMS } = require('./shared-object.js');
 
 /** The arguments of a call: by position, or by name if one before others is left out. */
 function argumentsOf({ parameters }, given) {
@@ -74,7 +74,11 @@ async function together(host, record) {
   }
 
   const of = (object) => {
-    const own = object[GUARD];
+    const { guard: own, idempotencyKey } = object[TERMS];
+    if (idempotencyKey !== undefined) {
+      throw new errors.BadArguments(
+        'a call in a batch cannot have an idempotency key; call the actor outside the batch');
+    }
     if (own && guard && (own.lock !== guard.lock || own.token !== guard.token)) {
       throw new TypeError('one lock guards a batch; pass proxies that are guarded by the same one');
     }

@@ -9,7 +9,7 @@
 from typing import TYPE_CHECKING, Any
 
 from .actor_proxies import returned as returned
-from .calls import Answer, Fact, State, Successor, batch, guarded, watch, within
+from .calls import Answer, Fact, State, Successor, batch, guarded, idempotent, watch, within
 from .errors import (BadArguments, Broken, Cancelled, Denied, Empty, Failed, Full, Gap, HoldfastError, NoSuchObject,
                      NoSuchOperation, NotOwner, ObjectGone, RemoteTraceback, ShutDown, StaleToken, Timeout, TooLarge,
                      Unavailable, Unknown, WrongType)
@@ -33,7 +33,7 @@ __all__ = [
     "Answer", "BadArguments", "Broken", "Cancelled", "Denied", "Empty", "Fact", "Failed", "Full", "Gap", "Held",
     "HoldfastError", "Manager", "NoSuchObject", "NoSuchOperation", "NotOwner", "ObjectGone", "Proxy",
     "RemoteTraceback", "ShutDown", "StaleToken", "State", "Successor", "Timeout", "TooLarge", "Unavailable", "Unknown",
-    "Unreadable", "WrongType", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
+    "Unreadable", "WrongType", "batch", "guarded", "idempotent", "operations_of", "pinned", "watch", "within"]
 
 
 def __getattr__(name: str) -> Any:

@@ -21,7 +21,7 @@ from .aio_pipelines import Answer, Pipeline
 from .aio_proxies import Namespace, Remote, classes
 from .aio_proxy import Found, Proxy, pinned
 from .aio_states import States
-from .calls import batch, guarded, watch, within
+from .calls import batch, guarded, idempotent, watch, within
 from .errors import Denied, HoldfastError
 from .keys import given_key, trimmed
 from .locks import WORKERS
@@ -266,7 +266,8 @@ def operations_of(namespace: Namespace) -> Namespace:
     return namespace
 
 
-__all__ = ["Answer", "Held", "Manager", "Proxy", "batch", "guarded", "operations_of", "pinned", "watch", "within"]
+__all__ = ["Answer", "Held", "Manager", "Proxy", "batch", "guarded", "idempotent", "operations_of", "pinned", "watch",
+           "within"]
 
 
 def __dir__() -> List[str]:

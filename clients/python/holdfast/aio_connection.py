@@ -356,7 +356,7 @@ class Connection:
         except asyncio.CancelledError:
             self._abort(stream)
             raise
-        lost = [] if resumed else self.session.renumbered()
+        lost = self.session.connected(resumed)
         self.heard = time.monotonic()
         self.stream, self.out = stream, []
         self.writable = True

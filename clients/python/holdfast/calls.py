@@ -1,10 +1,11 @@
 """Other ways to call an object: with a deadline, guarded by a lock, many at a time, all or none."""
 import json
+import re
 from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Dict, Generic, Iterator, List, NamedTuple, Optional
 from typing import Type, TypeVar, Union, overload
 
-from .errors import HoldfastError, ObjectGone, StaleToken, Unknown
-from .protocol import INCARNATION, Call
+from .errors import BadArguments, HoldfastError, ObjectGone, StaleToken, Unknown
+from .protocol import IDEMPOTENCY_KEY, INCARNATION, Call
 from .times import Time, from_ms, in_ms, in_seconds
 
 if TYPE_CHECKING:
@@ -20,6 +21,20 @@ def within(proxy: P, seconds: Time) -> P:
     """A proxy of the same object whose calls have a deadline. They fail with Timeout if they have not run by then:
     `within(prices, 0.5)["apple"]`"""
     return proxy._with(_timeout=in_seconds(seconds))  # type: ignore[attr-defined,no-any-return]
+
+
+def idempotent(actor: P, key: str) -> P:
+    """A proxy of the same actor whose call has an idempotency key. The actor runs the first call with this key, and a
+    repeat gets the first answer, also in another process: `idempotent(account, event.id).pay(20)`"""
+    if not isinstance(key, str):
+        raise TypeError("an idempotency key is a str, not %s" % type(key).__name__)
+    others = re.sub(IDEMPOTENCY_KEY + r'"(\\.|[^"\\])*"', "", actor._tail)  # type: ignore[attr-defined]
+    return actor._with(_tail=others + IDEMPOTENCY_KEY + json.dumps(key))  # type: ignore[attr-defined,no-any-return]
+
+
+def refuse_key_in_batch(proxy: Any) -> None:
+    if IDEMPOTENCY_KEY in proxy._tail:
+        raise BadArguments("a call in a batch cannot have an idempotency key; call the actor outside the batch")
 
 
 def guarded(proxy: P, held: "Watched") -> P:
@@ -129,6 +144,9 @@ class _Collector:
     def _call(self, op: str, *args: Any) -> Answer[Any]:
         return self._batch.add(op, *args)  # type: ignore[attr-defined,no-any-return]
 
+    def _send(self, op: str, arguments: str) -> Any:
+        raise TypeError("%s() is part of a batch, which takes no arguments by name; pass them by position" % op)
+
 
 _collectors: Dict[Type[Any], Any] = {}
 
@@ -137,7 +155,8 @@ def collecting(proxy: Any, batch: Any) -> Any:
     """The same proxy, whose calls are added to the batch."""
     kind = type(proxy)
     if kind not in _collectors:
-        _collectors[kind] = type(kind.__name__, (_Collector, kind), {"__slots__": ("_batch",)})
+        slots = ("_batch",) if hasattr(kind, "_making") else ("_batch", "_making")
+        _collectors[kind] = type(kind.__name__, (_Collector, kind), {"__slots__": slots})
     collector = object.__new__(_collectors[kind])
     for name in ("_line", "_at", "_prefix", "_tail", "_timeout", "_life"):
         if hasattr(proxy, name):  # some are not known before the object is found

@@ -120,6 +120,8 @@ class Call:
 SEND = '{"type":"send","address":"'
 REPLY_TO = '","replyAddress":"'
 INCARNATION = ',"incarnation":'  # a field of a call. Arguments do not contain this, because their quotes are escaped
+# Another field. Its space tells it from a key of the same name among the arguments, which are written without spaces.
+IDEMPOTENCY_KEY = ', "idempotency_key":'
 SEVERAL = -1  # the life of a batch whose calls have the incarnations of their objects
 
 
@@ -214,6 +216,7 @@ class Session:
         self.floor = 1  # all calls below it are answered, except those in `behind`
         self.behind: List[int] = []
         self.confirms = False  # whether the host wants to hear what the program has received
+        self.ignores_keys = False  # whether the host is too old for idempotency keys
         self.unheard: Deque[Tuple[int, int]] = deque()  # these confirmations may be lost, sent after call number …
         self.id: Optional[str] = None
         self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
@@ -249,6 +252,8 @@ class Session:
             raise
 
     def frame(self, call: Call) -> bytes:
+        if self.ignores_keys and IDEMPOTENCY_KEY in call.rest:
+            raise _key_refusal(call)
         number, floor, pending, kept = call.number, self.floor, self.pending, self.kept
         while floor < self.last:
             if floor in pending or floor in kept:
@@ -417,6 +422,7 @@ class Session:
         resumed = bool(welcome["resumed"])
         self.id, self.secret = welcome["session"], base64.b64decode(welcome["secret"])
         self.confirms, self.server = bool(welcome.get("confirms")), str(hello["body"].get("server"))
+        self.ignores_keys = not welcome.get("idempotency_keys")
         self.node, self.misses_leader = str(welcome.get("node") or ""), False
         self.ran_out = not resumed and asked - self.confirmed > self.settings.lease * 0.99
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
@@ -433,6 +439,15 @@ class Session:
         if not isinstance(body, dict):
             raise ValueError("what listens at this address is no Holdfast bridge")
         return body
+
+    def connected(self, resumed: bool) -> List[Call]:
+        """A handshake has ended. @return the calls that cannot go on at this host, each with its error"""
+        ended = [] if resumed else self.renumbered()
+        for call in self.unanswered() if self.ignores_keys else ():
+            if IDEMPOTENCY_KEY in call.rest:
+                call.error = _key_refusal(call)
+                ended.append(self.pending.pop(call.number))
+        return ended
 
     def renumbered(self) -> List[Call]:
         """The session was lost, and another has begun. Calls that were not sent go on in it.
@@ -484,6 +499,13 @@ class Session:
                                % (call, self.settings, patience))
             return Unavailable("%s did not run: %s did not answer for %g s" % (call, self.settings, patience))
         return None
+
+
+def _key_refusal(call: Call) -> HoldfastError:
+    why = "the host has an earlier version, which would ignore the idempotency key; upgrade the host"
+    if call.sent:
+        return Unknown("%s may have run, and was not repeated: %s" % (call, why))
+    return Unavailable("%s did not run: %s" % (call, why))
 
 
 def advice(settings: Settings, node: str, misses_leader: bool) -> Generator[bytes, Dict[str, Any], bool]:

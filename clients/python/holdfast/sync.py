@@ -561,8 +561,7 @@ class Connection:
     def _connected(self, stream: Plain, resumed: bool) -> None:
         lost: List[Call] = []
         with self.sending, _whole(stream):
-            if not resumed:
-                lost = self.session.renumbered()
+            lost = self.session.connected(resumed)
             self.heard = time.monotonic()
             self.refusal = None
             self.frames.longest = self.session.longest_answer

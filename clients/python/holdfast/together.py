@@ -1,7 +1,7 @@
 """Calls of several objects that take effect together, or not at all."""
 from typing import Any, Dict, List, Optional
 
-from .calls import Answer, collecting, guard_of, guarded
+from .calls import Answer, collecting, guard_of, guarded, refuse_key_in_batch
 from .errors import HoldfastError, NoSuchObject, ObjectGone, Unknown
 from .protocol import INCARNATION, SEVERAL
 from .proxy import say_why
@@ -59,6 +59,7 @@ class Together:
         if op.startswith(("acquire", "release")):
             raise TypeError("a batch over several objects can only look at locks; acquire the lock before, and release "
                             "it afterwards")
+        refuse_key_in_batch(proxy)
         self._guard_as(proxy)
         call: Dict[str, Any] = {"op": op, "args": args}
         for place, each in enumerate(args):

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.MalformedValue;
@@ -70,6 +71,7 @@ final class BridgeLink implements FrameDecoder.Sink {
   private boolean inCluster;
   private Optional<String> node = Optional.empty();
   private boolean confirms;
+  private boolean takesIdempotencyKeys;
   private long mostCalls;
   private boolean flushWaits;
   private boolean closed;
@@ -133,6 +135,10 @@ final class BridgeLink implements FrameDecoder.Sink {
   /** Whether the host belongs to a cluster. Then it may refuse a call that another host has run before. */
   boolean isInCluster() {
     return inCluster;
+  }
+
+  boolean takesIdempotencyKeys() {
+    return takesIdempotencyKeys;
   }
 
   /** The id of the host in its cluster; empty if it has none, or is too old to say. */
@@ -315,6 +321,7 @@ final class BridgeLink implements FrameDecoder.Sink {
     inCluster = Value.of(true).equals(answer.get("cluster"));
     node = answer.get("node") instanceof StringValue id ? Optional.of(id.value()) : Optional.empty();
     confirms = Value.of(true).equals(answer.get("confirms"));
+    takesIdempotencyKeys = Value.of(true).equals(answer.get(IdempotencyKey.FEATURE));
     mostCalls = integer(answer, "calls", Long.MAX_VALUE);
     int frameLimit = (int) Math.min(integer(answer, "frame", FRAME_LIMIT), Integer.MAX_VALUE - 8);
     decoder.limit(frameLimit);

@@ -366,6 +366,11 @@ public final class BridgePath implements CallPath {
 
   /** @return false when it could not be written, and has failed */
   private boolean send(PendingCall waiting) {
+    if (waiting.call.data().idempotencyKey() != null && !link.takesIdempotencyKeys()) {
+      String why = address + " has an earlier version, which would ignore the idempotency key; upgrade the host";
+      return refuse(waiting, waiting.sent ? new Unknown(waiting.call + " may have run, and was not repeated: " + why)
+          : new Unavailable(waiting.call + " did not run: " + why));
+    }
     long now = nowMs();
     try {
       CallFrames.call(link.out(), waiting.data(), waiting.number, now);

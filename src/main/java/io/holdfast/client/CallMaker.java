@@ -129,7 +129,8 @@ final class CallMaker {
     Caller caller = path.repeats() // its session may be another by now
         ? numbers.next(path.session(), request.holder().holder()) : request.holder();
     ClientCall call = new ClientCall(new CallData(target, request.operation(), request.arguments(), caller, deadline,
-        terms.guard(), request.origin(), request.trace()), this, request, path.mayHaveEnded(caller.session()));
+        terms.guard(), request.origin(), request.trace(), terms.key()), this, request,
+        path.mayHaveEnded(caller.session()));
     if (terms.cancel() != null) {
       terms.cancel().add(call);
     }

@@ -18,6 +18,9 @@ class CallRecorder implements InvocationHandler {
   private final RecordedCalls calls;
 
   CallRecorder(ObjectProxy proxy, RecordedCalls calls) {
+    if (proxy.terms().key() != null) {
+      throw new BadArguments("a call in a batch cannot have an idempotency key; call the actor outside the batch");
+    }
     model = proxy.model();
     stored = proxy.storedRecords();
     this.calls = calls;

@@ -3,6 +3,7 @@ package io.holdfast.client;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
 import io.holdfast.value.Value;
@@ -32,6 +33,11 @@ record CallRequest(Reference at, long order, String operation, Arguments argumen
       Origin origin, TraceContext trace, Promise<Object> promise) {
     return new CallRequest(null, Reference.LAST, operation, arguments, true, persists, holder, CallTerms.NONE,
         deadlineMs, null, origin, trace, promise);
+  }
+
+  CallRequest withKey(IdempotencyKey key) {
+    return key == null ? this : new CallRequest(at, order, operation, arguments, waits, persists, holder,
+        terms.withKey(key), deadlineMs, converter, origin, trace, promise);
   }
 
   /** Another call is made for it. See {@link Reference#begin}. */

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.model.Guard;
+import io.holdfast.model.IdempotencyKey;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -12,26 +13,31 @@ import java.util.function.BooleanSupplier;
  * @param guardHold knows whether the lock is lost; null if this client does not know its holder
  * @param onContext whether the Future completes on the caller's context
  * @param wanted whether the caller still takes a result; null if it always does
+ * @param key the idempotency key of the calls; null for none
  */
 record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWatch guardHold, boolean onContext,
-    BooleanSupplier wanted) {
+    BooleanSupplier wanted, IdempotencyKey key) {
   static final long DEFAULT_TIMEOUT = -1;
-  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null);
-  static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null);
+  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null, null);
+  static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null, null);
 
   CallTerms withTimeout(long ms) {
-    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted);
+    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted, key);
   }
 
   CallTerms withCancel(CancelSignal signal) {
-    return new CallTerms(timeoutMs, signal, guard, guardHold, onContext, wanted);
+    return new CallTerms(timeoutMs, signal, guard, guardHold, onContext, wanted, key);
   }
 
   CallTerms withGuard(Guard other, HoldWatch itsHold) {
-    return new CallTerms(timeoutMs, cancel, other, itsHold, onContext, wanted);
+    return new CallTerms(timeoutMs, cancel, other, itsHold, onContext, wanted, key);
   }
 
   CallTerms withWanted(BooleanSupplier other) {
-    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other);
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other, key);
+  }
+
+  CallTerms withKey(IdempotencyKey other) {
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, wanted, other);
   }
 }

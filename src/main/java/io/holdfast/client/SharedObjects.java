@@ -13,6 +13,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Origin;
 import io.holdfast.model.SharedType;
@@ -314,6 +315,20 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   /**
+   * Returns a proxy for the same actor whose call has an idempotency key. The actor runs the first call with this key.
+   * A repeat gets the first answer, also in another process or after a failover, for 24 hours by default. Another
+   * operation or other arguments with the same key fail with {@code BadArguments}.
+   *
+   * @param key 1 to 255 characters, such as the id of the event that causes the call
+   * @throws BadArguments if the key is empty or too long
+   */
+  @SuppressWarnings("unchecked") // as above
+  public <T> T idempotent(T actor, String key) {
+    ObjectProxy handler = ObjectProxy.behind(actor);
+    return (T) handler.with(handler.terms().withKey(new IdempotencyKey(key))).newProxy();
+  }
+
+  /**
    * Returns a proxy for the same object and holder whose waiting calls are cancelled when {@code signal} completes:
    * they fail with {@code Cancelled} and have no effect.
    */
@@ -452,22 +467,36 @@ public final class SharedObjects implements ProxiesWithOptions {
     return call(object, operation, arguments, Call.deadlineAfter(path.nowMs(), millis(timeout)));
   }
 
+  /**
+   * Calls an actor's operation by name, with {@linkplain #idempotent an idempotency key}.
+   *
+   * @param timeout null for no deadline
+   * @throws BadArguments if the key is empty or too long
+   */
+  public Future<Value> idempotentCall(String key, String actor, String operation, Arguments arguments,
+      Duration timeout) {
+    return call(CallTarget.of(actor), operation, arguments,
+        timeout == null ? Call.NO_DEADLINE : Call.deadlineAfter(path.nowMs(), millis(timeout)),
+        new IdempotencyKey(key));
+  }
+
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
-    Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline);
+    Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline, null);
     return !PagedRead.mayReplace(operation) ? whole : CallFutures.of(whole.recover(failure ->
         failure instanceof TooLarge ? inPages(object, operation, deadline, failure) : Future.failedFuture(failure)));
   }
 
   private Future<Value> inPages(String object, String operation, long deadline, Throwable failure) {
     return host.find(object).compose(found -> new PagedRead(found.type(), operation,
-        page -> call(new CallTarget(object, found.incarnation()), PagedRead.OPERATION, page, deadline)).after(failure),
-        notFound -> Future.failedFuture(failure));
+        page -> call(new CallTarget(object, found.incarnation()), PagedRead.OPERATION, page, deadline, null))
+        .after(failure), notFound -> Future.failedFuture(failure));
   }
 
-  private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline) {
+  private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline,
+      IdempotencyKey key) {
     Promise<Object> promise = calls.promise(terms);
     calls.send(target, CallRequest.plain(operation, arguments, false, unnamed, deadline,
-        Origin.current(), calls.trace(null, operation, promise), promise));
+        Origin.current(), calls.trace(null, operation, promise), promise).withKey(key));
     return CallFutures.map(promise.future(), Value.class::cast);
   }
 

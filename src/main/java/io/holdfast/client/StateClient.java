@@ -91,7 +91,7 @@ final class StateClient {
   }
 
   private static CallTerms termsOf(Object actor) {
-    return actor instanceof String ? CallTerms.NONE : ObjectProxy.behind(actor).terms();
+    return actor instanceof String ? CallTerms.NONE : ObjectProxy.behind(actor).terms().withKey(null);
   }
 
   /** With the deadline and the signal of the actor's proxy. */

@@ -55,7 +55,8 @@ final class Calls {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     CallData data = new CallData(CallTarget.of(object), operation, arguments, caller(request, known, object),
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(
-            allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)));
+            allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)),
+        IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
     request.response().closeHandler(gone -> call.clientGone());
     call.session = known.session().id();

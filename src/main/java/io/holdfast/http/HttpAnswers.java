@@ -98,7 +98,7 @@ final class HttpAnswers {
 
   /** As above. The function may replace the error of the call. */
   static void answer(RoutingContext request, HttpCall call, UnaryOperator<Throwable> explained) {
-    call.answer().onSuccess(result -> {
+    call.answer().andThen(any -> IdempotencyHeaders.noteReplay(request, call)).onSuccess(result -> {
       try {
         json(request, 200, call.encoded(result));
       } catch (FrameOutput.FrameTooLong | MalformedValue e) { // it only read, or could not be undone

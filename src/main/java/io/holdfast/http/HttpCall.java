@@ -43,11 +43,11 @@ final class HttpCall extends Call {
   }
 
   /**
-   * The client has disconnected: the call is cancelled, and removes nothing any more. If it has a number, it goes on,
-   * and the client can ask for its answer again.
+   * The client has disconnected: the call is cancelled, and removes nothing any more. If it has a number or an
+   * idempotency key, it goes on, and the client can ask for its answer again.
    */
   void clientGone() {
-    if (!caller().repeatable()) {
+    if (!caller().repeatable() && data().idempotencyKey() == null) {
       clientHasGone = true;
       cancel();
     }

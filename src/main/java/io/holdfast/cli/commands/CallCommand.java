@@ -73,6 +73,10 @@ public final class CallCommand implements CliCommand {
       description = "Give up after this time (default: wait for ever).")
   private Double timeout;
 
+  @Option(names = "--idempotency-key", paramLabel = "KEY",
+      description = "Run the actor's operation at most once for this key. A repeat prints the first answer.")
+  private String idempotencyKey;
+
   @Parameters(index = "0", paramLabel = "NAME", description = "The name of the object.")
   private String name;
 
@@ -134,6 +138,9 @@ public final class CallCommand implements CliCommand {
   }
 
   private Future<Value> call(SharedObjects objects, Arguments arguments) {
+    if (idempotencyKey != null) {
+      return objects.idempotentCall(idempotencyKey, name, operation, arguments, timeout());
+    }
     return timeout == null ? objects.call(name, operation, arguments)
         : objects.call(name, operation, arguments, timeout());
   }

@@ -1,0 +1,81 @@
+"""A client sends an idempotency key to every host that knows keys, and to no other."""
+import asyncio
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+import holdfast
+import holdfast.aio
+
+from .scripted_host import KEY, LATEST_S, ScriptedHost, Told
+
+
+def pay_in_thread(address, key):
+    with holdfast.Manager(address, KEY) as m:
+        return holdfast.idempotent(holdfast.idempotent(m.actor("account", 1), 'an "earlier" one'), key).pay(20)
+
+
+def pay_with_asyncio(address, key):
+    async def pay():
+        async with holdfast.aio.Manager(address, KEY) as m:
+            return await holdfast.aio.idempotent(m.actor("account", 1), key).pay(20)
+    return asyncio.run(pay())
+
+
+class Host(ScriptedHost):
+    knows_keys = True
+
+    def welcome(self, body):
+        return dict(super().welcome(body), idempotency_keys=self.knows_keys)
+
+    def told(self, connection, frame):
+        if frame.get("body", {}).get("op") == "find":
+            Told(connection, frame).answer({"name": "account/1", "type": "account", "incarnation": 0})
+        else:
+            super().told(connection, frame)
+
+
+class KeysTest(unittest.TestCase):
+    def paying(self):
+        """Gives a host, and a function that begins a payment there, for each kind of manager."""
+        for pay in pay_in_thread, pay_with_asyncio:
+            with ThreadPoolExecutor() as threads, Host() as host:
+                yield host, lambda key, pay=pay, host=host: threads.submit(pay, host.address, key)
+
+    def test_the_call_and_its_repeat_have_the_key(self):
+        for host, pay in self.paying():
+            paid = pay('évt "81"')
+            self.assertEqual('évt "81"', host.next("pay").body["idempotency_key"])
+            host.drop_connections()
+            repeat = host.next("pay")
+            repeat.answer(80)
+            self.assertEqual(('évt "81"', 80), (repeat.body["idempotency_key"], paid.result(LATEST_S)))
+
+    def test_an_earlier_host_gets_no_such_call(self):
+        for host, pay in self.paying():
+            host.knows_keys = False
+            self.assertRaisesRegex(holdfast.Unavailable, "did not run.*upgrade the host", pay("k").result, LATEST_S)
+            self.assertTrue(host.frames.empty())
+
+    def test_an_earlier_host_gets_no_repeat(self):
+        for host, pay in self.paying():
+            paid = pay("k")
+            host.next("pay")
+            host.knows_keys = False
+            host.drop_connections()
+            self.assertRaisesRegex(holdfast.Unknown, "may have run.*upgrade the host", paid.result, LATEST_S)
+            self.assertTrue(host.frames.empty())
+
+    def test_an_argument_of_that_name_is_no_key(self):
+        with Host() as host:
+            host.knows_keys = False
+            host.frames.put = lambda told: told.answer(1)
+            with holdfast.Manager(host.address, KEY) as m:
+                self.assertEqual(1, m.actor("account", 1).pay(amount=20, idempotency_key="k"))
+
+    def test_a_key_that_would_be_ignored_is_refused(self):
+        with Host() as host, holdfast.Manager(host.address, KEY) as m:
+            account = m.actor("account", 1)
+            self.assertRaisesRegex(TypeError, "not NoneType", holdfast.idempotent, account, None)
+            with self.assertRaisesRegex(holdfast.BadArguments, "batch"), m.batch() as together:
+                self.assertRaisesRegex(TypeError, "by position", together(account).pay, amount=20)
+                together(holdfast.idempotent(account, "k")).pay(20)
