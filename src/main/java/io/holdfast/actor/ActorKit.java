@@ -32,9 +32,11 @@ import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.EntryModel;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
@@ -135,6 +137,18 @@ public final class ActorKit<T> {
 
   /** A proxy for any actor of the kit's classes. */
   public <O> O actor(Class<O> type, String otherKey) {
+    return proxy(type, otherKey, null);
+  }
+
+  /**
+   * A proxy for the actor whose calls have this idempotency key. The actor keeps the first answer for 24 hours of the
+   * kit's time.
+   */
+  public T idempotent(String idempotencyKey) {
+    return proxy(declaration, key, new IdempotencyKey(idempotencyKey));
+  }
+
+  private <O> O proxy(Class<O> type, String otherKey, IdempotencyKey idempotencyKey) {
     String target = ActorNames.of(type, otherKey);
     ActorClass code = classes.find(ActorNames.type(target));
     Strictness strictness = code instanceof JavaActorClass own ? own.state.strictness() : Strictness.of(type);
@@ -143,7 +157,8 @@ public final class ActorKit<T> {
         throw new IllegalArgumentException("this kit has no class for '" + target + "'; make it with "
             + "ActorKit.of(Actors.of(…), …)");
       }
-      PromisedCall call = new PromisedCall(CallTarget.of(target), operation.name(), arguments, Caller.anonymous());
+      PromisedCall call = new PromisedCall(new CallData(CallTarget.of(target), operation.name(), arguments,
+          Caller.anonymous(), Call.NO_DEADLINE, null, null).withIdempotencyKey(idempotencyKey));
       table.call(call);
       return call.answer();
     }));

@@ -637,12 +637,12 @@ public final class Host implements Shareable {
 
   /**
    * Changes limits while the host runs: the greatest number of objects and of sessions, the longest lease, the parked
-   * and queued calls of each object, and the quotas. What there is above a new limit stays. Looks at every object, so
-   * do not call it on an event loop.
+   * and queued calls of each object, the retention of idempotency keys, and the quotas. What there is above a new limit
+   * stays. Looks at every object, so do not call it on an event loop.
    */
   public void setLimits(HostOptions limits) {
     options.getLimits().setParkedCalls(limits.getLimits().getParkedCalls())
-        .setQueuedCalls(limits.getLimits().getQueuedCalls());
+        .setQueuedCalls(limits.getLimits().getQueuedCalls()).setIdempotencyMs(limits.getLimits().getIdempotencyMs());
     objects.setQuotas(limits.getQuotas());
     actors.tables().forEach(ActorTable::recount);
     objects.setMaxObjects(limits.getMaxObjects());

@@ -35,4 +35,10 @@ public record IdempotencyKey(String text) {
     return new BadArguments(call + " did not run: only the operations of an actor's class take an idempotency key; "
         + "leave the key out");
   }
+
+  /** Returns the error for a call whose key the actor knows with another operation or other arguments. */
+  public static BadArguments reusedBy(Call call) {
+    return new BadArguments(call + " did not run: its idempotency key was used with another operation or other "
+        + "arguments; repeat the first call as it was, or use a new key");
+  }
 }

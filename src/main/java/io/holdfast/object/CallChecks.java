@@ -11,12 +11,17 @@ import io.holdfast.model.Guard;
 import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
+import io.holdfast.object.UserObject.Replay;
+import io.vertx.core.Future;
+import java.util.Optional;
 
 /** Decides whether a call may run. A repeated call does not: it gets the answer of its original. */
 final class CallChecks {
   private final LiveObject live;
   private final Turn turn;
   private final ObjectSessions sessions;
+  private Call lookingUp; // this and the next: null unless a call with an idempotency key has waited for the disk
+  private Future<Optional<Replay>> lookUp;
 
   CallChecks(LiveObject live, Turn turn, ObjectSessions sessions) {
     this.live = live;
@@ -34,7 +39,7 @@ final class CallChecks {
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw TurnQueue.passedBeforeItRan(call);
     }
-    if (call.idempotencyKey() != null) {
+    if (call.idempotencyKey() != null && !(live.object instanceof UserObject)) {
       throw IdempotencyKey.refusalOf(call);
     }
     HoldfastException refusal = call.refusalOfTurn();
@@ -118,6 +123,31 @@ final class CallChecks {
       sessions.requireRoom(session);
     }
     return false;
+  }
+
+  /**
+   * Whether an earlier call has had the same idempotency key: then this one gets its answer.
+   *
+   * @throws PageFault if the disk has to say. The call then comes again, as the next turn
+   * @throws HoldfastException when the call must not run
+   */
+  boolean answersByKey(Call call, OperationModel operation) {
+    Future<Optional<Replay>> found = lookingUp == call ? lookUp
+        : ((UserObject<?>) live.object).replayOf(call, operation);
+    boolean isKnown = found.isComplete();
+    lookingUp = isKnown ? null : call;
+    lookUp = isKnown ? null : found;
+    if (!isKnown) {
+      throw new PageFault(found.otherwiseEmpty()); // a refusal, too, leaves only when the earlier turns are durable
+    } else if (found.failed()) {
+      throw Failures.of(found.cause());
+    }
+    found.result().ifPresent(first -> {
+      call.markFacts(); // as in getsKeptAnswer
+      call.markReplay();
+      turn.answers().add(call, first.result(), first.failure());
+    });
+    return found.result().isPresent();
   }
 
   private boolean getsKeptAnswer(Call repeat, ObjectSession session) {

@@ -8,8 +8,11 @@ package io.holdfast.object;
  * }</pre>
  */
 public final class ObjectLimits {
-  private volatile int parkedCalls = 100_000; // these two may change while the host runs
+  private static final long YEAR_MS = 365 * 24 * 60 * 60 * 1_000L;
+
+  private volatile int parkedCalls = 100_000; // these three may change while the host runs
   private volatile int queuedCalls = 100_000;
+  private volatile long idempotencyMs = 24 * 60 * 60 * 1_000L;
   private int answersPerSession = 10_000;
   private int historyFacts = 4_096;
   private int historyBytes = 1 << 20;
@@ -23,6 +26,7 @@ public final class ObjectLimits {
   public ObjectLimits(ObjectLimits other) {
     parkedCalls = other.parkedCalls;
     queuedCalls = other.queuedCalls;
+    idempotencyMs = other.idempotencyMs;
     answersPerSession = other.answersPerSession;
     setHistory(other.historyFacts, other.historyBytes, other.stateBytes);
   }
@@ -44,6 +48,24 @@ public final class ObjectLimits {
   /** Sets how many calls may be queued while another one runs; default 100,000. */
   public ObjectLimits setQueuedCalls(int queuedCalls) {
     this.queuedCalls = queuedCalls;
+    return this;
+  }
+
+  public long getIdempotencyMs() {
+    return idempotencyMs;
+  }
+
+  /**
+   * Sets for how long an actor keeps the answer of a call with an idempotency key; default 24 hours. Answers that are
+   * kept already expire as they would have.
+   *
+   * @throws IllegalArgumentException unless it is between a millisecond and a year
+   */
+  public ObjectLimits setIdempotencyMs(long idempotencyMs) {
+    if (idempotencyMs < 1 || idempotencyMs > YEAR_MS) {
+      throw new IllegalArgumentException("idempotencyMs must be from 1 to " + YEAR_MS + ", not " + idempotencyMs);
+    }
+    this.idempotencyMs = idempotencyMs;
     return this;
   }
 

@@ -18,6 +18,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallSpan;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
@@ -226,7 +227,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     try {
       admit(call);
       operation = operationOf(call);
-      if (operation == null) {
+      if (call.idempotencyKey() != null && (operation == null || isCommon(operation) || call instanceof JoinCall)) {
+        throw IdempotencyKey.refusalOf(call);
+      } else if (operation == null) {
         sessions.received(call.caller().session(), IntStream.range(0, call.arguments().size())
             .mapToObj(i -> ((IntValue) call.arguments().value(i)).value()).toList());
         turn.finish(call, Value.none(), null);
@@ -238,12 +241,16 @@ public final class ObjectRuntime implements SessionLedger.Member {
         return;
       }
       if (!operation.name().equals(CANCEL) || operation.isInternal()) { // a repeat would find nothing to cancel
-        if (checks.answersRepeat(call, operation)) {
+        if (checks.answersRepeat(call, operation)
+            || call.idempotencyKey() != null && checks.answersByKey(call, operation)) {
           return;
         }
         checks.requireRoom(call, operation);
       }
       checks.passGuard(call, operation);
+    } catch (PageFault fault) {
+      turns.repeatAfter(fault, call);
+      return;
     } catch (RuntimeException | Error refused) {
       turn.finish(call, null, Failures.of(refused));
       return;

@@ -6,10 +6,13 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.overview.Who;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +30,18 @@ public abstract class UserObject<F> extends SharedObject<F> {
 
   /** A call that waits for its turn. @param sinceMs on the host's clock */
   public record Queued(Call call, long sinceMs) {
+  }
+
+  /** The answer of an earlier call: a failure, or the result if that is null. */
+  public record Replay(Value result, HoldfastException failure) {
+  }
+
+  /**
+   * Looks for the answer of the first call with this call's idempotency key. No turn runs meanwhile. If it finds none,
+   * the operation runs next, and the object keeps its answer. A failure refuses the call. Completes on any thread.
+   */
+  protected Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
+    throw IdempotencyKey.refusalOf(call);
   }
 
   /** Runs the user's code. @return its result, which may be a Future */

@@ -119,7 +119,8 @@ public final class HostSetup {
   /** The options of the host, with the limits of these settings. */
   HostOptions hostOptions(Settings now) {
     ObjectLimits limits = now.formerLimits().applyTo(new ObjectLimits())
-        .setParkedCalls(now.count(Setting.PARKED_CALLS)).setQueuedCalls(now.count(Setting.QUEUED_CALLS));
+        .setParkedCalls(now.count(Setting.PARKED_CALLS)).setQueuedCalls(now.count(Setting.QUEUED_CALLS))
+        .setIdempotencyMs(now.whole(Setting.IDEMPOTENCY));
     HostOptions options = new HostOptions();
     if (journal.durable() || now.flag(Setting.IN_MEMORY)) { // else nobody has asked for memory, and the host warns
       options.setJournal(journal);

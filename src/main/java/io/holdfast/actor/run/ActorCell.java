@@ -61,6 +61,11 @@ public final class ActorCell {
     return summary.bytes() > 0;
   }
 
+  /** Whether it does not even keep an answer, so that the host may remove it. On any thread. */
+  boolean isEmpty() {
+    return summary.allBytes() == 0;
+  }
+
   /** The actor as its outbox knows it. */
   OutboxOwner sender() {
     if (sender == null) {
@@ -103,11 +108,11 @@ public final class ActorCell {
     return true;
   }
 
-  /** Why a quota does not let it come to exist, or grow; null if none says so. */
-  synchronized String refusalOfQuotas() {
+  /** Why a quota does not let it come to exist, if it is new, or else grow; null if none says so. */
+  synchronized String refusalOfQuotas(boolean isNew) {
     for (Share share : shares) {
       String refusal = !share.covers.test(name) ? null
-          : exists() ? share.account.refusalOfGrowth() : share.account.refusalOfObject();
+          : isNew ? share.account.refusalOfObject() : share.account.refusalOfGrowth();
       if (refusal != null) {
         return refusal;
       }

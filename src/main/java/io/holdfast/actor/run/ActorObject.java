@@ -19,6 +19,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Sender;
 import io.holdfast.model.TraceContext;
@@ -60,6 +61,7 @@ final class ActorObject extends FactObject {
 
   private final LoadedActor home;
   private OperationPhase phase = IDLE;
+  private KeyedCall keyed; // the latest call with an idempotency key, until its operation has ended
 
   ActorObject(LoadedActor home) {
     this.home = home;
@@ -74,6 +76,15 @@ final class ActorObject extends FactObject {
             + next.getClass().getSimpleName());
     phase = next;
     return last;
+  }
+
+  @Override
+  protected Future<Optional<Replay>> replayOf(Call call, OperationModel operation) {
+    if (operation == StateEdit.operation(operation.name())) {
+      throw IdempotencyKey.refusalOf(call);
+    }
+    keyed = new KeyedCall(home, call, operation);
+    return keyed.lookUp();
   }
 
   @Override
@@ -135,10 +146,14 @@ final class ActorObject extends FactObject {
   private HoldfastException finish(RunningOperation operation, Future<?> result) {
     HoldfastException stopped = operation.end();
     HoldfastException failure = result.failed() ? Failures.of(result.cause()) : stopped;
+    KeyedCall keeping = keyed != null && keyed.call == operation.call && keyed.keepsAnswer() ? keyed : null;
+    keyed = null;
     try {
       if (failure == null) {
         new Commit(home, operation.call, operation.activation.trace())
-            .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result());
+            .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result(), keeping);
+      } else if (keeping != null && KeyedCall.isKept(failure)) {
+        new Commit(home, operation.call, null).add(keeping.failed(failure));
       }
     } catch (HoldfastException refused) {
       failure = refused;

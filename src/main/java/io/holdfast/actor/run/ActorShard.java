@@ -63,6 +63,7 @@ public final class ActorShard {
   private static final long LONGEST_SLEEP_MS = 10_000;
   /** So many actors are looked at before others on the event loop get their turn. */
   private static final int AT_ONCE = 256;
+  private static final long EXPIRY_RETRY_MS = 1_000;
   private static final int SHED_AT_ONCE = 8;
   private static final long SHED_EVERY_MS = 10;
   /** Actors with reminders that are soon due, when the host is short of memory. */
@@ -366,7 +367,7 @@ public final class ActorShard {
 
   boolean mayLeave(ActorCell cell) {
     Captured idle = cell.idle;
-    return table.file.disk().exists() && idle != null && idle.facts() != null && cell.exists()
+    return table.file.disk().exists() && idle != null && idle.facts() != null && !cell.isEmpty()
         && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
         && table.isInHeap(cell);
   }
@@ -375,7 +376,7 @@ public final class ActorShard {
   void leave(ActorCell cell) {
     due.remove(cell);
     withoutClass.remove(cell);
-    cell.counts.onDisk.incrementAndGet();
+    cell.counts.countOnDisk(cell.summary(), 1);
     table.left(cell);
   }
 
@@ -395,7 +396,7 @@ public final class ActorShard {
 
   /** Removes an actor that has nothing, without waiting until it has been idle for some seconds. */
   void removeIfEmpty(ActorCell cell) {
-    if (table.isOpen() && table.isInHeap(cell) && !cell.exists()) {
+    if (table.isOpen() && table.isInHeap(cell) && cell.isEmpty()) {
       LoadedActor actor = load(cell);
       if (actor.isIdle()) {
         rest(actor);
@@ -448,7 +449,7 @@ public final class ActorShard {
     for (int left = AT_ONCE; left > 0 && cells.hasNext(); left--) {
       ActorCell cell = cells.next();
       if (table.isOpen() && table.isInHeap(cell)) {
-        plan(cell, cell.exists() ? cell.summary().dueMs(loop.wallMs()) : loop.wallMs());
+        plan(cell, cell.isEmpty() ? loop.wallMs() : cell.summary().dueMs(loop.wallMs()));
         if (StoredActor.mayReferToAnonymous(cell.idle)) {
           load(cell);
         }
@@ -535,13 +536,13 @@ public final class ActorShard {
   }
 
   private void look(ActorCell cell, long wallMs) {
-    if (!cell.exists()) {
+    if (cell.isEmpty()) {
       load(cell);
     } else if (cell.summary().dueMs(loop.wallMs()) > wallMs) {
       retry(cell, Map.of()); // an operation has cancelled or replaced them
       planReminder(cell);
       settle(cell);
-    } else if (table.classes.find(cell.counts.type) == null) {
+    } else if (table.classes.find(cell.counts.type) == null && cell.summary().remindsMs(loop.wallMs()) <= wallMs) {
       withoutClass.add(cell);
     } else if (reminded.take(cell)) {
       remind(cell, wallMs);
@@ -556,7 +557,8 @@ public final class ActorShard {
         .map(reminder -> new ReminderCall(cell.name, reminder, data.traces().of(reminder), retryOf(cell, reminder)))
         .toList();
     calls.forEach(this::call);
-    Future.join(calls.stream().map(ReminderCall::answer).toList()).onComplete(done -> loop.run(() -> {
+    Future<?> answered = Future.join(calls.stream().map(ReminderCall::answer).toList());
+    Future.join(answered, expireAnswers(cell, wallMs)).onComplete(done -> loop.run(() -> {
       ActorCell next = reminded.release(cell);
       if (!cell.isRemoved && table.isOpen()) {
         reminded(cell, calls);
@@ -565,6 +567,13 @@ public final class ActorShard {
         remind(next, watch.wallMs(loop.nowMs(), loop.wallMs()));
       }
     }));
+  }
+
+  /** If that fails, the actor keeps its slot for a while, or it would be looked at again at once. */
+  private Future<Void> expireAnswers(ActorCell cell, long wallMs) {
+    return cell.isRemoved || !table.isOpen() || cell.summary().expiryMs() > wallMs ? Future.succeededFuture()
+        : load(cell).expireAnswers(wallMs)
+            .recover(why -> Future.future(later -> loop.run(() -> loop.after(EXPIRY_RETRY_MS, later::complete))));
   }
 
   private static Retry retryOf(ActorCell cell, ReminderSet reminder) {
@@ -600,7 +609,8 @@ public final class ActorShard {
     }
     retries.values().removeIf(retry -> !retry.due().equals(all.get(retry.due().name())));
     retry(cell, retries);
-    plan(cell, all.values().stream().mapToLong(reminder -> nextMs(cell, reminder)).min().orElse(ActorData.NEVER));
+    plan(cell, all.values().stream().mapToLong(reminder -> nextMs(cell, reminder))
+        .reduce(cell.summary().expiryMs(), Math::min));
   }
 
   /** From now on, these are the reminders of the actor that are tried again. */

@@ -3,9 +3,7 @@ package io.holdfast.actor.run;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.ActorFile;
-import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.IdleActor;
-import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -154,7 +152,7 @@ final class ActorSpill {
   /** Whether an actor that the heap does not have may be on disk. */
   boolean mayHave(String name) {
     ActorCounts type = file.isUsed() ? table.totals.byType.get(ActorNames.type(name)) : null;
-    return type != null && type.onDisk.get() > 0 || arrivals.containsKey(name);
+    return type != null && type.hasAnyOnDisk() || arrivals.containsKey(name);
   }
 
   /** Runs the call when its actor is in the heap, or is known not to exist. */
@@ -261,11 +259,10 @@ final class ActorSpill {
     byte[] read = actor.fingerprint();
     ActorCell cell = table.add(actor.state(), actor.summary(), true);
     cell.asRead = read;
-    cell.counts.onDisk.addAndGet(-found.size());
+    found.forEach(each -> cell.counts.countOnDisk(each.summary(), -1));
     for (IdleActor earlier : found.subList(1, found.size())) {
       file.remove(earlier.name(), earlier.incarnation());
-      EntryFacts.forget(EntryFacts.countsIn(earlier.state()), earlier.incarnation(), file.entries());
-      MessageBodies.forget(earlier.summary(), earlier.incarnation(), file.entries());
+      StoredActor.forget(earlier.state(), earlier.summary(), earlier.incarnation(), file.entries());
       table.outboxes.forget(cell.sender(), StoredActor.withoutState(earlier.state()).outbox());
       table.totals.add(earlier.name(), earlier.summary(), Summary.NOTHING);
     }

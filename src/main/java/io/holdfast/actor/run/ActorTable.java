@@ -38,6 +38,7 @@ import io.holdfast.overview.Overview.Event;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.UncheckedIOException;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -74,6 +75,7 @@ import org.slf4j.LoggerFactory;
 @ApiStatus.Internal
 public final class ActorTable {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
+  private static final int NAMES_AT_ONCE = 1_024;
 
   final ActorHost host;
   final ActorClasses classes;
@@ -139,7 +141,7 @@ public final class ActorTable {
   public boolean covers(String name) {
     String type = ActorNames.type(name);
     ActorCounts known = type == null ? null : counts.get(type);
-    return known != null && known.actors.get() > 0 || type != null && classes.find(type) != null
+    return known != null && known.hasAny() || type != null && classes.find(type) != null
         || host.layout().spreadsActor(name);
   }
 
@@ -149,10 +151,10 @@ public final class ActorTable {
     return cell != null && cell.exists();
   }
 
-  /** Whether an actor of this type has a state, a reminder or a message. */
+  /** Whether an actor of this type has a state, a reminder, a message or a kept answer. */
   public boolean hasActorsOf(String type) {
     ActorCounts known = counts.get(type);
-    return known != null && known.actors.get() > 0;
+    return known != null && known.hasAny();
   }
 
   /** Runs a call of a name that this table {@link #covers}. Calls of one thread run in their order. */
@@ -364,7 +366,7 @@ public final class ActorTable {
     Supplier<Iterator<Map.Entry<String, Made>>> all = () -> {
       for (ActorFile.Named one : file.names(name, inclusive, most + 1)) {
         if (!found.containsKey(one.name())) {
-          found.put(one.name(), one.incarnation() == null ? null
+          found.put(one.name(), one.incarnation() == null || one.isHidden() ? null
               : new Made(one.name(), one.incarnation(), ActorNames.type(one.name()), FactObject.NO_OPTIONS));
         }
       }
@@ -462,13 +464,48 @@ public final class ActorTable {
     }
   }
 
-  /** Gives the journal the end of each deleted actor that it still has, unless a caller may repeat a call of it. */
+  /**
+   * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. The
+   * answers that such actors keep for idempotency keys end early.
+   */
   public Future<?> removeDeleted() {
-    return Future.join(cells.values().stream().filter(cell -> cell.isStored && !cell.exists())
-        .map(cell -> on(cell.shard, () -> {
-          cell.shard.removeIfEmpty(cell);
-          return null;
-        })).toList());
+    List<String> inHeap = cells.values().stream().filter(cell -> cell.isStored && cell.summary().isHidden())
+        .map(cell -> cell.name).toList(); // first: one that leaves the heap is on disk before
+    return endAnswersOf(inHeap).compose(ended -> endAnswersOnDisk())
+        .compose(ended -> Future.join(cells.values().stream().filter(cell -> cell.isStored && cell.isEmpty())
+            .map(cell -> on(cell.shard, () -> {
+              cell.shard.removeIfEmpty(cell);
+              return null;
+            })).toList()));
+  }
+
+  private Future<Void> endAnswersOnDisk() {
+    return counts.values().stream().noneMatch(ActorCounts::hasHiddenOnDisk) ? Future.succeededFuture()
+        : Future.future(done -> endAnswersAfter("", done));
+  }
+
+  private void endAnswersAfter(String name, Promise<Void> done) {
+    file.soon(() -> file.names(name, false, NAMES_AT_ONCE)).recover(e -> Future.failedFuture(unreadable(e)))
+        .compose(page -> endAnswersOf(page.stream().filter(ActorFile.Named::isHidden).map(ActorFile.Named::name)
+            .toList()).map(page))
+        .onFailure(done::fail).onSuccess(page -> {
+          if (page.isEmpty()) {
+            done.complete();
+          } else {
+            endAnswersAfter(page.get(page.size() - 1).name(), done);
+          }
+        });
+  }
+
+  /** Ends the answers of those that are still hidden, a part of them at a time. */
+  private Future<?> endAnswersOf(List<String> names) {
+    Future<?> ended = Future.succeededFuture();
+    for (int from = 0; from < names.size(); from += NAMES_AT_ONCE) {
+      List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_AT_ONCE));
+      ended = ended.compose(earlier -> Future.all(some.stream().map(name -> withActor(name, null, actor ->
+          actor.cell.exists() ? Future.succeededFuture() : actor.expireAnswers(ActorData.NEVER))).toList()).mapEmpty());
+    }
+    return ended;
   }
 
   /** Unloads the actors that are not busy. */

@@ -50,18 +50,30 @@ final class Commit {
     data = home.data();
   }
 
-  /** Commits all facts, or throws a {@link HoldfastException} and commits none. So does the next. */
-  void ofOperation(Activation activation, List<ActorFact> facts, Object result) {
-    if (facts.isEmpty()) {
+  /**
+   * Commits all facts, or throws a {@link HoldfastException} and commits none. So does the next.
+   *
+   * @param keyed null unless the result is kept for an idempotency key
+   */
+  void ofOperation(Activation activation, List<ActorFact> facts, Object result, KeyedCall keyed) {
+    if (facts.isEmpty() && keyed == null) {
       return;
     } else if (activation.onlyReads()) {
       throw activation.cause() == Cause.QUESTION ? AskCall.changes(call.data()) : new Failed("TypeError", call
           + " is marked reads = true, but has changed or sent something, so it had no effect; remove the mark");
     }
-    requireReceivable(activation.operation(), result);
-    check(activation.effects(), facts, activation.cause());
+    Value answer = receivable(activation.operation(), result);
+    if (!facts.isEmpty()) {
+      check(activation.effects(), facts, activation.cause());
+    }
     operation = activation.operation().name();
-    ofCode(facts);
+    if (keyed == null) {
+      ofCode(facts);
+    } else {
+      List<ActorFact> all = new ArrayList<>(facts);
+      all.addAll(keyed.succeeded(answer));
+      ofCode(all);
+    }
   }
 
   void ofMending(List<ActorFact> facts) {
@@ -75,7 +87,7 @@ final class Commit {
     home.stateIsUnfit(null);
   }
 
-  private void requireReceivable(OperationModel operation, Object returned) {
+  private Value receivable(OperationModel operation, Object returned) {
     Value result;
     try {
       result = operation.resultValue(returned);
@@ -87,6 +99,7 @@ final class Commit {
     if (refusal != null) {
       throw refusal;
     }
+    return result;
   }
 
   /** Throws a {@link HoldfastException} if another host could not read the facts, or if there is no room for them. */

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Brings actors back from the disk when their reminders are due; their shards do the rest. It reads the file's
- * reminders once, in the order of their times, so an actor may leave the heap only if its own is still ahead. A type
- * whose shards are behind is passed over, and read from there when they have caught up. Runs on one loop.
+ * Brings actors back from the disk when their reminders are due or their answers expire; their shards do the rest. It
+ * reads the file's reminders once, in the order of their times, so an actor may leave the heap only if its own is still
+ * ahead. A type whose shards are behind is passed over, and read from there when they have caught up. Runs on one loop.
  */
 final class DiskReminders {
   /** It looks at least so often for reminders that were written meanwhile. */
@@ -123,7 +123,7 @@ final class DiskReminders {
       }
       last = due.key();
       if ((due.atMs() <= wallMs || wallMs < due.earliestMs()) && !passedOver.containsKey(type)
-          && table.classes.find(type) != null) {
+          && (!due.needsClass() || table.classes.find(type) != null)) {
         brought.add(table.bring(due.name()));
       }
     }

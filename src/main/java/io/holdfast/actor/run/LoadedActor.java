@@ -11,10 +11,9 @@ import io.holdfast.actor.outbox.OutboxOwner;
 import io.holdfast.actor.outbox.Outboxes;
 import io.holdfast.actor.outbox.Pending;
 import io.holdfast.actor.store.ActorData;
-import io.holdfast.actor.store.EntryFacts;
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
-import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
@@ -130,11 +129,36 @@ public final class LoadedActor implements ActorSite {
   void requireRoom(BooleanSupplier grows) {
     String ofHost = table.refusalOfGrowth();
     String ofLimits = cell.exists() ? null : table.host.refusalOfObject();
-    ofLimits = ofLimits == null ? cell.refusalOfQuotas() : ofLimits;
+    ofLimits = ofLimits == null ? cell.refusalOfQuotas(!cell.exists()) : ofLimits;
     if ((ofHost != null || ofLimits != null) && grows.getAsBoolean()) {
       String refused = "'" + cell.name + "' was not changed: ";
       throw ofHost != null ? new Unavailable(refused + ofHost) : new TooLarge(refused + ofLimits);
     }
+  }
+
+  /** Why there is no room for the answer of a call with an idempotency key; null if there is. On any thread. */
+  HoldfastException refusalOfAnswer() {
+    String ofHost = table.refusalOfGrowth();
+    String why = ofHost != null ? ofHost : cell.refusalOfQuotas(false);
+    if (why == null) {
+      return null;
+    }
+    String refused = "the call did not run, because '" + cell.name + "' has no room for its idempotency key: ";
+    return ofHost != null ? new Unavailable(refused + why) : new TooLarge(refused + why);
+  }
+
+  /** Ends, in a turn of its own, the kept answers that have expired at that time. Completes on any thread. */
+  Future<Void> expireAnswers(long wallMs) {
+    String refusal = runtime.whyEnded() != null ? runtime.whyEnded().getMessage() : journal().refusal(true);
+    if (refusal != null) {
+      return Future.failedFuture(new Unavailable("the answers of '" + cell.name + "' were not removed: " + refusal));
+    }
+    return runtime.inKeptTurn(() -> {
+      List<ActorFact> facts = data().answers().expire(wallMs);
+      if (!facts.isEmpty()) {
+        new Commit(this, null, null).add(facts);
+      }
+    });
   }
 
   /** Before the first fact, the journal gets the record of the creation. If that fails, so do all later records. */
@@ -320,8 +344,7 @@ public final class LoadedActor implements ActorSite {
     // Until then, the next leader may send them again, so their targets have to remember them.
     OutboxOwner sender = cell.sender();
     runtime.lastKept().onSuccess(durable -> table.outboxes.forget(sender, object.data().outbox()));
-    MessageBodies.forget(cell.summary(), cell.incarnation, table.file.entries());
-    EntryFacts.forget(object.data().entries().values(), cell.incarnation, table.file.entries());
+    object.forgetStored();
     cell.shard.remove(cell, runtime.lastKept());
     return Future.succeededFuture();
   }

@@ -196,7 +196,7 @@ public final class StateSearch {
       String until = onDisk.size() < atOnce ? null : onDisk.get(atOnce - 1).name();
       List<Named> names = new ArrayList<>(onDisk);
       (until == null ? inHeap.tailMap(from, inclusive) : inHeap.subMap(from, inclusive, until, true)).keySet().stream()
-          .takeWhile(name -> covers(range, name)).forEach(name -> names.add(new Named(name, null)));
+          .takeWhile(name -> covers(range, name)).forEach(name -> names.add(new Named(name, null, false)));
       names.sort(Comparator.comparing(Named::name));
       for (int i = 0; i < names.size(); i++) {
         String name = names.get(i).name();

@@ -26,6 +26,8 @@ public final class ActorCounts {
   public final AtomicLong actors = new AtomicLong();
   public final AtomicLong loaded = new AtomicLong();
   public final AtomicLong onDisk = new AtomicLong(); // and not in the heap
+  final AtomicLong hidden = new AtomicLong(); // this and the next are not among the actors; see Summary.isHidden
+  private final AtomicLong hiddenOnDisk = new AtomicLong();
   public final AtomicLong waiting = new AtomicLong();
   private final Map<String, TaskCounts> tasks = new ConcurrentHashMap<>();
   public final VersionCounts versions = new VersionCounts();
@@ -39,6 +41,24 @@ public final class ActorCounts {
 
   public ActorCounts(String type) {
     this.type = type;
+  }
+
+  /** Whether the host stores an actor of the type, perhaps a hidden one. */
+  public boolean hasAny() {
+    return actors.get() > 0 || hidden.get() > 0;
+  }
+
+  public boolean hasAnyOnDisk() {
+    return onDisk.get() > 0 || hasHiddenOnDisk();
+  }
+
+  public boolean hasHiddenOnDisk() {
+    return hiddenOnDisk.get() > 0;
+  }
+
+  /** Counts an actor that has left the heap, with 1, or has come back, with -1. */
+  public void countOnDisk(ActorData.Summary actor, int more) {
+    (actor.isHidden() ? hiddenOnDisk : onDisk).addAndGet(more);
   }
 
   public TaskCounts tasks(String name) {

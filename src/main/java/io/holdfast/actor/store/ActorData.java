@@ -51,6 +51,7 @@ public final class ActorData {
   private Set<String> mixedEntries = Set.of(); // their names
   private final ActorTraces traces = new ActorTraces();
   private final Outcomes outcomes = new Outcomes(failed::containsKey);
+  private final KeptAnswers answers = new KeptAnswers();
   private long stateBytes;
   private long reminderBytes;
   private long outboxBytes;
@@ -74,26 +75,49 @@ public final class ActorData {
   /**
    * What the host needs to know of an actor that is not loaded.
    *
-   * @param bytes about how large it is; 0 if it has nothing
+   * @param bytes about how large it is, without its kept answers; 0 if it does not exist for its users
    * @param version of its state; 0 if it has none
    * @param reminderMs when its next reminder comes
    * @param earliestMs the latest {@link ReminderSet#earliestMs}
    * @param failed how many failed messages it keeps
    * @param entriesVersion of all its entries; 0 if it has none, and {@link #MIXED} if they may differ
    * @param waiting how many messages are in its outbox
+   * @param answerBytes of its {@link KeptAnswers}
+   * @param expiryMs when the next of those end
    */
   public record Summary(long bytes, long version, long reminderMs, long earliestMs, long failed, long entriesVersion,
-      long waiting) {
+      long waiting, long answerBytes, long expiryMs) {
     public static final long MIXED = -1;
     public static final Summary NOTHING = new Summary(0, 0, NEVER, Long.MIN_VALUE, 0, 0, 0);
+
+    /** Of an actor that keeps no answers. */
+    public Summary(long bytes, long version, long reminderMs, long earliestMs, long failed, long entriesVersion,
+        long waiting) {
+      this(bytes, version, reminderMs, earliestMs, failed, entriesVersion, waiting, 0, NEVER);
+    }
+
+    /** What it counts for in quotas; 0 if the host can forget it. */
+    public long allBytes() {
+      return bytes + answerBytes;
+    }
+
+    /** Whether it has nothing but kept answers. The host stores such an actor, but does not list or count it. */
+    public boolean isHidden() {
+      return bytes == 0 && answerBytes > 0;
+    }
 
     public boolean hasMessages() {
       return failed > 0 || waiting > 0;
     }
 
     /** When a reminder is due: at once if its time comes from a clock that was ahead. */
-    public long dueMs(long wallMs) {
+    public long remindsMs(long wallMs) {
       return wallMs < earliestMs ? 0 : reminderMs;
+    }
+
+    /** When the host has to load it, for a reminder or because answers expire. */
+    public long dueMs(long wallMs) {
+      return Math.min(remindsMs(wallMs), expiryMs);
     }
   }
 
@@ -110,6 +134,7 @@ public final class ActorData {
   public void apply(ActorFact fact) {
     traces.apply(fact);
     outcomes.apply(fact);
+    answers.apply(fact);
     stubBytes += weighIfStub(fact);
     if (fact instanceof StateSet set) {
       state = set;
@@ -198,6 +223,7 @@ public final class ActorData {
     mixedEntries.forEach(name -> facts.add(new EntriesMixed(name, true)));
     facts.add(numbered); // behind all that ends it
     Stream.of(reminders, outbox, failed).forEach(more -> facts.addAll(more.values()));
+    facts.addAll(answers.generations());
     facts.removeIf(Objects::isNull);
     return Stream.concat(facts.stream(), Stream.concat(traces.snapshot(), outcomes.snapshot()));
   }
@@ -212,7 +238,7 @@ public final class ActorData {
     }
     long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
     return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size(),
-        entriesVersion(), outbox.size());
+        entriesVersion(), outbox.size(), answers.bytes(), answers.expiryMs());
   }
 
   /** @param runs whether an attempt of a task is running */
@@ -317,6 +343,10 @@ public final class ActorData {
   /** The message of the outbox with this number; null if it has none. */
   public MessageSent message(long number) {
     return outbox.get(number);
+  }
+
+  public KeptAnswers answers() {
+    return answers;
   }
 
   public Outcomes outcomes() {

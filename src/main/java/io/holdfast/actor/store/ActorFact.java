@@ -31,6 +31,8 @@ public sealed interface ActorFact {
   int PROTOCOL_OF_ENTRIES = 4;
   /** The first one that says which entries have several versions. */
   int PROTOCOL_OF_MIGRATIONS = 5;
+  /** The first one that keeps answers for idempotency keys. */
+  int PROTOCOL_OF_ANSWERS = 5;
   int LONGEST_ERROR = 500;
 
   /** Returns an error as facts store it, and as operators read it. */
@@ -228,7 +230,31 @@ public sealed interface ActorFact {
   record EntriesMixed(String name, boolean mixed) implements ActorFact, Bookkeeping {
   }
 
-  /** The state, entries and reminders are gone, and all outcomes are dropped. The messages stay, also failed ones. */
+  /**
+   * What the actor has of one generation of its {@link KeptAnswers}. Replaces the fact with that generation.
+   *
+   * @param firstMs when the answer that began it expires, in milliseconds since 1970
+   * @param lastMs when all its answers have expired
+   * @param bytes of its answers; 0 if they are gone
+   */
+  @SinceProtocol(PROTOCOL_OF_ANSWERS)
+  record AnswersCounted(long generation, long firstMs, long lastMs, long bytes) implements ActorFact, Bookkeeping {
+  }
+
+  /**
+   * The answer for an idempotency key. It follows its {@link AnswersCounted}, and only the {@link EntryStore} keeps it.
+   *
+   * @param id a hash of the user and the key
+   * @param answer a {@link FirstAnswer}
+   */
+  @SinceProtocol(PROTOCOL_OF_ANSWERS)
+  record AnswerKept(long generation, String id, long untilMs, Value answer) implements ActorFact, Bookkeeping {
+  }
+
+  /**
+   * The state, entries and reminders are gone, and all outcomes are dropped. The messages stay, also failed ones, and
+   * so do the answers for idempotency keys.
+   */
   @SinceProtocol(PROTOCOL)
   record Deleted() implements ActorFact {
   }

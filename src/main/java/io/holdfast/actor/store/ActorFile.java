@@ -57,12 +57,23 @@ public final class ActorFile {
   private static final int PAGE_BYTES = 1 << 20;
   private static final int CACHE_MEGABYTES = 8;
 
-  /** The next reminder of an actor. @param key where it stands among all */
+  /** The next reminder of an actor, or the expiry of its answers. @param key where it stands among all */
   public record Due(String key, String name, long atMs, long earliestMs) {
+    /** In place of {@code earliestMs}, for an actor that has no reminder. */
+    private static final long ONLY_EXPIRY = Long.MIN_VALUE + 1;
+
+    public boolean needsClass() {
+      return earliestMs != ONLY_EXPIRY;
+    }
   }
 
-  /** @param incarnation null if the actor was removed */
-  public record Named(String name, Long incarnation) {
+  /**
+   * An actor in the file.
+   *
+   * @param incarnation null if the actor was removed
+   * @param isHidden see {@link Summary#isHidden}
+   */
+  public record Named(String name, Long incarnation, boolean isHidden) {
   }
 
   /** @param after null if the actor was removed */
@@ -247,15 +258,17 @@ public final class ActorFile {
       if (hasMessages != former.hasMessages() || trouble != null) {
         senders.put(nameKey(change), hasMessages ? key : null);
       }
-      long remindedMs = former.reminderMs();
-      if (remindedMs != ActorData.NEVER) {
-        endedReminders.add(reminderKey(change, remindedMs));
+      if (dueMs(former) != ActorData.NEVER) {
+        endedReminders.add(reminderKey(change, dueMs(former)));
       }
-      if (before == null || change.after == null || trouble != null) { // a failed flush may have left it without a name
-        names.put(nameKey(change), change.after == null ? null : key);
+      Summary now = change.after == null ? Summary.NOTHING : change.after.summary();
+      if (before == null || change.after == null || now.isHidden() != former.isHidden()
+          || trouble != null) { // a failed flush may have left it without a name
+        names.put(nameKey(change), change.after == null ? null : now.isHidden() ? -key : key);
       }
-      if (change.after != null && change.after.summary().reminderMs() != ActorData.NEVER) {
-        reminders.put(reminderKey(change, change.after.summary().reminderMs()), change.after.summary().earliestMs());
+      if (dueMs(now) != ActorData.NEVER) {
+        reminders.put(reminderKey(change, dueMs(now)),
+            now.reminderMs() == ActorData.NEVER ? Due.ONLY_EXPIRY : now.earliestMs());
       }
       commitIfDue(open);
     });
@@ -289,6 +302,10 @@ public final class ActorFile {
   private void report(long bytes) {
     disk.space().countData(bytes - dataBytes);
     dataBytes = bytes;
+  }
+
+  private static long dueMs(Summary actor) {
+    return Math.min(actor.reminderMs(), actor.expiryMs());
   }
 
   private static String nameKey(Change actor) {
@@ -492,8 +509,9 @@ public final class ActorFile {
       Cursor<String, Long> keys = open.names.cursor(name + END, name + (char) (END + 1), false);
       while (keys.hasNext()) {
         keys.next();
-        if (!removed.contains(keys.getValue())) {
-          found.put(keys.getValue(), IdleActor.decode(open.actors.get(keys.getValue())));
+        long incarnation = Math.abs(keys.getValue());
+        if (!removed.contains(incarnation)) {
+          found.put(incarnation, IdleActor.decode(open.actors.get(incarnation)));
         }
       }
       return List.copyOf(found.descendingMap().values());
@@ -507,8 +525,9 @@ public final class ActorFile {
       Cursor<String, Long> keys = open.names.cursor(inclusive ? from : from + (char) (END + 1));
       while (found.size() < most && keys.hasNext()) {
         String key = keys.next();
-        found.add(new Named(key.substring(0, key.lastIndexOf(END)),
-            removed.contains(keys.getValue()) ? null : keys.getValue()));
+        long incarnation = Math.abs(keys.getValue());
+        found.add(new Named(key.substring(0, key.lastIndexOf(END)), removed.contains(incarnation) ? null : incarnation,
+            keys.getValue() < 0));
       }
       return found;
     });

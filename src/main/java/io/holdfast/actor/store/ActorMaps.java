@@ -21,9 +21,9 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ActorMaps {
   /** By incarnation: {@link IdleActor#encode}. */
   final MVMap<Long, byte[]> actors;
-  /** The incarnations, in the order of the names. */
+  /** The incarnations, in the order of the names. That of a hidden actor is negated. */
   final MVMap<String, Long> names;
-  /** The same for those that have waiting or failed messages. */
+  /** The incarnations of those that have waiting or failed messages. */
   final MVMap<String, Long> senders;
   /** {@link ActorData.Summary#earliestMs}, in the order of the next reminders. */
   final MVMap<String, Long> reminders;

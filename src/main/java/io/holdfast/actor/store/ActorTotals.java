@@ -32,10 +32,10 @@ public final class ActorTotals {
     public synchronized void add(String name, Summary before, Summary now) {
       if (covers.test(name)) {
         objects += more(before, now);
-        bytes += now.bytes() - before.bytes();
+        bytes += now.allBytes() - before.allBytes();
         if (isBooked) {
           account.addObjects(more(before, now));
-          account.add(0, now.bytes() - before.bytes());
+          account.add(0, now.allBytes() - before.allBytes());
         }
       }
     }
@@ -80,6 +80,9 @@ public final class ActorTotals {
     if (more(before, now) != 0) {
       type.actors.addAndGet(more(before, now));
       size.addAndGet(more(before, now));
+    }
+    if (now.isHidden() != before.isHidden()) {
+      type.hidden.addAndGet(now.isHidden() ? 1 : -1);
     }
     if (now.failed() != before.failed()) {
       type.keeps(now.failed() - before.failed());

@@ -122,7 +122,7 @@ public final class EntryBytes {
     if (lengthOfJson(stored) > LARGEST_VALUE) {
       throw new TooLarge(what.get() + " has " + lengthOfJson(stored) + " bytes as JSON, and the limit is "
           + LARGEST_VALUE + "; divide it among several entries");
-    } else if (stored.length > 2 * DEEPEST && depthOf(stored) > DEEPEST) {
+    } else if (isTooDeep(stored)) {
       throw new TooLarge(what.get() + " is nested more than " + DEEPEST + " levels deep; make it flatter");
     }
     References.in(value, reference -> {
@@ -131,6 +131,10 @@ public final class EntryBytes {
       }
     });
     return stored;
+  }
+
+  static boolean isTooDeep(byte[] stored) {
+    return stored.length > 2 * DEEPEST && depthOf(stored) > DEEPEST;
   }
 
   private static int depthOf(byte[] stored) {

@@ -85,15 +85,15 @@ public final class EntryFacts {
 
   /** The packed actor as a snapshot or an export has it. */
   public static Captured withEntries(Captured actor, EntryStore store) {
-    List<EntriesCounted> all = countsIn(actor);
     Captured packed = MessageBodies.whole(actor, store);
-    if (all.isEmpty()) {
+    Stream<StreamedFacts> entries = countsIn(actor).stream().map(counted ->
+        sink -> give(new Space(packed.made().incarnation(), counted.space()), store, sink));
+    List<StreamedFacts> stored = Stream.concat(entries, KeptAnswers.streamed(actor, store)).toList();
+    if (stored.isEmpty()) {
       return packed;
     }
-    Stream<StreamedFacts> entries = all.stream().map(counted ->
-        sink -> give(new Space(packed.made().incarnation(), counted.space()), store, sink));
     return new Captured(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(), packed.answers(),
-        Stream.concat(Arrays.stream(packed.facts()), entries).toArray(), null);
+        Stream.concat(Arrays.stream(packed.facts()), stored.stream()).toArray(), null);
   }
 
   private static void give(Space space, EntryStore store, FactSink sink) throws IOException {

@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.h2.mvstore.Cursor;
 import org.jetbrains.annotations.ApiStatus;
@@ -356,6 +357,24 @@ public final class EntryStore {
       }).toList();
       return keys.stream().allMatch(key -> layers.get(key) != null) ? Future.succeededFuture(lookUp.apply(null))
           : file.soon(() -> file.read(lookUp));
+    });
+  }
+
+  /** Returns the values that one key has in spaces that do not change meanwhile. Completes on any thread. */
+  Future<List<byte[]>> findInEach(List<Space> spaces, byte[] key) {
+    Supplier<List<byte[]>> lookUp = () -> spaces.stream().map(space -> findNow(space, key)).filter(Objects::nonNull)
+        .toList();
+    return Future.succeededFuture().compose(now -> {
+      List<byte[]> found = new ArrayList<>(0);
+      for (Space space : spaces) {
+        byte[] known = layers(space).get(key);
+        if (known == null) {
+          return file.soon(lookUp);
+        } else if (known != EntryBytes.REMOVED) {
+          found.add(known);
+        }
+      }
+      return Future.succeededFuture(found);
     });
   }
 

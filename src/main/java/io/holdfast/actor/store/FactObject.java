@@ -47,8 +47,16 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
     if (store == null) {
       data.apply(fact);
     } else {
+      KeptAnswers.apply(fact, incarnation, store);
       MessageBodies.apply(fact, data, incarnation, store);
     }
+  }
+
+  /** Frees what the store has of the actor, which was dropped. */
+  public void forgetStored() {
+    EntryFacts.forget(data.entries().values(), incarnation, store);
+    MessageBodies.forget(summary(), incarnation, store);
+    KeptAnswers.forget(data.answers().generations(), incarnation, store);
   }
 
   /** Returns the stubs that have to be read before a watcher can get a present state of at most so many bytes. */

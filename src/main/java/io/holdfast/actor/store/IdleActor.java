@@ -30,7 +30,7 @@ public record IdleActor(Captured state, Summary summary) {
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
-  private static final int SUMMARY_BYTES = 7 * Long.BYTES;
+  private static final int SUMMARY_BYTES = 9 * Long.BYTES;
   /**
    * More facts are compressed. Those of a full outbox are nearly alike and take megabytes, and MVStore needs several
    * times the size of a value to write it.
@@ -86,7 +86,8 @@ public record IdleActor(Captured state, Summary summary) {
     }
     ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
         .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
-        .putLong(summary.entriesVersion()).putLong(summary.waiting()).putInt(kept.length).put(kept)
+        .putLong(summary.entriesVersion()).putLong(summary.waiting()).putLong(summary.answerBytes())
+        .putLong(summary.expiryMs()).putInt(kept.length).put(kept)
         .putLong(state.factNumber()).putInt(state.facts().length);
     for (Object fact : parts) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
@@ -106,7 +107,7 @@ public record IdleActor(Captured state, Summary summary) {
 
   static Summary summary(ByteBuffer in) {
     return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(),
-        in.getLong());
+        in.getLong(), in.getLong(), in.getLong());
   }
 
   static Head decodeHead(byte[] bytes, long incarnation) {

@@ -99,7 +99,7 @@ public final class ReplayedActors {
     ActorCheckpoint.restore(checkpoint, file, actor -> {
       ActorCounts type = totals.of(actor.name());
       totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
-      type.onDisk.incrementAndGet();
+      type.countOnDisk(actor.summary(), 1);
       if (actor.summary().waiting() > 0) {
         backlog.add(actor.name(), actor.incarnation(), StoredActor.withoutState(actor.facts().get()));
       }
@@ -180,7 +180,7 @@ public final class ReplayedActors {
     if (idle != null) {
       actor = new StoredActor(idle);
       inHeap.put(incarnation, actor);
-      totals.of(actor.name()).onDisk.decrementAndGet();
+      totals.of(actor.name()).countOnDisk(idle.summary(), -1);
       actor.withOutbox(data -> backlog.remove(idle.name(), data));
     }
     return actor;
@@ -244,7 +244,7 @@ public final class ReplayedActors {
     }
     for (StoredActor actor : unwritten) {
       inHeap.remove(actor.incarnation());
-      totals.of(actor.name()).onDisk.incrementAndGet();
+      totals.of(actor.name()).countOnDisk(actor.summary(), 1);
       if (!isOnlyForFile) {
         actor.withOutbox(data -> backlog.add(actor.name(), actor.incarnation(), data));
       }

@@ -79,9 +79,18 @@ public final class StoredActor {
 
   /** Frees what the store has of an actor that was dropped. */
   void forgetIn(EntryStore store) {
-    EntryFacts.forget(object != null ? object.data().entries().values() : EntryFacts.countsIn(packed), incarnation(),
-        store);
-    MessageBodies.forget(object != null ? object.summary() : summary, incarnation(), store);
+    if (object != null) {
+      object.forgetStored();
+    } else {
+      forget(packed, summary, incarnation(), store);
+    }
+  }
+
+  /** The same for a packed actor, which may be null. */
+  public static void forget(Captured packed, Summary summary, long incarnation, EntryStore store) {
+    EntryFacts.forget(EntryFacts.countsIn(packed), incarnation, store);
+    MessageBodies.forget(summary, incarnation, store);
+    KeptAnswers.forget(KeptAnswers.generationsIn(packed), incarnation, store);
   }
 
   /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
@@ -146,7 +155,7 @@ public final class StoredActor {
 
   /** Whether the packed actor may go to disk: a new leader need not do anything about it at once. */
   boolean mayLeave() {
-    return whyBroken == null && summary.bytes() > 0 && !mayReferToAnonymous(packed);
+    return whyBroken == null && summary.allBytes() > 0 && !mayReferToAnonymous(packed);
   }
 
   // ---------------------------------------------------------------- the packed form

@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 /**
  * Sends calls and messages to the leader of a partition, and sends them again if need be. When the leader
  * changes, a call that is under way goes on at the next one if it has not run, or if a second run does no harm: the log
- * has the answers of numbered calls. Any other fails with {@code Unknown}. Only the node at which a call has entered
- * does this; the others return the call to it.
+ * has the answers of calls with a request id or an idempotency key. Any other fails with {@code Unknown}. Only the node
+ * at which a call has entered does this; the others return the call to it.
  *
  * <p>Callable from any thread, unless a method says otherwise. Calls wait on the core's thread.
  */
@@ -315,7 +315,7 @@ final class Forwarder {
 
     @Override
     public boolean mayRepeat() {
-      return mayRunTwice || call.caller().repeatable();
+      return mayRunTwice || call.caller().repeatable() || call.idempotencyKey() != null;
     }
 
     @Override

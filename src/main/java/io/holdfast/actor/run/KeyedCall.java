@@ -1,0 +1,94 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.FirstAnswer;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Empty;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.Full;
+import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.Call;
+import io.holdfast.model.ClassSchema;
+import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Schema;
+import io.holdfast.object.UserObject.Replay;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A call with an idempotency key, in its turn. It either finds the answer of the first call with that key, or runs, and
+ * its answer is committed with its facts. A repeat that comes meanwhile needs nothing special: it waits for its turn.
+ */
+final class KeyedCall {
+  final Call call;
+  private final LoadedActor home;
+  private final boolean reads;
+  private final String id;
+  private final String fingerprint;
+
+  KeyedCall(LoadedActor home, Call call, OperationModel operation) {
+    this.home = home;
+    this.call = call;
+    reads = operation.reads();
+    id = CallFingerprint.idOf(call.author() == null ? "" : call.author().user(), call.idempotencyKey());
+    fingerprint = CallFingerprint.of(operation.name(), call.arguments(), home.actorClass().schema()
+        .map(schema -> schema.call(operation.name())).map(ClassSchema.CallSchema::parameters).orElse(Schema.ANY));
+  }
+
+  /** Gives the first answer, or else nothing when there is room to keep this one. Completes on any thread. */
+  Future<Optional<Replay>> lookUp() {
+    if (home.journal().protocol() < ActorFact.PROTOCOL_OF_ANSWERS) {
+      return Future.failedFuture(new Unavailable(call + " did not run: idempotency keys need a later version of "
+          + "Holdfast than some hosts of the cluster have; 'holdfast cluster status' lists them"));
+    }
+    return home.data().answers().find(id, home.clock().wallMs(), home.incarnation(), home.entries()).compose(
+        found -> found.isPresent() ? replay(found.get()) : room(),
+        e -> Future.failedFuture(e instanceof HoldfastException known ? known : home.unreadable(e)));
+  }
+
+  private Future<Optional<Replay>> replay(FirstAnswer first) {
+    return first.fingerprint().equals(fingerprint)
+        ? Future.succeededFuture(Optional.of(new Replay(first.result(), first.failure())))
+        : Future.failedFuture(IdempotencyKey.reusedBy(call));
+  }
+
+  private Future<Optional<Replay>> room() {
+    if (reads) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    HoldfastException refusal = home.refusalOfAnswer();
+    return refusal != null ? Future.failedFuture(refusal) : home.entries().room().map(Optional.empty());
+  }
+
+  /** Whether its answer is kept. An operation that only reads may as well run again. */
+  boolean keepsAnswer() {
+    return !reads;
+  }
+
+  /**
+   * Returns the facts that keep the result.
+   *
+   * @throws HoldfastException if it is too large
+   */
+  List<ActorFact> succeeded(Value result) {
+    return facts(new FirstAnswer(fingerprint, result, null));
+  }
+
+  /** Whether the error is the operation's own answer. Other errors may pass, so a repeat runs the operation again. */
+  static boolean isKept(HoldfastException failure) {
+    return failure instanceof Failed || failure instanceof Empty || failure instanceof Full;
+  }
+
+  /** Returns the facts that keep the error. */
+  List<ActorFact> failed(HoldfastException failure) {
+    return facts(new FirstAnswer(fingerprint, null, failure));
+  }
+
+  private List<ActorFact> facts(FirstAnswer answer) {
+    return home.data().answers().keep(id, answer.storable(), home.clock().wallMs(),
+        home.limits().getIdempotencyMs(), home.runtime.factNumber());
+  }
+}

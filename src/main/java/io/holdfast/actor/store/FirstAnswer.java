@@ -1,0 +1,89 @@
+package io.holdfast.actor.store;
+
+import io.holdfast.error.ErrorCode;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.ErrorConversion;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.MalformedValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import io.holdfast.wire.WireError;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What the first call with an idempotency key was answered. {@code docs/journal-format.md} has its stored form.
+ *
+ * @param fingerprint of that call's operation and arguments
+ * @param result null if it has failed
+ * @param failure null if it has succeeded
+ */
+@ApiStatus.Internal
+public record FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
+  /** An answer that is within the limits, and its size as JSON. */
+  public record Storable(Value value, int bytes) {
+  }
+
+  /**
+   * Returns the form in which it is stored. An error that is too large loses its details.
+   *
+   * @throws TooLarge if the result is beyond the limits of an entry
+   */
+  public Storable storable() {
+    Storable whole = measured(failure == null ? Value.list(Value.of(fingerprint), result) : written(failure));
+    if (whole != null) {
+      return whole;
+    } else if (failure == null) {
+      throw new TooLarge("the call had no effect: its result cannot be kept for its idempotency key, because it has "
+          + "more than " + EntryBytes.LARGEST_VALUE + " bytes as JSON or more than " + EntryBytes.DEEPEST + " levels; "
+          + "return less, and read the rest with another operation");
+    }
+    String message = ActorFact.shown(failure.getMessage());
+    return measured(written(failure instanceof Failed failed
+        ? new Failed(ActorFact.shown(failed.type()), message, List.of(message), "", null, failed.superclasses())
+        : HoldfastException.of(failure.code(), message)));
+  }
+
+  /** Returns null if the value is beyond the limits. */
+  private static Storable measured(Value value) {
+    try {
+      byte[] stored = EntryBytes.stored(0, value);
+      int bytes = EntryBytes.lengthOfJson(stored);
+      return bytes > EntryBytes.LARGEST_VALUE || EntryBytes.isTooDeep(stored) ? null : new Storable(value, bytes);
+    } catch (MalformedValue tooDeep) {
+      return null;
+    }
+  }
+
+  private Value written(HoldfastException error) {
+    Value details = !(error instanceof Failed failed) ? Value.none()
+        : Value.list(Value.of(failed.type()), Value.list(WireError.arguments(failed)), Value.of(failed.remoteStack()),
+            failed.instance() instanceof Value instance ? instance : Value.none(),
+            ErrorConversion.superclassesOf(failed));
+    return Value.list(Value.of(fingerprint), Value.of(error.code().number()), Value.of(error.getMessage()), details);
+  }
+
+  static FirstAnswer read(Value stored) {
+    List<Value> parts = items(stored);
+    if (parts.size() == 2) {
+      return new FirstAnswer(text(parts.get(0)), parts.get(1), null);
+    }
+    String message = text(parts.get(2));
+    List<Value> details = parts.get(3) == Value.none() ? null : items(parts.get(3));
+    return new FirstAnswer(text(parts.get(0)), null, details == null
+        ? HoldfastException.of(ErrorCode.ofNumber((int) ((IntValue) parts.get(1)).value()), message)
+        : new Failed(text(details.get(0)), message, items(details.get(1)), text(details.get(2)),
+            details.get(3) == Value.none() ? null : details.get(3), ErrorConversion.namesIn(details.get(4))));
+  }
+
+  private static List<Value> items(Value list) {
+    return ((ListValue) list).items();
+  }
+
+  private static String text(Value text) {
+    return ((StringValue) text).value();
+  }
+}

@@ -1,0 +1,39 @@
+package io.holdfast.actor.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.model.Arguments;
+import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.Schema;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ValueJson;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CallFingerprintTest {
+  private static final Schema PARAMETERS = Schema.parse((DictValue) ValueJson.fromText("""
+      {"type": "object", "properties": {
+        "item": {"type": "object", "properties": {"sku": {"type": "string"}, "count": {"default": 1}}},
+        "tags": {"type": "array", "uniqueItems": true, "items": {}, "default": []}}}"""));
+
+  private static String of(String arguments) {
+    return CallFingerprint.of("add", Arguments.of(ValueJson.fromText(arguments)), PARAMETERS);
+  }
+
+  @Test
+  void theSpellingsOfOneCallHaveOneFingerprintWhichNeverChanges() {
+    assertThat(Stream.of("[{\"sku\": \"tea\"}, [\"a\", 2]]",
+        "[{\"count\": 1.0, \"sku\": \"tea\"}, {\"$set\": [2.0, \"a\"]}]",
+        "{\"tags\": {\"$tuple\": [2, \"a\"]}, \"item\": {\"sku\": \"tea\"}}").map(CallFingerprintTest::of))
+        .containsOnly("SPSlFG6btmBF");
+  }
+
+  @Test
+  void otherCallsHaveOthers() {
+    assertThat(Stream.of("[]", "[null]", "[1]", "[true]", "[\"1\"]", "[1.5]", "[[1, 2]]", "[[2, 1]]", "[[12]]",
+        "[[[1], 2]]", "[[\"a\", \"b\"]]", "[[\"a\\\"\\\"b\"]]", "[{}]", "[{\"count\": 2}]", "[{\"other\": 1}]",
+        "{\"tags\": [1]}", "[1, [], 1]").map(CallFingerprintTest::of)).doesNotHaveDuplicates();
+    assertThat(Stream.of("\ud800", "\ud801", "?").map(key -> CallFingerprint.idOf("", new IdempotencyKey(key))))
+        .doesNotHaveDuplicates();
+  }
+}
