@@ -6,13 +6,13 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.ErrorConversion;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.wire.FrameDecoder;
 import io.holdfast.wire.FrameOutput;
-import io.holdfast.wire.WireError;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
@@ -112,7 +112,7 @@ final class HttpAnswers {
     String message = error.getMessage() == null ? "" : error.getMessage();
     return error instanceof Failed failed
         ? DictValue.of("code", error.code().label(), "type", failed.type(), "message", message,
-            "arguments", Value.list(WireError.arguments(failed)), "stack", failed.remoteStack())
+            "arguments", ErrorConversion.argumentsOf(failed), "stack", failed.remoteStack())
         : DictValue.of("code", error.code().label(), "type", error.code().label(), "message", message,
             "arguments", Value.list(), "stack", "");
   }

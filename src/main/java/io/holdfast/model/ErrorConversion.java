@@ -5,8 +5,11 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +28,21 @@ public final class ErrorConversion {
       value -> read((DictValue) value), error -> write((HoldfastException) error));
 
   private ErrorConversion() {
+  }
+
+  /** The arguments as a list of values. One without a JSON form becomes text, because the error itself must arrive. */
+  public static Value argumentsOf(Failed failed) {
+    List<Value> values = new ArrayList<>();
+    for (Object argument : failed.arguments()) {
+      try {
+        Value value = Value.from(argument);
+        ValueJson.toBytes(value);
+        values.add(value);
+      } catch (IllegalArgumentException | MalformedValue e) {
+        values.add(Value.of(String.valueOf(argument)));
+      }
+    }
+    return Value.list(values);
   }
 
   public static Value superclassesOf(Failed error) {

@@ -12,7 +12,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.value.Weight;
-import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -68,7 +67,7 @@ public final class WireError {
     String message = failure.getMessage() == null ? "" : failure.getMessage();
     if (failure instanceof Failed failed) {
       out.raw(TYPE).text(failed.type()).raw(OWN_MESSAGE).text(message);
-      out.raw(ARGUMENTS).value(Value.list(arguments(failed))).raw(STACK).text(failed.remoteStack());
+      out.raw(ARGUMENTS).value(ErrorConversion.argumentsOf(failed)).raw(STACK).text(failed.remoteStack());
       if (failed.instance() instanceof Value instance && canTravel(instance)) {
         out.raw(INSTANCE).value(instance);
       }
@@ -89,21 +88,6 @@ public final class WireError {
     } catch (MalformedValue e) {
       return false;
     }
-  }
-
-  /** The arguments as values. One without a JSON form becomes text, because the error itself must arrive. */
-  public static List<Value> arguments(Failed failed) {
-    List<Value> values = new ArrayList<>();
-    for (Object argument : failed.arguments()) {
-      try {
-        Value value = Value.from(argument);
-        ValueJson.toBytes(value);
-        values.add(value);
-      } catch (IllegalArgumentException | MalformedValue e) {
-        values.add(Value.of(String.valueOf(argument)));
-      }
-    }
-    return values;
   }
 
   /**

@@ -10,7 +10,6 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.wire.WireError;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -60,7 +59,7 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
 
   private Value written(HoldfastException error) {
     Value details = !(error instanceof Failed failed) ? Value.none()
-        : Value.list(Value.of(failed.type()), Value.list(WireError.arguments(failed)), Value.of(failed.remoteStack()),
+        : Value.list(Value.of(failed.type()), ErrorConversion.argumentsOf(failed), Value.of(failed.remoteStack()),
             failed.instance() instanceof Value instance ? instance : Value.none(),
             ErrorConversion.superclassesOf(failed));
     return Value.list(Value.of(fingerprint), Value.of(error.code().number()), Value.of(error.getMessage()), details);

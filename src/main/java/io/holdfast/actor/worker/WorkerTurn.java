@@ -26,6 +26,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -44,6 +45,7 @@ import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TraceContext;
 import io.holdfast.model.TypeModel;
+import io.holdfast.object.Clock;
 import io.holdfast.system.Backoff;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.ActorPlan;
@@ -100,6 +102,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
   private PromisedCall attempt; // this and the rest: on the loop of the actor
   private long storedVersion; // of its type, when the attempt began
+  private Clock.Timer deadline; // null unless the pool does not know the deadline of the call
   private long pauses;
   private long nextLookMs;
   private boolean isGivenUp; // its caller does not wait any more
@@ -120,7 +123,11 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       throw new Denied("only the host calls " + call + "; call a method of the actor");
     }
     send();
-    call.onCancel(() -> home.run(() -> giveUp(new Cancelled(call + " was cancelled, and had no effect"))));
+    call.onCancel(() -> home.run(() -> callerLeaves(new Cancelled(call + " was cancelled, and had no effect"))));
+    if (attemptDeadlineMs() != call.deadlineMs()) {
+      deadline = home.clock().after(Math.max(1, call.deadlineMs() - home.clock().nowMs()),
+          () -> callerLeaves(tooLate()));
+    }
     return result.future().recover(why -> isGivenUp ? untilWorkerIsDone().transform(done -> Future.failedFuture(why))
         : Future.failedFuture(why)).compose(effects::settle);
   }
@@ -133,6 +140,37 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   @Override
   public List<ActorFact> handle(Refusal refusal, HoldfastException error, OutcomeExpected expected) {
     return List.of(refusal.notice(home.name(), error, expected));
+  }
+
+  @Override
+  public void end(boolean tookEffect) {
+    if (deadline != null) {
+      deadline.stop();
+    }
+  }
+
+  private long attemptDeadlineMs() {
+    return call.idempotencyKey() == null ? call.deadlineMs() : Call.NO_DEADLINE;
+  }
+
+  /** With an idempotency key, a method that has begun goes on. Otherwise each repeat would begin it again. */
+  private void callerLeaves(HoldfastException why) {
+    if (call.idempotencyKey() == null || result.future().isComplete()) {
+      giveUp(why);
+      return;
+    }
+    askForWorker(Value.of(0)).answer().onComplete(running -> home.run(() -> {
+      if (!(running.result() instanceof StringValue)) {
+        giveUp(why);
+      } else if (!result.future().isComplete()) {
+        call.fail(new Unknown(call + " still runs at a worker; repeat it with its idempotency key to get the answer"));
+      }
+    }));
+  }
+
+  private Timeout tooLate() {
+    return new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
+        + "'holdfast top' says if no worker offers the type " + type);
   }
 
   /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */
@@ -195,7 +233,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       List<Value> names = activation.cause().isTriedAgain() ? ParameterNames.of(call.arguments()) : null;
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
       attempt = act(turn().withNames(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
-          call.deadlineMs(), activation.origin());
+          attemptDeadlineMs(), activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
       home.host().deliver(attempt, false);
     }
@@ -270,8 +308,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     if (why instanceof Failed raised) {
       result.tryFail(errorOf(raised));
     } else if (why instanceof Timeout || leftMs <= 0) {
-      giveUp(new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
-          + "'holdfast top' says if no worker offers the type " + type));
+      giveUp(tooLate());
     } else if (why instanceof TooLarge || why instanceof BadArguments) {
       result.tryFail(why);
     } else { // the pool is full, or is moving to the next leader
