@@ -83,11 +83,22 @@ export interface Holdfast extends Types {
   follow<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>,
     options?: Abortable): AsyncGenerator<R, never>;
   /**
+   * The answer of a reading operation now, and each new answer after a change of the actor's state or entries:
+   * `follow(auction, (a) => a.highest())`. An operation that is not marked as reading is refused with BadArguments.
+   */
+  follow<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>,
+    options?: Abortable): AsyncGenerator<R, never>;
+  /**
    * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
    * changes of the leader.
    */
   follow<S = any>(type: string, key: string | Integer,
     options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
+  /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
+  until<A extends SharedObject, R, S extends R>(actor: A, question: (actor: A) => PromiseLike<R>,
+    holds: (answer: R) => answer is S, options?: Abortable): Promise<S>;
+  until<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>, holds: (answer: R) => unknown,
+    options?: Abortable): Promise<R>;
   /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
   until<A extends SharedObject, R, S extends R>(actor: A, question: (actor: A) => PromiseLike<R>,
     holds: (answer: R) => answer is S, options?: Abortable): Promise<S>;
