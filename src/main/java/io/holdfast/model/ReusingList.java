@@ -48,7 +48,7 @@ final class ReusingList extends ReusingConversion {
       values[i] = item.toValueAfter(i < earlier.size() ? earlier.get(i) : null, objects[i]);
       areRemembered &= RecordEntries.remembers(values[i], objects[i]);
     }
-    return list(values, objects, areRemembered);
+    return areRemembered ? RecordItems.list(values, this, objects) : new ListValue(Arrays.asList(values));
   }
 
   /** Most operations change one stretch of a list, so only the records in that stretch are looked up. */
@@ -70,22 +70,12 @@ final class ReusingList extends ReusingConversion {
     for (int i = head; i < records.length - tail; i++) {
       between.put(records[i], known.get(i));
     }
-    Value[] values = new Value[objects.length];
+    Value[] values = known.withEnds(objects.length, head, tail);
     boolean areRemembered = true;
-    for (int i = 0; i < objects.length; i++) {
-      if (i < head) {
-        values[i] = known.get(i);
-      } else if (i >= objects.length - tail) {
-        values[i] = known.get(i - objects.length + records.length);
-      } else {
-        values[i] = item.toValueAfter(between.get(objects[i]), objects[i]);
-        areRemembered &= RecordEntries.remembers(values[i], objects[i]);
-      }
+    for (int i = head; i < objects.length - tail; i++) {
+      values[i] = item.toValueAfter(between.get(objects[i]), objects[i]);
+      areRemembered &= RecordEntries.remembers(values[i], objects[i]);
     }
-    return list(values, objects, areRemembered);
-  }
-
-  private Value list(Value[] values, Object[] objects, boolean areRemembered) {
-    return areRemembered ? RecordItems.list(values, this, objects) : new ListValue(Arrays.asList(values));
+    return areRemembered ? known.next(values, objects, head, tail) : new ListValue(Arrays.asList(values));
   }
 }

@@ -18,13 +18,10 @@ final class ValueWriter {
       text(out, string.value());
     } else if (value instanceof IntValue number) {
       integer(out, number.value());
+    } else if (JsonSplicer.write(out, value, depth)) {
+      return;
     } else if (value instanceof DictValue dict) {
-      if (dict.entries() instanceof RecordEntries entries && entries.hasRecord()
-          && out.getOutputTarget() instanceof StateJson.Splicer splicer) {
-        splicer.writeRecord(out, dict, depth);
-      } else {
-        dict(out, dict.entries(), depth);
-      }
+      dict(out, dict.entries(), depth);
     } else if (value instanceof ListValue list) {
       items(out, list.items(), depth);
     } else if (value == NoneValue.NONE) {

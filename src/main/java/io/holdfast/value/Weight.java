@@ -16,6 +16,7 @@ public final class Weight {
   private static final long SCALAR = 8;
   /** The Java objects of a value, and its share of those of its container. */
   private static final long AROUND_VALUE = 56;
+  private static final long UNKNOWN = -1;
 
   private Weight() {
   }
@@ -28,7 +29,8 @@ public final class Weight {
     if (value instanceof StringValue text) {
       return Math.min(SCALAR + text.value().length(), enough);
     }
-    return of(List.of(value), enough);
+    long kept = kept(value);
+    return kept != UNKNOWN ? Math.min(kept, enough) : of(List.of(value), enough);
   }
 
   /** Returns the weight of all values together, but at most {@code enough}: it stops counting there. */
@@ -51,9 +53,9 @@ public final class Weight {
       unseen.push(each);
       while (!unseen.isEmpty() && weight < enough) {
         Value next = unseen.pop();
-        StateJson kept = aroundEach == 0 && next instanceof DictValue dict ? StateJson.keptBy(dict, 0) : null;
-        if (kept != null) {
-          weight += kept.weight;
+        long kept = aroundEach == 0 ? kept(next) : UNKNOWN;
+        if (kept != UNKNOWN) {
+          weight += kept;
         } else {
           weight += aroundEach + own(next);
           References.parts(next, push);
@@ -64,6 +66,17 @@ public final class Weight {
       }
     }
     return weight;
+  }
+
+  /** Returns the weight that a part of a state has kept since it was encoded. */
+  private static long kept(Value value) {
+    if (value instanceof DictValue dict) {
+      StateJson json = StateJson.keptBy(dict, 0);
+      return json == null ? UNKNOWN : json.weight;
+    }
+    RecordItems.Encoded json = value instanceof ListValue list && list.items() instanceof RecordItems items
+        ? items.encoded() : null;
+    return json == null ? UNKNOWN : SCALAR + json.weights()[json.size()];
   }
 
   /** The weight of the value without its parts. */
