@@ -102,7 +102,7 @@ public final class OverviewBuilder {
     type.stalls().stream().filter(stall -> stall.sinceMs() >= stuckMs).forEach(stall -> stuck.add(
         new Stuck(Reason.SILENT_HOLDER, List.of(stall.actor()), List.of(), stall.text(), stall.sinceMs(),
             stall.waits())));
-    type.delay().filter(delay -> delay.agoMs() >= thresholds.silentMs()).ifPresent(delay ->
+    type.delay().filter(delay -> ActorDelays.isStuck(delay, thresholds)).ifPresent(delay ->
         stuck.add(new Stuck(Reason.NO_TAKER, List.of(), List.of(), delay.text(), delay.agoMs(),
             (int) Math.min(type.waiting(), Integer.MAX_VALUE))));
     type.lastFailure().filter(failure -> failure.agoMs() < FAILURE_IS_NEW_MS).ifPresent(failure ->

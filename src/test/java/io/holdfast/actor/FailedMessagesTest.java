@@ -17,7 +17,10 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.ActorDelays;
 import io.holdfast.overview.FailedMessage;
+import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.Overview.Thresholds;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.charset.StandardCharsets;
@@ -270,6 +273,23 @@ class FailedMessagesTest extends Steps {
     }
   }
 
+  @SharedType("box")
+  interface SealedBox {
+    Future<Void> shake();
+  }
+
+  static final class SealedBoxActor extends ActorTest.Undeclared<ActorTest.Count> implements SealedBox {
+    @Override
+    protected ActorTest.Count initial() {
+      return new ActorTest.Count(0);
+    }
+
+    @Override
+    public Future<Void> shake() {
+      return Future.succeededFuture();
+    }
+  }
+
   static final class PackerActor extends ActorTest.Undeclared<ActorTest.Count> implements Worried {
     @Override
     protected ActorTest.Count initial() {
@@ -299,6 +319,22 @@ class FailedMessagesTest extends Steps {
     packer.actor().begin();
     assertThat(packer.failed()).isEmpty();
     assertThat(packer.state(ActorTest.Count.class)).contains(new ActorTest.Count(1));
+  }
+
+  @Test
+  void aReminderThatTheClassCannotRunIsStuckAsEarlyAsADeadlockAlsoBesideYoungerOnes() {
+    Thresholds usual = new Thresholds(5_000, 60_000);
+    for (Actors older : List.of(Actors.of(RenamedBoxActor.class), Actors.of(SealedBoxActor.class))) {
+      ActorKit<Box> boxes = ActorKit.of(BoxActor.class, "1");
+      boxes.actor().pack(Size.SMALL);
+      boxes.advance(Duration.ofSeconds(9)).actor(Box.class, "2").pack(Size.SMALL);
+      boxes.restart(older).advance(Duration.ofSeconds(53));
+      assertThat(ActorDelays.isStuck(boxes.use().delay().orElseThrow(), usual)).isFalse();
+      Event delay = boxes.advance(Duration.ofSeconds(8)).use().delay().orElseThrow();
+      assertThat(delay.text()).contains("box/1");
+      assertThat(ActorDelays.isStuck(delay, usual)).as(delay.text()).isTrue();
+    }
+    assertThat(ActorDelays.isStuck(new Event(59_000, "A message of 'box/1' waits for full.put"), usual)).isFalse();
   }
 
   @Test

@@ -21,6 +21,8 @@ public final class ActorCounts {
   public static final long LONGEST_RETRY_MS = 30_000;
   /** A reminder that cannot run is tried again sooner than this, so after it the delay is over. */
   private static final long DELAY_IS_OVER_MS = 2 * LONGEST_RETRY_MS;
+  /** Each attempt computes anew, from two clocks, since when its reminder has waited. */
+  private static final long CLOCK_DRIFT_MS = 1_000;
 
   public final String type;
   public final AtomicLong actors = new AtomicLong();
@@ -78,8 +80,11 @@ public final class ActorCounts {
     failure = kept == 0 ? null : failure;
   }
 
-  /** A reminder could not run. */
+  /** A reminder could not run. Younger ones are tried more often, and must not hide the one that has waited longest. */
   public synchronized void delayed(long nowMs, long lateMs, String what) {
+    if (delay != null && nowMs - delayedMs <= DELAY_IS_OVER_MS && nowMs - lateMs > delayedSinceMs + CLOCK_DRIFT_MS) {
+      return;
+    }
     delayedSinceMs = nowMs - lateMs;
     delayedMs = nowMs;
     delay = what;
