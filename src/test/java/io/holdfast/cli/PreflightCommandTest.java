@@ -96,6 +96,14 @@ class PreflightCommandTest {
   }
 
   @Test
+  void aMarkedRenameConcernsOnlyThoseWhoCannotLearnTheNewName() throws Exception {
+    assertThat(succeeded(host.preflight(directory, "--actors", CLASSES + "$RenamingActor")).out())
+        .noneMatch(line -> line.contains("'total'"));
+    assertThat(host.preflight(directory, "--actors", CLASSES + "$FeedingRenamingActor").out())
+        .anyMatch(line -> line.contains("running consumers") && line.contains("'total' has a new name"));
+  }
+
+  @Test
   void anUpgradeIsTriedAndTheReportStaysShort() throws Exception {
     List<String> lines = host.preflight(directory, "--actors", CLASSES + "$UpgradingActor").out();
 

@@ -3,6 +3,8 @@ package io.holdfast.cli;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
+import io.holdfast.model.ChangesTo;
+import io.holdfast.model.Formerly;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
@@ -102,6 +104,48 @@ public final class PreflightOrders {
       }
       return initial();
     }
+  }
+
+  public record Renamed(@Formerly("total") long sum, Set<Seat> seats) {
+  }
+
+  public static class RenamingActor extends Actor<Renamed> implements First {
+    private final Entries<Long, String> notes = entries("notes", Long.class, String.class);
+
+    @Override
+    protected Renamed initial() {
+      return new Renamed(0, Set.of());
+    }
+
+    @Override
+    public Future<Void> place(long total, int lines) {
+      setState(new Renamed(total, Set.of()));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> pay() {
+      return notes.size().mapEmpty();
+    }
+
+    @Override
+    public Future<Void> charged(String receipt) {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> move(String from, String to) {
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> expire() {
+      return Future.succeededFuture();
+    }
+  }
+
+  @ChangesTo("order-changes")
+  public static class FeedingRenamingActor extends RenamingActor {
   }
 
   public record TurnedSeat(long column, long row) {

@@ -46,19 +46,28 @@ final class SchemaChanges {
       relevant(SchemaComparison.forClass(old.parameters(), now.parameters())).map(this::ofArgument).forEach(ofCall);
       movedParameter(name, false, Integer.MAX_VALUE).ifPresent(ofCall);
       if (!old.result().type().equals("null")) { // such a caller ignores the result
-        relevant(SchemaComparison.forClient(now.result(), old.result(), !type.isJava())).forEach(each ->
-            report.add(type.name(), "result", ofPrograms,
-                "running callers could not read the result of '" + name + "': " + ofResult(each)));
+        unreadable(now.result(), old.result(), !type.isJava()).forEach(why -> report.add(type.name(), "result",
+            ofPrograms, "running callers could not read the result of '" + name + "': " + why));
       }
     });
-    relevant(SchemaComparison.forClient(next.state(), running.state(), false)).forEach(each -> report.add(type.name(),
+    // A program that reads a state learns its new names from the host. A consumer of the changes does not.
+    unreadable(next.state(), running.state(), !type.sendsChanges()).forEach(why -> report.add(type.name(),
         "changes", type.sendsChanges() ? ofPrograms : Severity.NOTE, (type.sendsChanges() ? "running consumers"
-            : "programs with the running class") + " may not be able to read new states: " + ofResult(each)));
+            : "programs with the running class") + " may not be able to read new states: " + why));
     if (running.version() == next.version()) { // else an upgrade gets the tuples as they are
       addMovedKeys(report, "state", "states", running.state(), next.state());
       running.entries().forEach((name, old) ->
           addMovedKeys(report, "entry", "the entries '" + name + "'", old, next.entries().get(name)));
     }
+  }
+
+  /** Returns why a running program could not read what the new class writes. */
+  private Stream<String> unreadable(Schema written, Schema read, boolean asksHost) {
+    List<Difference> despiteMarks = SchemaComparison.forClient(written, read, true);
+    return relevant(SchemaComparison.forClient(written, read, asksHost)).map(each -> despiteMarks.contains(each)
+        ? ofResult(each)
+        : subject(each) + (each.kind() == DifferenceKind.UNKNOWN_CHOICE ? " has a choice with" : " has")
+            + " a new name. The mark is right, but these programs do not have it yet; replace them first");
   }
 
   private void addMovedKeys(Findings report, String place, String what, Schema old, Schema now) {
