@@ -1,5 +1,6 @@
 package io.holdfast.http;
 
+import io.holdfast.access.UserToken;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.IdempotencyKey;
 import io.vertx.core.http.HttpMethod;
@@ -27,7 +28,7 @@ final class IdempotencyHeaders {
       return null;
     }
     if (!request.normalizedPath().startsWith("api/actors/", Requests.base(request).length())
-        && Bearers.shown(request).isEmpty()) {
+        && Bearers.shown(request).filter(token -> token.startsWith(UserToken.PREFIX)).isEmpty()) {
       request.response().putHeader("Warning", IGNORED);
       return null;
     }

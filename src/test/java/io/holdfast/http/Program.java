@@ -63,7 +63,7 @@ public final class Program implements AutoCloseable {
   }
 
   /** Sends the header from now on. */
-  Program with(String header, String value) {
+  public Program with(String header, String value) {
     headers.put(header, value);
     return this;
   }

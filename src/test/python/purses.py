@@ -1,0 +1,18 @@
+"""The twin of IdempotentCallsIT.Purse. As a program, it pays once for each key: purses.py HOST:PORT TYPE KEY…"""
+import sys
+
+import holdfast
+
+
+class Purse(holdfast.Actor, type="python_purse", strict=True):
+    paid: int = 0
+
+    def pay(self, amount: int, note: str) -> int:
+        self.paid += amount
+        return self.paid
+
+
+if __name__ == "__main__":
+    with holdfast.Manager(sys.argv[1]) as m:
+        for key in sys.argv[3:]:
+            print(holdfast.idempotent(m.actor(sys.argv[2], "1"), key).pay(20, note="tea"))
