@@ -1722,6 +1722,14 @@ export interface Host {
   abortOperation(actor: string): Promise<string | null>;
 
   /**
+   * Describes the classes that run these types of actors (at most 1000), or all types if the list is empty,
+   * wherever in the cluster they are: their operations with docs, and their JSON Schema. A user gets the
+   * operations that they may call on any actor of the type, and the state if they may watch one.
+   */
+  actorClasses(types?: readonly string[]): Promise<({ type: string; doc: string; operations: ({ name: string; doc:
+      string; reads: boolean })[]; schema: any })[]>;
+
+  /**
    * Returns at most 'limit' (1 to 1000) of the committed entries that an actor has under this name, by their keys,
    * or with 'reverse' the highest first. 'from' and 'through' are bounds that include their key, and 'before' is
    * one that does not. Keys that are numbers may be given as text. Pass 'next' as 'after' until it is null. A name

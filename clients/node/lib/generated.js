@@ -402,6 +402,7 @@ exports.TYPES = {
   },
   host: {
     abort_operation: 'actor',
+    actor_classes: 'types',
     actor_entries: 'actor name from through before prefix after reverse limit',
     actor_history: 'actors since_ms after limit reverse values',
     actor_schemas: 'type',

@@ -130,6 +130,12 @@ class HostOperations(Proxy):
         Returns the name of the operation; null if there is none."""
         return self._call("abort_operation", actor)
 
+    def actor_classes(self, types: Optional[List[str]] = None) -> List[Dict[str, Any]]:
+        """Describes the classes that run these types of actors (at most 1000), or all types if the list is empty,
+        wherever in the cluster they are: their operations with docs, and their JSON Schema. A user gets the operations
+        that they may call on any actor of the type, and the state if they may watch one."""
+        return self._call("actor_classes", [] if types is None else types)
+
     def actor_entries(self, actor: str, name: str, from_: Optional[Any] = None,
                       through: Optional[Any] = None, before: Optional[Any] = None,
                       prefix: Optional[str] = None, after: Optional[Any] = None,

@@ -62,7 +62,8 @@ class _Nodes:
         found = {}
         while self._undefined:
             shape = self._undefined.pop(0)
-            found[self._names[shape]] = self.of_record(shape) if isinstance(shape, Record) else self.of(shape.target)
+            node = self.of_record(shape) if isinstance(shape, Record) else self.of(shape.target)
+            found[self._names[shape]] = {**node, "x-model": True} if node and shape.in_model else node
         return found
 
     def of_method(self, method: Method) -> Schema:
@@ -96,8 +97,10 @@ class _Nodes:
             return self._of_items(shape)
         if isinstance(shape, Pairs):
             is_text = shape.keys.kind is str or shape.in_model and not isinstance(shape.keys, Constants)
+            has_pairs = not is_text and isinstance(shape.keys, (Record, Items)) and shape.kind is dict
             return {"type": "object", "additionalProperties": self.of(shape.values),
-                    **({} if is_text else {"propertyNames": self.of(shape.keys)})}
+                    **({} if is_text else {"propertyNames": self.of(shape.keys)}),
+                    **({"x-pairs": True} if has_pairs else {})}
         if isinstance(shape, Choice):
             return self._of_choice(shape)
         return self._reference(shape) if isinstance(shape, (Record, Alias)) else {}
@@ -142,7 +145,8 @@ def _of_constants(shape: Constants) -> Schema:
         values, former = Writer().write([shape.values, [list(each) for each in shape.former.items()]], Any)
     except TypeError:  # such an enum only travels as a pickle
         return {}
-    node = {"enum": values, "x-names": shape.names, **({"x-former-values": former} if former else {})}
+    node = {"enum": values, "x-names": shape.names, **({"x-former-values": former} if former else {}),
+            **({"title": shape.name} if shape.is_enum else {})}
     return {} if not values else {"anyOf": [node, {"type": "integer"}]} if issubclass(shape.kind, enum.Flag) else node
 
 

@@ -29,6 +29,7 @@ class DependencyDirectionTest {
         .layer("server").definedBy("io.holdfast.server..")
         .layer("demo").definedBy("io.holdfast.demo..")
         .layer("http").definedBy("io.holdfast.http..")
+        .layer("api").definedBy("io.holdfast.api..")
         .layer("bridge").definedBy("io.holdfast.bridge..")
         .layer("client").definedBy("io.holdfast.client..")
         .layer("wire").definedBy("io.holdfast.wire..")
@@ -53,6 +54,7 @@ class DependencyDirectionTest {
         .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("demo").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli", "server")
+        .whereLayer("api").mayOnlyBeAccessedByLayers("cli", "http")
         .whereLayer("bridge").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http")
         .whereLayer("python").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo")
         .whereLayer("connection").mayOnlyBeAccessedByLayers("cli")
@@ -69,7 +71,7 @@ class DependencyDirectionTest {
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "host", "actor", "types")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
-            "types", "object")
+            "api", "types", "object")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(CLASSES);

@@ -50,8 +50,13 @@ public final class Principal {
 
   /** The patterns of the names on which the user may call this operation, which only reads, of this type. */
   public List<String> readable(String type, String operation) {
+    return callable(type, operation, true);
+  }
+
+  /** The same for any operation. */
+  public List<String> callable(String type, String operation, boolean reads) {
     return user == null ? List.of(Permission.ALL) : user.entry().permissions().stream()
-        .filter(permission -> permission.allows(type, operation, true))
+        .filter(permission -> permission.allows(type, operation, reads))
         .flatMap(permission -> permission.objects().stream()).map(NamePattern::text).toList();
   }
 

@@ -20,6 +20,7 @@ import io.holdfast.cli.commands.RevertCommand;
 import io.holdfast.cli.commands.StateCommand;
 import io.holdfast.cli.commands.StatsCommand;
 import io.holdfast.cli.commands.TopCommand;
+import io.holdfast.cli.commands.TypesCommand;
 import io.holdfast.cli.commands.UsersCommand;
 import io.holdfast.cli.commands.WatchCommand;
 import io.holdfast.cli.commands.WhoCommand;
@@ -67,7 +68,7 @@ public final class HoldfastCommand {
       StateCommand.class, HistoryCommand.class, RevertCommand.class, MigrateCommand.class, EraseCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
-      BackupCommand.class, PreflightCommand.class, DemoCommand.class, CompletionCommand.class);
+      BackupCommand.class, PreflightCommand.class, TypesCommand.class, DemoCommand.class, CompletionCommand.class);
 
   /** The command line with all commands. */
   static CommandLine line() {

@@ -6,6 +6,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.Client;
@@ -359,6 +360,11 @@ public interface HostOperations {
       + "'stored_version' is null unless a migration has the type store an earlier version. A user needs the "
       + "permission to watch an actor of the type, or for this operation on the host.", reads = true)
   Future<ActorSchemas> actorSchemas(String type);
+
+  @Operation(value = "Describes the classes that run these types of actors (at most 1000), or all types if the list is "
+      + "empty, wherever in the cluster they are: their operations with docs, and their JSON Schema. A user gets the "
+      + "operations that they may call on any actor of the type, and the state if they may watch one.", reads = true)
+  Future<List<ActorDescription>> actorClasses(@Default("[]") List<String> types);
 
   @Operation("Has this host read its settings again, and apply those that need no restart. Returns the keys of the "
       + "changed settings that do need one. Fails with BadArguments, which names all errors, if the settings are "

@@ -2,16 +2,20 @@ package io.holdfast.http;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.holdfast.api.ClassApi;
+import io.holdfast.api.ParameterHints;
 import io.holdfast.bridge.Handshake;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.Host;
+import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.DictValue;
@@ -20,7 +24,6 @@ import io.holdfast.wire.CallFields;
 import io.holdfast.wire.FrameJson;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +42,17 @@ final class Calls {
   private final Host host;
   private final HttpOptions options;
   private final TypedBodies typed;
+  private final ActorApis apis;
 
   Calls(Host host, HttpOptions options) {
     this.host = host;
     this.options = options;
     typed = new TypedBodies(host, this);
+    apis = new ActorApis(host);
+  }
+
+  ActorApis apis() {
+    return apis;
   }
 
   /**
@@ -148,17 +157,22 @@ final class Calls {
     String name = request.pathParam("name");
     call(request, "", "find", Arguments.positional(Value.of(name))).answer().onSuccess(found -> {
       String type = Handshake.text((DictValue) found, "type");
-      List<Value> operations = new ArrayList<>();
-      Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
-          .flatMap(model -> model.operations().stream()).forEach(operation -> operations.add(DictValue.of(
-              "name", operation.name(), "doc", operation.doc(), "reads", operation.reads(),
-              "may", known.who().may(name, type, operation.name(), operation.reads()),
-              "parameters", Value.list(operation.parameters().stream().map(parameter -> DictValue.of(
-                  "name", parameter.name(), "expects", parameter.expects(),
-                  "required", parameter.absent() == null)).toList()))));
+      ClassApi api = type.equals(ActorNames.type(name)) ? apis.here(name) : ClassApi.UNKNOWN;
+      List<Value> operations = Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
+          .flatMap(model -> model.operations().stream()).map(operation -> describe(operation, api,
+              known.who().may(name, type, operation.name(), operation.reads()))).toList();
       HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type,
           "incarnation", ((DictValue) found).get("incarnation"), "operations", Value.list(operations)));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
+  }
+
+  /** Only a user who may call an operation of an actor gets what its schema says. */
+  private static Value describe(OperationModel operation, ClassApi api, boolean may) {
+    boolean isTyped = may && api.describes(operation.name());
+    return DictValue.of("name", operation.name(), "doc", operation.doc(), "reads", operation.reads(), "may", may,
+        "typed", isTyped, "parameters", isTyped ? ParameterHints.of(api.operation(operation.name()).parameters())
+            : Value.list(operation.parameters().stream().map(parameter -> DictValue.of("name", parameter.name(),
+                "expects", parameter.expects(), "required", parameter.absent() == null)).toList()));
   }
 
   /** One of the host's operations that only read; its arguments are in the address. The answer is its result. */

@@ -23,7 +23,11 @@ final class EventStream {
   }
 
   static Buffer event(String name, Value data) {
-    return Buffer.buffer("event: " + name + "\ndata: ").appendBytes(ValueJson.toBytes(data)).appendString("\n\n");
+    return event(name, Buffer.buffer(ValueJson.toBytes(data)));
+  }
+
+  static Buffer event(String name, Buffer json) {
+    return Buffer.buffer("event: " + name + "\ndata: ").appendBuffer(json).appendString("\n\n");
   }
 
   /** Whether it is too late to answer with an error status. */

@@ -1,5 +1,7 @@
 package io.holdfast.http;
 
+import io.holdfast.api.ApiJson;
+import io.holdfast.api.ApiType;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
@@ -15,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 
 /** A call that came over HTTP. Its answer completes a future on the event loop of its request. */
 final class HttpCall extends Call {
@@ -27,6 +30,7 @@ final class HttpCall extends Call {
   private final Promise<Value> answer = Promise.promise();
   private volatile boolean clientHasGone;
   private volatile boolean revoked;
+  private ApiType plainResult; // null if the answer has tags
 
   /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
   String session;
@@ -64,15 +68,25 @@ final class HttpCall extends Call {
     if (clientHasGone) {
       return new Cancelled(this + " had no effect: its client has disconnected");
     }
+    try {
+      requireFit(result);
+      return null;
+    } catch (FrameTooLong | MalformedValue e) {
+      return tooLarge("had no effect", e);
+    }
+  }
+
+  /** The limit applies to the tagged form, so that a call has the same outcome on every route. */
+  private void requireFit(Value result) {
     long room = (longestAnswer - ENVELOPE) / MOST_PER_WEIGHT;
     if (Weight.of(result, room) >= room) {
-      try {
-        encoded(result);
-      } catch (FrameTooLong | MalformedValue e) {
-        return tooLarge("had no effect", e);
-      }
+      tagged(result);
     }
-    return null;
+  }
+
+  /** From now on, the answer is {@link ApiJson} of this type. Call it on the event loop of the request. */
+  void answerPlainly(ApiType result) {
+    plainResult = result;
   }
 
   /** The error for an answer that cannot be sent. @param outcome what became of the call itself */
@@ -83,6 +97,14 @@ final class HttpCall extends Call {
 
   /** The answer as JSON. Throws what {@link HttpAnswers#encoded} does. */
   Buffer encoded(Value result) {
+    if (plainResult == null) {
+      return tagged(result);
+    }
+    requireFit(result);
+    return new JsonObject().put("result", ApiJson.write(result, plainResult)).toBuffer();
+  }
+
+  private Buffer tagged(Value result) {
     return HttpAnswers.encoded(DictValue.of("result", result), longestAnswer);
   }
 

@@ -23,6 +23,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -241,7 +242,8 @@ public final class HttpEntrance {
   }
 
   private void describe(RoutingContext request) {
-    OwnThreads.HOST.run(request.vertx(), () -> OpenApi.of(host.types()).toBuffer())
+    calls.apis().describe(request, List.of())
+        .compose(actors -> OwnThreads.HOST.run(request.vertx(), () -> OpenApi.of(host.types(), actors).toBuffer()))
         .onSuccess(page -> HttpAnswers.json(request, 200, page)).onFailure(request::fail);
   }
 

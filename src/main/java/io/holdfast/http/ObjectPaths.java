@@ -28,6 +28,8 @@ final class ObjectPaths {
   static final String KEY = "key";
   private static final String KEY_IS_IN_QUERY = "-";
   private static final String NAME = "name";
+  private static final String TAGGED = "tagged";
+  private static final String IS_PLAIN = "holdfast.isPlain";
   /** Routing has dropped such a segment, so the request would reach another object. */
   private static final Pattern LOST_SEGMENT = Pattern.compile("/(?:\\.|%2[eE]){0,2}/");
 
@@ -42,7 +44,14 @@ final class ObjectPaths {
       throw new BadArguments("'" + HoldfastException.shortened(type) + "' is not the type of an actor; the path is "
           + "api/actors/TYPE/KEY/OPERATION, and a type has lower-case letters, digits and _");
     }
+    request.put(IS_PLAIN, !TypedBodies.flag(request, TAGGED));
+    request.queryParams().remove(TAGGED); // It is no argument of the call.
     goOn(request, ActorNames.of(type, key(request, decoded(typeAndKey[1]))));
+  }
+
+  /** Whether the values of this request and of its answer are plain JSON, without tags. */
+  static boolean isPlain(RoutingContext request) {
+    return request.get(IS_PLAIN, false);
   }
 
   /** A handler for {@code api/objects/NAME}. */

@@ -5,6 +5,7 @@ import io.holdfast.model.ParameterModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.overview.ActorDescription;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ValueJson;
@@ -23,10 +24,13 @@ import java.util.TreeMap;
 
 /**
  * Describes the calls of the entrance as OpenAPI 3.1, from the declarations of the types. An operation that several
- * types have is one path, because the path does not say the object's type.
+ * types have is one path, because the path does not say the object's type. {@link ActorOpenApi} adds the paths of
+ * actors, which do.
  */
 final class OpenApi {
-  private static final String SCHEMAS = "#/components/schemas/";
+  static final String SCHEMAS = "#/components/schemas/";
+  /** Says that a route needs a token. */
+  static final JsonObject TOKEN = new JsonObject().put("token", new JsonArray());
   private static final JsonObject NAME = new JsonObject().put("name", "name").put("in", "path").put("required", true)
       .put("description", "The object's name; / is %2F.").put("schema", new JsonObject().put("type", "string"));
   private static final JsonObject SESSION = new JsonObject().put("name", Calls.SESSION).put("in", "header")
@@ -41,7 +45,7 @@ final class OpenApi {
   private static final JsonObject CONVERT = new JsonObject().put("name", "convert").put("in", "query")
       .put("description", "Reads the arguments of an actor as what a person has typed, by their declared types.")
       .put("schema", new JsonObject().put("type", "boolean"));
-  private static final JsonObject TIMEOUT = new JsonObject().put("name", "timeout").put("in", "query")
+  static final JsonObject TIMEOUT = new JsonObject().put("name", "timeout").put("in", "query")
       .put("description", "How long the call may wait, in milliseconds; at most 60000, which is the default.")
       .put("schema", new JsonObject().put("type", "integer").put("minimum", 0));
 
@@ -51,8 +55,11 @@ final class OpenApi {
   private OpenApi() {
   }
 
-  /** @param types all that objects can have */
-  static JsonObject of(Collection<TypeModel> types) {
+  /**
+   * @param types all that objects can have
+   * @param actors what the user may see of the classes of actors
+   */
+  static JsonObject of(Collection<TypeModel> types, List<ActorDescription> actors) {
     OpenApi page = new OpenApi();
     page.schemas.put("Error", new JsonObject().put("type", "object").put("properties", new JsonObject()
         .put("error", new JsonObject().put("type", "object").put("properties", new JsonObject()
@@ -74,11 +81,16 @@ final class OpenApi {
         owners.put(common.name(), List.of(ObjectOperations.MODEL)));
     owners.forEach((operation, having) -> page.call("/api/objects/{name}/" + operation, operation, having,
         new JsonArray().add(NAME).add(SESSION).add(NUMBER).add(FLOOR).add(CONVERT)));
-    return new JsonObject().put("openapi", "3.1.0")
+    JsonObject document = new JsonObject().put("openapi", "3.1.0")
         .put("info", new JsonObject().put("title", "Holdfast").put("version", HttpEntrance.version())
             .put("description", "Calls on shared objects. docs/http.md says how to sign in."))
         .put("servers", new JsonArray().add(new JsonObject().put("url", "..")))
-        .put("paths", page.paths).put("components", new JsonObject().put("schemas", page.schemas));
+        .put("security", new JsonArray().add(TOKEN).add(new JsonObject())) // or the cookie, whose name varies
+        .put("paths", page.paths).put("components", new JsonObject().put("schemas", page.schemas)
+            .put("securitySchemes", new JsonObject().put("token", new JsonObject().put("type", "http")
+                .put("scheme", "bearer").put("description", "A token that 'holdfast users' has made."))));
+    ActorOpenApi.addTo(document, actors);
+    return document;
   }
 
   /** An operation of the host that only reads, with its arguments in the address. */
@@ -127,7 +139,7 @@ final class OpenApi {
             .put("properties", new JsonObject().put("result", anyOf(results)))))));
   }
 
-  private static JsonObject anyOf(JsonArray schemas) {
+  static JsonObject anyOf(JsonArray schemas) {
     return schemas.size() == 1 ? schemas.getJsonObject(0) : new JsonObject().put("anyOf", schemas);
   }
 

@@ -1,5 +1,8 @@
 package io.holdfast.http;
 
+import io.holdfast.api.ApiJson;
+import io.holdfast.api.ApiType;
+import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Timeout;
@@ -8,14 +11,20 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.model.Arguments;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The states of actors: one, a page of its entries, a page of a search, and one with its changes as server-sent events.
@@ -29,6 +38,7 @@ final class StateRoutes {
 
   private final Host host;
   private final Calls calls;
+  private final ActorApis apis;
   private final int mostStreams;
   private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
 
@@ -36,22 +46,24 @@ final class StateRoutes {
     mostStreams = options.stateStreams;
     this.host = host;
     this.calls = calls;
+    apis = calls.apis();
   }
 
   void read(RoutingContext request) {
-    answer(request, READ, Arguments.positional(Value.of(request.pathParam("name"))));
+    answer(request, READ, Arguments.positional(Value.of(request.pathParam("name"))),
+        stored -> stateJson(request, stored));
   }
 
   void search(RoutingContext request) {
     Map<String, Value> arguments = query(request);
     arguments.put("where", Value.from(request.queryParams().getAll("where")));
-    answer(request, "actor_states", Arguments.named(arguments));
+    answer(request, "actor_states", Arguments.named(arguments), StateRoutes::tagged);
   }
 
   void entries(RoutingContext request) {
     Map<String, Value> arguments = query(request);
     arguments.put("actor", Value.of(request.pathParam("name")));
-    answer(request, "actor_entries", Arguments.named(arguments));
+    answer(request, "actor_entries", Arguments.named(arguments), page -> entriesJson(request, (DictValue) page));
   }
 
   private static Map<String, Value> query(RoutingContext request) {
@@ -65,9 +77,36 @@ final class StateRoutes {
     return arguments;
   }
 
-  private void answer(RoutingContext request, String operation, Arguments arguments) {
-    calls.call(request, "", operation, arguments).answer().onSuccess(result -> HttpAnswers.json(request, 200, result))
-        .onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
+  private void answer(RoutingContext request, String operation, Arguments arguments,
+      Function<Value, Future<Buffer>> json) {
+    calls.call(request, "", operation, arguments).answer().compose(json)
+        .onSuccess(written -> HttpAnswers.json(request, 200, written)).onFailure(request::fail);
+  }
+
+  private static Future<Buffer> tagged(Value answer) {
+    return Future.succeededFuture(Buffer.buffer(ValueJson.toBytes(answer)));
+  }
+
+  private Future<Buffer> stateJson(RoutingContext request, Value stored) {
+    return !ObjectPaths.isPlain(request) ? tagged(stored) : apis.of(request, request.pathParam("name"))
+        .map(api -> plainWith("state", (DictValue) stored, null, api).toBuffer());
+  }
+
+  private Future<Buffer> entriesJson(RoutingContext request, DictValue page) {
+    String name = request.queryParams().get("name");
+    return !ObjectPaths.isPlain(request) ? tagged(page) : apis.ofEntries(request, request.pathParam("name"), name)
+        .map(api -> new JsonObject().put("entries", ((ListValue) page.get("entries")).items().stream()
+            .map(entry -> plainWith("value", (DictValue) entry, name, api)).toList())
+            .put("next", ApiJson.write(page.get("next"), ApiType.ANYTHING)).toBuffer());
+  }
+
+  /** Writes a record that has a version, and in this part a state or the value of one of these entries. */
+  private static JsonObject plainWith(String part, DictValue record, String entries, ClassApi api) {
+    JsonObject plain = new JsonObject();
+    record.entries().forEach((key, value) -> plain.put(((StringValue) key).value(), key.equals(Value.of(part))
+        ? api.stored(entries, ((IntValue) record.get("version")).value(), value)
+        : ApiJson.write(value, ApiType.ANYTHING)));
+    return plain;
   }
 
   /** Each event is the answer to a call of the user, so a permission that is taken away ends the stream. */
@@ -92,13 +131,16 @@ final class StateRoutes {
       return;
     }
     calls.call(request, "", READ, Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS)))
-        .answer().onSuccess(state -> {
+        .answer().compose(state -> {
           Value number = ((DictValue) state).get("number");
-          // the next call waits for the write: a slow client skips states, and takes no memory
-          if (!isOver(request, stream)) {
-            write(stream, number.equals(seen) ? Buffer.buffer(":\n\n") : EventStream.event("message", state))
-                .onSuccess(written -> ask(request, stream, number));
-          }
+          Future<Buffer> event = number.equals(seen) ? Future.succeededFuture(Buffer.buffer(":\n\n"))
+              : stateJson(request, state).map(json -> EventStream.event("message", json));
+          return event.onSuccess(text -> {
+            // the next call waits for the write: a slow client skips states, and takes no memory
+            if (!isOver(request, stream)) {
+              write(stream, text).onSuccess(written -> ask(request, stream, number));
+            }
+          });
         }).onFailure(e -> failed(request, stream, seen, (HoldfastException) e));
   }
 

@@ -1,5 +1,8 @@
 package io.holdfast.http;
 
+import io.holdfast.api.ApiJson;
+import io.holdfast.api.ClassApi;
+import io.holdfast.api.ClassApi.Signature;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
@@ -22,7 +25,8 @@ import java.util.Set;
 
 /**
  * Reads the bodies of requests for actors by the schemas of their classes. Decimals always keep their digits. With
- * {@code ?convert=true}, the body is read as what a person has typed. Thread-safe.
+ * {@code ?convert=true}, the body is read as what a person has typed. Below {@code api/actors/}, arguments and results
+ * are {@link ApiJson}. Thread-safe.
  */
 final class TypedBodies {
   static final Set<String> MENDS = Set.of("mend_state", "mend_entry");
@@ -36,13 +40,17 @@ final class TypedBodies {
     this.calls = calls;
   }
 
-  private static boolean converts(RoutingContext request) {
-    String text = request.queryParams().get(CONVERT);
+  /** Reads a parameter of the query that is false if it is missing. */
+  static boolean flag(RoutingContext request, String name) {
+    String text = request.queryParams().get(name);
     if (text != null && !text.equals("true") && !text.equals("false")) {
-      throw new BadArguments("'" + CONVERT + "' must be true or false, not '"
-          + HoldfastException.shortened(text) + "'");
+      throw new BadArguments("'" + name + "' must be true or false, not '" + HoldfastException.shortened(text) + "'");
     }
     return "true".equals(text);
+  }
+
+  private static boolean converts(RoutingContext request) {
+    return flag(request, CONVERT);
   }
 
   private static TypedInput input(RoutingContext request, ExactJson json, ClassSchema schema) {
@@ -51,20 +59,48 @@ final class TypedBodies {
 
   /** Makes a call of an actor. Returns false, and does nothing, if a schema would change nothing. */
   boolean call(RoutingContext request, String object, String operation) {
+    if (ObjectPaths.isPlain(request)) {
+      calls.apis().of(request, object).map(api -> {
+        callPlainly(request, object, operation, api);
+        return null;
+      }).onFailure(request::fail);
+      return true;
+    }
     ClassSchema schema = host.schemaOf(object).orElse(null);
     CallSchema declared = schema == null ? null : schema.operations().get(operation);
-    // A refusal shows the types, so it is only for users who may make the call.
-    SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     if (declared == null || !converts(request) && !declared.parameters().hasDecimals()) {
       return false;
     }
     ExactJson json = new ExactJson();
-    TypedInput input = known.who().may(object, ActorNames.type(object), operation, reads(object, operation))
-        ? input(request, json, schema) : TypedInput.ofProgram(json);
+    TypedInput input = inputOfCall(request, object, operation, json, schema);
     answer(request, input, calls.call(request, object, operation,
-        TypedInput.arguments(Calls.arguments(Requests.body(request), json::noting), declared.parameters(),
-            (given, its, name) -> input.value(given, its, null, name))));
+        typed(Calls.arguments(Requests.body(request), json::noting), declared, input)));
     return true;
+  }
+
+  private void callPlainly(RoutingContext request, String actor, String operation, ClassApi api) {
+    Signature signature = api.operation(operation);
+    ExactJson json = new ExactJson();
+    Arguments given = ApiJson.read(Calls.arguments(Requests.body(request),
+        in -> json.noting(ApiJson.withoutTags(in, 1))), signature.parameters());
+    CallSchema declared = api.schema() == null ? null : api.schema().operations().get(operation);
+    TypedInput input = inputOfCall(request, actor, operation, json, api.schema());
+    boolean isAsGiven = declared == null || !converts(request) && !declared.parameters().hasDecimals();
+    HttpCall call = calls.call(request, actor, operation, isAsGiven ? given : typed(given, declared, input));
+    call.answerPlainly(signature.result());
+    answer(request, input, call);
+  }
+
+  /** A refusal shows the types, so it is only for users who may make the call. */
+  private TypedInput inputOfCall(RoutingContext request, String actor, String operation, ExactJson json,
+      ClassSchema schema) {
+    SignedIn known = request.get(HttpEntrance.SIGNED_IN);
+    return known.who().may(actor, ActorNames.type(actor), operation, reads(actor, operation))
+        ? input(request, json, schema) : TypedInput.ofProgram(json);
+  }
+
+  private static Arguments typed(Arguments given, CallSchema declared, TypedInput input) {
+    return TypedInput.arguments(given, declared.parameters(), (each, its, name) -> input.value(each, its, null, name));
   }
 
   private boolean reads(String actor, String operation) {

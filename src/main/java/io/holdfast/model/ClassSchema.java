@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -74,6 +75,36 @@ public final class ClassSchema {
     return document;
   }
 
+  /** Whether it was made of what a worker of version 0.4 says about its state, and so describes nothing exactly. */
+  public boolean isOutline() {
+    return document.get("operations") == null;
+  }
+
+  /**
+   * Returns the part of a document that describes these operations, with only the definitions that it needs.
+   *
+   * @param withState whether it also has the state and the entries
+   */
+  public static DictValue partOf(Value document, List<String> operations, boolean withState) {
+    Map<Value, Value> part = new LinkedHashMap<>(SchemaParser.dict(document).entries());
+    Map<Value, Value> definitions = SchemaParser.dict(part.remove(Value.of("$defs"))).entries();
+    (withState ? Stream.of("tasks") : Stream.of("tasks", "state", "entries", "entries_as_stored")).map(Value::of)
+        .forEach(part::remove);
+    Map<Value, Value> calls = new LinkedHashMap<>(SchemaParser.dict(part.get(Value.of("operations"))).entries());
+    calls.keySet().retainAll(operations.stream().map(Value::of).collect(Collectors.toSet()));
+    part.put(Value.of("operations"), new DictValue(calls));
+    part.put(Value.of("$defs"), SchemaParser.definitionsFor(part.values(), definitions));
+    return new DictValue(part);
+  }
+
+  /** Whether the other schema says the same, and perhaps more about entries. */
+  public boolean isCompletedBy(ClassSchema other) {
+    return Stream.of("version", "state", "operations", "tasks")
+        .allMatch(part -> Objects.equals(document.get(part), other.document.get(part)))
+        && SchemaParser.dict(other.document.get("$defs")).entries().entrySet()
+            .containsAll(SchemaParser.dict(document.get("$defs")).entries().entrySet());
+  }
+
   /** The version of the state and the entries. */
   public long version() {
     return document.get("version") instanceof IntValue version ? version.value() : 1;
@@ -92,7 +123,7 @@ public final class ClassSchema {
   }
 
   /** Whether it is known that these entries have no upgrade. */
-  boolean readsAsStored(String name) {
+  public boolean readsAsStored(String name) {
     return document.get("entries_as_stored") instanceof ListValue names && names.items().contains(Value.of(name));
   }
 

@@ -7,6 +7,9 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,6 +36,25 @@ final class SchemaParser {
 
   private static Value referenceTo(Value name) {
     return Value.of(DEFINITIONS + text(name));
+  }
+
+  /** Returns those of the definitions that the nodes refer to, also through others. */
+  static DictValue definitionsFor(Collection<Value> nodes, Map<Value, Value> definitions) {
+    Map<Value, Value> needed = new LinkedHashMap<>();
+    for (Deque<Value> open = new ArrayDeque<>(nodes); !open.isEmpty();) {
+      Value next = open.pop();
+      if (next instanceof ListValue || next instanceof TupleValue) {
+        open.addAll(list(next));
+      } else if (next instanceof DictValue node) {
+        open.addAll(node.entries().values());
+        Value name = node.get("$ref") instanceof StringValue reference && reference.value().startsWith(DEFINITIONS)
+            ? Value.of(reference.value().substring(DEFINITIONS.length())) : Value.none();
+        if (definitions.containsKey(name) && needed.put(name, definitions.get(name)) == null) {
+          open.add(definitions.get(name));
+        }
+      }
+    }
+    return new DictValue(needed);
   }
 
   Schema parse(Value given) {

@@ -120,6 +120,10 @@ class ComebackScriptsTest {
       assertThat(cluster.world.transcript()).anyMatch(line -> line.contains("this host is not ready: it has no class"));
       assertThat(cluster.leader().host().clusterStatus().orElseThrow().summary())
           .contains("Host " + bare.host().clusterStatus().orElseThrow().hosts().get(1).address() + " has no class");
+      Value described = cluster.world.await("the classes", cluster.command(bare, "actor_classes"));
+      assertThat(described).as("it describes the class of the others")
+          .isEqualTo(cluster.world.await("the classes", cluster.command(cluster.leader(), "actor_classes")))
+          .asString().contains("'courier'", "'bring'", "'parameters'");
       cluster.world.afterEachEvent(() -> cluster.world.require(leads(bare) == 0, () -> bare + " leads"));
       assertThat(cluster.world.failureOf(cluster.command(cluster.leader(), "cluster_move", Value.of("1"))))
           .hasMessageContaining("has no class");

@@ -63,6 +63,15 @@ public final class KnownSchemas {
     return byName.isEmpty();
   }
 
+  /**
+   * Completes the schema of a running class. A class of Java tells its entries only when it has an instance, which may
+   * have been on another host, or before a restart.
+   */
+  public ClassSchema withEntries(String name, ClassSchema running) {
+    return !running.entries().isEmpty() ? running : of(name).stream().filter(running::isCompletedBy)
+        .filter(each -> !each.entries().isEmpty()).reduce((earlier, later) -> later).orElse(running);
+  }
+
   /** The earliest first, with that of the running class. */
   public List<ClassSchema> of(String name) {
     return byName.getOrDefault(name, List.of());

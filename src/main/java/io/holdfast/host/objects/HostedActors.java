@@ -60,6 +60,7 @@ public final class HostedActors {
   private final Map<Integer, Journal> logs = new ConcurrentHashMap<>(); // likewise
   private final OfferedActors offered;
   private final SchemaRegistry schemas;
+  private final ClassCatalog catalog;
   private final Migrations migrations;
   private final Supplier<Routes> router;
 
@@ -72,12 +73,17 @@ public final class HostedActors {
     this.objects = objects;
     this.directory = directory;
     schemas = new SchemaRegistry(classes, directory, clock);
+    catalog = new ClassCatalog(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
   }
 
   public SchemaRegistry schemas() {
     return schemas;
+  }
+
+  public ClassCatalog catalog() {
+    return catalog;
   }
 
   public Migrations migrations() {

@@ -63,6 +63,7 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
+import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
@@ -611,6 +612,11 @@ public final class HostService implements HostOperations {
   @Override
   public Future<ActorSchemas> actorSchemas(String type) {
     return actors.schemas().of(type);
+  }
+
+  @Override
+  public Future<List<ActorDescription>> actorClasses(List<String> types) {
+    return actors.catalog().describe(types);
   }
 
   /** @throws BadArguments if no actor can have this name */

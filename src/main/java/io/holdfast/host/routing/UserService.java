@@ -12,6 +12,7 @@ import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Names;
 import io.holdfast.model.Wait;
 import io.holdfast.object.HostNotes;
+import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
@@ -30,6 +31,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The host's own operations, restricted to what one user may do. Everything else is denied or left out. */
 final class UserService implements HostOperations {
@@ -277,10 +279,26 @@ final class UserService implements HostOperations {
 
   @Override
   public Future<ActorSchemas> actorSchemas(String type) {
-    if (StateService.ranges(type + "/", user.readable(type, WATCH)).isEmpty()) {
+    if (!mayOnSome(type, WATCH, true)) {
       require("actor_schemas", true);
     }
     return host.actorSchemas(type);
+  }
+
+  @Override
+  public Future<List<ActorDescription>> actorClasses(List<String> types) {
+    return host.actorClasses(types).map(all -> all.stream().flatMap(this::shown).toList());
+  }
+
+  private Stream<ActorDescription> shown(ActorDescription whole) {
+    boolean watches = mayOnSome(whole.type(), WATCH, true);
+    ActorDescription part = whole.only(each -> mayOnSome(whole.type(), each.name(), each.reads()), watches);
+    return watches || !part.operations().isEmpty() ? Stream.of(part) : Stream.empty();
+  }
+
+  /** Whether the user may call the operation on any actor of the type. */
+  private boolean mayOnSome(String type, String operation, boolean reads) {
+    return !StateService.ranges(type + "/", user.callable(type, operation, reads)).isEmpty();
   }
 
   private String watched(String actor) {

@@ -56,6 +56,7 @@ class MessageTest {
         backup.read(backup, partition, offset)
         backup.release(backup, partition)
         backup.report(archive, everyMs, ageMs, copied[], snapshots[], problem)
+        classes.describe(types[], known[]) [(type, doc, operations[(name, doc, reads)], schema)]
         erase.copies(id) (state, percent, detail, deleted[])
         erase.mark(isFirst)
         found.accept(proposal[]) []

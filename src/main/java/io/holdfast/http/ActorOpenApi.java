@@ -1,0 +1,189 @@
+package io.holdfast.http;
+
+import io.holdfast.api.ApiType;
+import io.holdfast.api.ClassApi;
+import io.holdfast.api.ClassApi.Signature;
+import io.holdfast.api.JsonSchemas;
+import io.holdfast.api.UniqueNames;
+import io.holdfast.error.ErrorCode;
+import io.holdfast.overview.ActorDescription;
+import io.holdfast.overview.ActorDescription.OperationDescription;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Adds the routes below {@code /api/actors/} to a document of OpenAPI: a path for each operation of each class. */
+final class ActorOpenApi {
+  /** Generators derive the names of types from the id of an operation by these endings. */
+  private static final List<String> DERIVED = List.of("", "Params", "Request", "Response", "JSONBody",
+      "JSONRequestBody");
+  private static final JsonObject KEY = parameter("key", "path", typed("string"), "The key of the actor.")
+      .put("required", true);
+  private static final JsonObject IDEMPOTENCY_KEY = parameter("Idempotency-Key", "header",
+      typed("string").put("minLength", 1).put("maxLength", 255),
+      "With this key, the call takes effect once, however often you send it. A repeat gets the first answer.");
+  private static final JsonObject REPLAYED = new JsonObject().put("Idempotent-Replayed", new JsonObject()
+      .put("description", "True if this is the kept answer of an earlier call with the same key.")
+      .put("schema", typed("boolean")));
+
+  private final JsonObject paths;
+  private final JsonObject components;
+  private final UniqueNames names = new UniqueNames();
+  private final JsonArray tags = new JsonArray();
+  private final JsonObject errors;
+
+  private ActorOpenApi(JsonObject document) {
+    paths = document.getJsonObject("paths");
+    components = document.getJsonObject("components").getJsonObject("schemas");
+    components.fieldNames().forEach(names::reserve);
+    paths.forEach(path -> ((JsonObject) path.getValue()).forEach(method -> {
+      if (((JsonObject) method.getValue()).getValue("operationId") instanceof String id) {
+        DERIVED.forEach(ending -> names.reserve(id + ending));
+      }
+    }));
+    errors = errors();
+    document.put("tags", tags);
+  }
+
+  static void addTo(JsonObject document, List<ActorDescription> classes) {
+    classes.forEach(new ActorOpenApi(document)::add);
+  }
+
+  private void add(ActorDescription description) {
+    String type = description.type();
+    ClassApi api = ClassApi.of(description);
+    JsonSchemas schemas = new JsonSchemas(type, names, components);
+    tags.add(new JsonObject().put("name", type).put("description", description.doc()));
+    // The operations get their names before the types, because programs have those more often.
+    List<JsonObject> calls = description.operations().stream()
+        .map(each -> route(type, "post", each.name(), "call_" + type + "_" + each.name(), each.doc())).toList();
+    for (int i = 0; i < calls.size(); i++) {
+      call(calls.get(i), description.operations().get(i), api, schemas);
+    }
+    if (api.state() != ApiType.ANYTHING) {
+      state(type, schemas.of(api.state()));
+      entries(type, api.entries(), schemas);
+    }
+  }
+
+  private JsonObject route(String type, String method, String lastSegment, String id, String doc) {
+    JsonObject operation = new JsonObject()
+        .put("operationId", names.take(UniqueNames.identifier(id), "_actor", DERIVED))
+        .put("tags", new JsonArray().add(type)).put("description", doc)
+        .put("security", new JsonArray().add(OpenApi.TOKEN)).put("parameters", new JsonArray().add(KEY));
+    String path = "/api/actors/" + type + "/{key}/" + lastSegment;
+    paths.put(path, paths.getJsonObject(path, new JsonObject()).put(method, operation));
+    return operation;
+  }
+
+  private void call(JsonObject route, OperationDescription operation, ClassApi api, JsonSchemas schemas) {
+    Signature signature = api.operation(operation.name());
+    if (!operation.reads()) {
+      route.getJsonArray("parameters").add(IDEMPOTENCY_KEY);
+    }
+    route.getJsonArray("parameters").add(OpenApi.TIMEOUT);
+    if (signature.parameters().isOpen() || !signature.parameters().all().isEmpty()) {
+      JsonObject arguments = schemas.of(signature.parameters())
+          .put("additionalProperties", signature.parameters().isOpen());
+      route.put("requestBody", new JsonObject().put("required", arguments.containsKey("required"))
+          .put("content", content("application/json", arguments)));
+    }
+    JsonObject answer = answer(route, "The result.", "application/json",
+        object(new JsonObject().put("result", schemas.of(signature.result()))));
+    if (!operation.reads()) {
+      answer.put("headers", REPLAYED);
+    }
+  }
+
+  private void state(String type, JsonObject state) {
+    JsonObject stored = object(new JsonObject().put("actor", typed("string")).put("key", typed("string"))
+        .put("number", whole().put("description", "Higher for each later state; 0 if there is none."))
+        .put("version", version())
+        .put("state", new JsonObject().put("anyOf", new JsonArray().add(state).add(typed("null")))));
+    stored.getJsonObject("properties").put("entries", typed("object").put("additionalProperties", whole())
+        .put("description", "How many entries the actor has, by their names."));
+    answer(route(type, "get", "state", "get_" + type + "_state", "Returns the last committed state."),
+        "The state, which is null if the actor has none.", "application/json", stored);
+    answer(route(type, "get", "live", "follow_" + type + "_state", "Sends the state now, and after its changes."),
+        "Server-sent events. The data of each is JSON, as the route 'state' answers it.", "text/event-stream",
+        typed("string"));
+  }
+
+  private void entries(String type, Map<String, ApiType> entries, JsonSchemas schemas) {
+    JsonObject route = route(type, "get", "entries", "list_" + type + "_entries", "Returns a page of entries.");
+    route.getJsonArray("parameters")
+        .add(parameter("name", "query", typed("string"), "The name of the entries"
+            + (entries.isEmpty() ? "." : ": " + String.join(", ", entries.keySet()) + ".")).put("required", true))
+        .add(parameter("from", "query", typed("string"), "Only this key and higher ones."))
+        .add(parameter("through", "query", typed("string"), "Only this key and lower ones."))
+        .add(parameter("before", "query", typed("string"), "Only lower keys."))
+        .add(parameter("prefix", "query", typed("string"), "Only keys that begin with this text."))
+        .add(parameter("after", "query", typed("string"), "The 'next' of the page before."))
+        .add(parameter("reverse", "query", typed("boolean"), "The highest key first."))
+        .add(parameter("limit", "query", typed("integer"), "The most entries in the page."));
+    JsonObject key = new JsonObject().put("anyOf", new JsonArray().add(typed("string")).add(whole()));
+    JsonObject next = new JsonObject().put("anyOf", key.getJsonArray("anyOf").copy().add(typed("null")));
+    JsonObject value = entries.isEmpty() ? new JsonObject() // A class of Java tells them with its first instance.
+        : OpenApi.anyOf(new JsonArray(entries.values().stream().map(schemas::of).distinct().toList()));
+    answer(route, "A page. 'next' is null after the last one.", "application/json", object(new JsonObject()
+        .put("entries", typed("array").put("items",
+            object(new JsonObject().put("key", key).put("version", version()).put("value", value))))
+        .put("next", next)));
+  }
+
+  /** The response to any error. */
+  private JsonObject errors() {
+    String name = names.take("ActorError", "Body");
+    components.put(name, object(new JsonObject().put("error", object(new JsonObject()
+        .put("code", typed("string")
+            .put("enum", new JsonArray(Arrays.stream(ErrorCode.values()).map(ErrorCode::label).toList())))
+        .put("type", typed("string").put("description", "For Failed, the class of the exception; else the code."))
+        .put("message", typed("string"))
+        .put("arguments", typed("array").put("items", new JsonObject())
+            .put("description", "What the exception was raised with, as tagged values."))
+        .put("stack", typed("string"))))));
+    String statuses = Arrays.stream(ErrorCode.values()).collect(Collectors.groupingBy(HttpAnswers::status, TreeMap::new,
+        Collectors.mapping(ErrorCode::label, Collectors.joining(", ")))).entrySet().stream()
+        .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining("; "));
+    return new JsonObject().put("description", "An error: " + statuses + ". Denied has 401 without a valid token. "
+        + "Failed is an exception of the actor's code, and after Unknown the call may have run.")
+        .put("content", content("application/json", new JsonObject().put("$ref", OpenApi.SCHEMAS + name)));
+  }
+
+  private JsonObject answer(JsonObject route, String description, String mediaType, JsonObject schema) {
+    JsonObject answer = new JsonObject().put("description", description).put("content", content(mediaType, schema));
+    route.put("responses", new JsonObject().put("200", answer).put("default", errors));
+    return answer;
+  }
+
+  private static JsonObject content(String mediaType, JsonObject schema) {
+    return new JsonObject().put(mediaType, new JsonObject().put("schema", schema));
+  }
+
+  private static JsonObject parameter(String name, String in, JsonObject schema, String description) {
+    return new JsonObject().put("name", name).put("in", in).put("description", description).put("schema", schema);
+  }
+
+  /** All these properties are required. */
+  private static JsonObject object(JsonObject properties) {
+    return typed("object").put("properties", properties)
+        .put("required", new JsonArray(new ArrayList<>(properties.fieldNames())));
+  }
+
+  private static JsonObject version() {
+    return whole().put("description", "Of the class that has stored the value. Another version may have another type.");
+  }
+
+  private static JsonObject whole() {
+    return typed("integer").put("format", "int64");
+  }
+
+  private static JsonObject typed(String type) {
+    return new JsonObject().put("type", type);
+  }
+}
