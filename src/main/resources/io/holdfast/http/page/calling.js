@@ -7,34 +7,71 @@ import { html, useContext, useState } from './preact.js';
 
 const LONGEST = 4000; // characters that are shown of arguments and results
 
-function argumentsIn(text) {
+/** @returns {import('./exact.js').Tree} or null if the text is no JSON */
+function jsonIn(text) {
   try {
-    const given = parse(text.trim() || '[]');
-    return typeof given === 'string' ? null : given;
+    return parse(text);
   } catch {
     return null;
   }
+}
+
+function wholeArguments(text) {
+  const given = jsonIn(text.trim() || '[]');
+  if (given === null || typeof given === 'string') {
+    throw new Error('Write the arguments as JSON: ["tea", 2], or by name {"count": 2}.');
+  }
+  return given;
+}
+
+/** What is no JSON goes as text, which the host converts to the parameter's type. Text stays as it was typed. */
+function argument({ name, text: isText }, word) {
+  const json = isText && word !== 'null' && word[0] !== '"' ? null : jsonIn(word);
+  if (json === null && !isText && /^\s*[[{]/.test(word)) {
+    throw new Error(`Write ${name} as JSON: a bracket, a quote or a comma is wrong.`);
+  }
+  return json ?? JSON.stringify(word);
+}
+
+/** An empty field leaves its argument out. */
+const namedArguments = (parameters, words) => new Map(parameters.filter(({ name }) => words.get(name))
+  .map(parameter => [parameter.name, argument(parameter, words.get(parameter.name))]));
+
+const asTyped = json => json[0] === '"' ? JSON.parse(json) : json;
+
+function Parameter({ parameter: { name, expects, required, default: absent, choices }, index, word, onWord }) {
+  const id = `parameter-${index}`;
+  return html`
+    <label for=${id}><${Name} text=${name} /></label>
+    <div>
+      <input id=${id} spellcheck=${false} autocomplete="off" required=${required} value=${word}
+        list=${`${id}-choices`} aria-describedby=${`${id}-expects`}
+        placeholder=${required ? '' : absent === null ? 'optional' : `default: ${plain(absent)}`}
+        onInput=${({ target }) => onWord(target.value)} />
+      <datalist id=${`${id}-choices`}>${choices.map(choice => html`<option value=${asTyped(choice)} />`)}</datalist>
+      <small id=${`${id}-expects`} class="soft">${plain(expects)}</small>
+    </div>`;
 }
 
 /** @param {{name: string, operations: object[]}} _ those that this user may call */
 export function Calling({ name, operations }) {
   const ask = useContext(Ask);
   const [chosen, setChosen] = useState(operations[0]);
+  const [words, setWords] = useState(new Map());
   const [text, setText] = useState('');
+  const [wantsJson, setWantsJson] = useState(false);
   const [{ result, problem }, setOutcome] = useState({});
-  const onSubmit = event => {
-    event.preventDefault();
-    const given = argumentsIn(text);
-    setOutcome(given ? {} : { problem: 'Write the arguments as JSON: ["tea", 2], or by name {"count": 2}.' });
+  const asJson = wantsJson || !chosen.typed;
+  const call = given => {
     const address = `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(chosen.name)}?convert=true`;
     const run = () => exactly('POST', address,
       compact(given)).then(answer => setOutcome({ result: readable(parse(answer).get('result') ?? 'null') }), error => {
       throw error.status || chosen.reads ? error
         : new Error(`${error.message} The call may have run: look at the state before you repeat it.`);
     });
-    if (given && chosen.reads) {
+    if (chosen.reads) {
       run().catch(({ message }) => setOutcome({ problem: message }));
-    } else if (given) {
+    } else {
       ask({
         verb: 'Call',
         question: html`Call <${Name} text=${chosen.name} /> of <${ObjectName} name=${name} />?`,
@@ -45,8 +82,18 @@ export function Calling({ name, operations }) {
       });
     }
   };
+  const onSubmit = event => {
+    event.preventDefault();
+    setOutcome({});
+    try {
+      call(asJson ? wholeArguments(text) : namedArguments(chosen.parameters, words));
+    } catch ({ message }) {
+      setOutcome({ problem: message });
+    }
+  };
   const onChange = ({ target }) => {
     setChosen(operations[target.selectedIndex]);
+    setWords(new Map());
     setOutcome({});
   };
   return html`
@@ -55,13 +102,19 @@ export function Calling({ name, operations }) {
       <div class="fields">
         <select aria-label="Operation" onChange=${onChange}>
           ${operations.map(operation => html`<option>${operation.name}</option>`)}</select>
-        <input aria-label="Arguments as JSON" spellcheck=${false} value=${text}
-          placeholder=${`[${chosen.parameters.map(parameter => parameter.name).join(', ')}]`}
-          onInput=${({ target }) => setText(target.value)} />
+        ${chosen.typed && html`<label class="soft"><input type="checkbox" checked=${wantsJson}
+          onChange=${({ target }) => setWantsJson(target.checked)} /> as JSON</label>`}
         <button class="act">Call</button>
       </div>
-      <p class="soft">${plain([chosen.doc, ...chosen.parameters.map(one => `${one.name}: ${one.expects}.`)]
-        .join(' '))}</p>
+      ${chosen.doc && html`<p class="soft">${plain(chosen.doc)}</p>`}
+      ${asJson ? html`
+        <input aria-label="Arguments as JSON" spellcheck=${false} value=${text}
+          placeholder=${`[${chosen.parameters.map(parameter => plain(parameter.name)).join(', ')}]`}
+          onInput=${({ target }) => setText(target.value)} />` : html`
+        <div class="parameters">${chosen.parameters.map((parameter, index) => html`
+          <${Parameter} key=${parameter.name} parameter=${parameter} index=${index}
+            word=${words.get(parameter.name) ?? ''}
+            onWord=${word => setWords(before => new Map(before).set(parameter.name, word))} />`)}</div>`}
       ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
       <output class="json">${result && `Result: ${cut(result, LONGEST)}`}</output>
     </form>`;

@@ -1,6 +1,6 @@
 /** The entries of one actor, a page at a time. */
 import { cut, parse, readable } from './exact.js';
-import { exactly } from './host.js';
+import { actorAddress, exactly } from './host.js';
 import { plain } from './names.js';
 import { html, useEffect, useRef, useState } from './preact.js';
 import { counted } from './words.js';
@@ -25,8 +25,7 @@ async function readPage(actor, name, { reverse, at, after, upTo }) {
   const query = Object.entries({
     name, limit: PAGE, reverse: reverse !== isBack, after: after ?? upTo, [reverse ? 'through' : 'from']: at,
   }).filter(([, value]) => value !== undefined);
-  const page = parse(await exactly('GET',
-    `api/states/${encodeURIComponent(actor)}/entries?${new URLSearchParams(query)}`));
+  const page = parse(await exactly('GET', actorAddress(actor, 'entries', query)));
   const rows = page.get('entries').map(entry => ({ key: entry.get('key'), value: entry.get('value') }));
   const hasMore = page.get('next') !== 'null';
   if (isBack) {

@@ -37,7 +37,7 @@ export function Found({ text, actors }) {
         ${clients.length ? html`<${ClientTable} clients=${clients} />`
           : html`<p class="none soft">${clientsProblem ?? 'No name begins like this.'}</p>`}
       </section>
-      <section aria-live="polite">
+      <section class="found" aria-live="polite">
         <header><h2>Objects</h2><span class="soft">${moreObjects ? `the first ${objects.length}` : ''}</span></header>
         ${objects.length ? html`<table>
           <thead><tr><th>Name</th><th>Type</th></tr></thead>

@@ -2,7 +2,7 @@
 import { Ask } from './act.js';
 import { ActorEntries } from './entries.js';
 import { compact, cut, differences, indented, parse, readable, withChanges } from './exact.js';
-import { exactly } from './host.js';
+import { actorAddress, exactly } from './host.js';
 import { ObjectName, plain } from './names.js';
 import { html, useContext, useEffect, useRef, useState } from './preact.js';
 import { counted } from './words.js';
@@ -24,7 +24,7 @@ function useStored(name, time) {
       return;
     }
     asking.current = true;
-    exactly('GET', `api/states/${encodeURIComponent(name)}`).then(text => {
+    exactly('GET', actorAddress(name, 'state')).then(text => {
       if (text !== known.text || known.problem) {
         const { number, version, state, entries } = Object.fromEntries(parse(text));
         setKnown({ text, now: { number, version, entries, state: state === 'null' ? null : state } });
