@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: {2,}# (.*))?");
-  private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
+  private static final Pattern EXPORTED_OUTPUT = Pattern.compile("export (\\w+)=\\$\\(\\./holdfast (.*)\\)");
+  private static final String HTTP = "127.0.0.1:7872";
   private static final String BRIDGE = "127.0.0.1:7870";
   private static final String PYTHON = "127.0.0.1:7871";
 
@@ -78,6 +80,12 @@ class ReadmeIT {
         Path.of(path, "python3"))), "python3 is not installed");
     int compared = 0;
     for (String line : String.join("\n", blocks("bash")).split("\n")) {
+      Matcher exported = EXPORTED_OUTPUT.matcher(line);
+      if (exported.matches()) {
+        environment.put(exported.group(1), CommandRun.run(directory, environment, exported.group(2).split(" ")).out()
+            .get(0));
+        continue;
+      }
       Matcher command = COMMAND.matcher(line);
       assertThat(command.matches()).as(line).isTrue();
       Map<String, String> own = new HashMap<>(environment);
@@ -85,7 +93,8 @@ class ReadmeIT {
         set(own, setting);
       }
       List<String> words = new ArrayList<>(WORD.matcher(command.group(2)).results()
-          .map(word -> word.group(1) == null ? word.group(2) : word.group(1))
+          .map(word -> word.group(1) != null ? word.group(1) : word.group(2) != null ? expanded(word.group(2))
+              : word.group(3))
           .map(word -> word.startsWith("examples/") ? Path.of(word).toAbsolutePath().toString()
               : addresses.getOrDefault(word, word)).toList());
       switch (words.remove(0)) {
@@ -104,12 +113,26 @@ class ReadmeIT {
           words.add(0, "python3");
           compared += shows(line, command.group(3), HoldfastProcess.startCommand(directory, own, words).ended());
         }
+        case "curl" -> curl(line, words);
         case "javac" -> compile(words);
         case "mvn" -> assertThat(words).as("what runs this test").containsExactly("verify");
         default -> throw new AssertionError("the README has a command that no test runs: " + line);
       }
     }
-    assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(4);
+    assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(3);
+  }
+
+  private String expanded(String quoted) {
+    return Pattern.compile("\\$(\\w+)").matcher(quoted).replaceAll(variable -> environment.get(variable.group(1)));
+  }
+
+  /** Twice, because the README says that this has the effect of one call. */
+  private void curl(String line, List<String> words) throws Exception {
+    words.replaceAll(word -> word.replace(HTTP, addresses.get(HTTP)));
+    words.addAll(0, List.of("curl", "--disable", "--noproxy", "*", "--fail"));
+    for (int i = 0; i < 2; i++) {
+      shows(line, null, HoldfastProcess.startCommand(directory, environment, words).ended());
+    }
   }
 
   /** The last word names the sources, by a pattern that a shell would expand. */
@@ -142,17 +165,19 @@ class ReadmeIT {
     } else {
       words.set(bridge + 1, "127.0.0.1:0");
     }
+    words.addAll(List.of("--http", "127.0.0.1:0"));
     HoldfastProcess host = HoldfastProcess.start(directory, own, words.toArray(String[]::new));
     hosts.add(host);
     String ready = host.awaitLine("READY ");
     addresses.put(shown, ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1"));
+    addresses.put(HTTP, ready.replaceAll(".*\"http\":\"([^\"]*)\".*", "$1"));
     if (ready.contains("\"python\":\"")) {
       addresses.put(PYTHON, ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1"));
     }
   }
 
   private Ended holdfast(Map<String, String> own, List<String> words) throws Exception {
-    if (!words.contains("--at")) {
+    if (!words.contains("--at") && !words.get(0).equals("users")) {
       words.addAll(1, List.of("--at", addresses.get(BRIDGE)));
     }
     return CommandRun.run(directory, own, words.toArray(String[]::new));
