@@ -71,6 +71,7 @@ public final class ActorCalls {
       keepers.add(KeeperProcess.start("the same of " + Path.of(against).getFileName(), against + "/target/classes"
           + File.pathSeparator + own, options, "senders", directory.resolve("earlier-senders"), count));
     }
+    keepers.add(KeeperProcess.start("with an idempotency key", own, options, "keys", directory.resolve("keys"), count));
     if (pekko.isEmpty()) {
       System.out.println("Pekko is left out: it could not be built; see target/pekko.log");
       return;

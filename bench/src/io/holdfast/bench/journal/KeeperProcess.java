@@ -102,7 +102,8 @@ final class KeeperProcess implements AutoCloseable {
       case "host" -> HostKeeper.open(new JournalOptions(directory));
       case "ratis" -> new RatisKeeper(directory, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]),
           Integer.parseInt(arguments[4]));
-      case "actors", "senders", "counters" -> new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
+      case "actors", "senders", "keys", "counters" ->
+          new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       case "carts" -> new CartKeeper(directory);
       case "pekko-carts" -> new PekkoCartKeeper(directory);

@@ -11,6 +11,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -24,7 +26,7 @@ final class TallyKeeper implements Keeper {
   private final List<Supplier<Future<?>>> adds;
   private int next;
 
-  /** @param kind {@code actors}, {@code senders} or {@code counters} */
+  /** @param kind {@code actors}, {@code senders}, {@code keys} or {@code counters} */
   TallyKeeper(String kind, Path directory, int count) {
     host = HostKeeper.durable(vertx, new JournalOptions(directory));
     HostKeeper.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
@@ -39,6 +41,10 @@ final class TallyKeeper implements Keeper {
       return () -> counter.add(1);
     }
     Tally tally = objects.actor(Tally.class, Integer.toString(key));
+    if (kind.equals("keys")) { // each is new, and as random as a UUID
+      return () -> objects.idempotent(tally, new UUID(ThreadLocalRandom.current().nextLong(),
+          ThreadLocalRandom.current().nextLong()).toString()).add(1);
+    }
     String other = Integer.toString((key + count / 2) % count);
     return kind.equals("senders") ? () -> tally.addAndSend(1, other) : () -> tally.add(1);
   }

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,9 +182,13 @@ class IdempotencyKeysTest {
     assertThat(((StoredRecord.Turn) log.get(1)).facts())
         .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).containsExactly(
             "['state_set',{'version':1,'state':{'total':5}}]",
-            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':38}]",
             "['answer_kept',{'generation':1,'id':'NnM_Peapr6aYoCOUo0F0','until_ms':1735689700000,"
                 + "'answer':['dEL1N_TMD2rh',5]}]");
+    assertThat(((KeptFacts) snapshot().get(1)).facts())
+        .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).endsWith(
+            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':56}]",
+            "['answers_stored',{'generation':1,'answers':[['NnM_Peapr6aYoCOUo0F0',1735689700000,"
+                + "['dEL1N_TMD2rh',5]]]}]");
   }
 
   @Test
@@ -288,6 +293,20 @@ class IdempotencyKeysTest {
     assertGives(11, call("key 1", "pay", 1));
     assertGives(11, call("key 1", "pay", 1));
     assertGives(2, call("key 2", "pay", 1));
+  }
+
+  @Test
+  void aNewLeaderSoonTellsNewKeysWithoutTheDiskAndMissesNoEarlierOne() {
+    IntStream.range(0, 30).forEach(i -> done(start(data("till/" + i % 3, "key " + i, "pay", 1), "").answer()));
+    lead(snapshot());
+    assertGives(11, call("while the filter is built", "pay", 1));
+    Future<Value> fresh = start(data("till/1", "new", "pay", 1), "").answer();
+    journal.keep(1);
+    assertThat(fresh.result()).isEqualTo(Value.of(12));
+    assertGives(11, call("while the filter is built", "pay", 1));
+    assertGives(12, call("new", "pay", 1));
+    IntStream.range(0, 30).forEach(i ->
+        assertGives(i / 3 + 1, start(data("till/" + i % 3, "key " + i, "pay", 1), "").answer()));
   }
 
   @Test

@@ -153,7 +153,7 @@ final class ActorObject extends FactObject {
         new Commit(home, operation.call, operation.activation.trace())
             .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result(), keeping);
       } else if (keeping != null && KeyedCall.isKept(failure)) {
-        new Commit(home, operation.call, null).add(keeping.failed(failure));
+        new Commit(home, operation.call, null).add(List.of(keeping.failed(failure)));
       }
     } catch (HoldfastException refused) {
       failure = refused;

@@ -6,6 +6,7 @@ import io.holdfast.model.Schema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ForeignValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.PythonInstance;
 import io.holdfast.value.SetValue;
@@ -79,6 +80,11 @@ final class CallFingerprint {
   private static StringBuilder write(Value value, Schema schema, StringBuilder out) {
     if (value instanceof StringValue string) {
       return text(string.value(), out);
+    } else if (value instanceof IntValue number) {
+      return out.append(number.value()).append(';');
+    } else if (value instanceof FloatValue number && number.value() == Math.rint(number.value())
+        && Math.abs(number.value()) <= GREATEST_EXACT) {
+      return out.append((long) number.value()).append(';');
     } else if (value instanceof DictValue dict) {
       return entries(dict.entries(), schema, out);
     } else if (value instanceof ListValue list) {
@@ -90,9 +96,7 @@ final class CallFingerprint {
     } else if (value instanceof ForeignValue foreign) {
       return foreign(foreign, schema, out);
     }
-    boolean isWhole = value instanceof FloatValue number && number.value() == Math.rint(number.value())
-        && Math.abs(number.value()) <= GREATEST_EXACT;
-    return out.append(ValueJson.toText(isWhole ? Value.of((long) ((FloatValue) value).value()) : value)).append(';');
+    return out.append(ValueJson.toText(value)).append(';');
   }
 
   /** UTF-8 has no form for half of a surrogate pair, so surrogates are written as numbers. */

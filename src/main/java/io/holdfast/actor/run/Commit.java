@@ -71,7 +71,7 @@ final class Commit {
       ofCode(facts);
     } else {
       List<ActorFact> all = new ArrayList<>(facts);
-      all.addAll(keyed.succeeded(answer));
+      all.add(keyed.succeeded(answer));
       ofCode(all);
     }
   }

@@ -15,7 +15,6 @@ import io.holdfast.model.Schema;
 import io.holdfast.object.UserObject.Replay;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -69,12 +68,12 @@ final class KeyedCall {
   }
 
   /**
-   * Returns the facts that keep the result.
+   * Returns the fact that keeps the result.
    *
    * @throws HoldfastException if it is too large
    */
-  List<ActorFact> succeeded(Value result) {
-    return facts(new FirstAnswer(fingerprint, result, null));
+  ActorFact succeeded(Value result) {
+    return fact(new FirstAnswer(fingerprint, result, null));
   }
 
   /** Whether the error is the operation's own answer. Other errors may pass, so a repeat runs the operation again. */
@@ -82,12 +81,12 @@ final class KeyedCall {
     return failure instanceof Failed || failure instanceof Empty || failure instanceof Full;
   }
 
-  /** Returns the facts that keep the error. */
-  List<ActorFact> failed(HoldfastException failure) {
-    return facts(new FirstAnswer(fingerprint, null, failure));
+  /** Returns the fact that keeps the error. */
+  ActorFact failed(HoldfastException failure) {
+    return fact(new FirstAnswer(fingerprint, null, failure));
   }
 
-  private List<ActorFact> facts(FirstAnswer answer) {
+  private ActorFact fact(FirstAnswer answer) {
     return home.data().answers().keep(id, answer.storable(), home.clock().wallMs(),
         home.limits().getIdempotencyMs(), home.runtime.factNumber());
   }

@@ -231,9 +231,20 @@ public sealed interface ActorFact {
   }
 
   /**
-   * What the actor has of one generation of its {@link KeptAnswers}. Replaces the fact with that generation.
+   * The answer for an idempotency key. The {@link EntryStore} keeps it, and the actor adds it to its generation's count.
    *
-   * @param firstMs when the answer that began it expires, in milliseconds since 1970
+   * @param id a hash of the user and the key
+   * @param untilMs when it expires, in milliseconds since 1970
+   * @param answer a {@link FirstAnswer}
+   */
+  @SinceProtocol(PROTOCOL_OF_ANSWERS)
+  record AnswerKept(long generation, String id, long untilMs, Value answer) implements ActorFact, Bookkeeping {
+  }
+
+  /**
+   * What the actor has of one generation of its {@link KeptAnswers}. Replaces the count of that generation.
+   *
+   * @param firstMs when the answer that began it expires
    * @param lastMs when all its answers have expired
    * @param bytes of its answers; 0 if they are gone
    */
@@ -242,13 +253,12 @@ public sealed interface ActorFact {
   }
 
   /**
-   * The answer for an idempotency key. It follows its {@link AnswersCounted}, and only the {@link EntryStore} keeps it.
+   * Answers in a snapshot, whose {@link AnswersCounted} has them already.
    *
-   * @param id a hash of the user and the key
-   * @param answer a {@link FirstAnswer}
+   * @param answers each has the other three components of its {@link AnswerKept}
    */
   @SinceProtocol(PROTOCOL_OF_ANSWERS)
-  record AnswerKept(long generation, String id, long untilMs, Value answer) implements ActorFact, Bookkeeping {
+  record AnswersStored(long generation, List<List<Value>> answers) implements ActorFact, Bookkeeping {
   }
 
   /**

@@ -86,11 +86,11 @@ public final class EntryBytes {
     return bytes;
   }
 
-  private static int lengthOfNumber(byte[] bytes) {
+  static int lengthOfNumber(byte[] bytes) {
     return bytes[0] < ZERO ? ZERO - bytes[0] : 1 + bytes[0] - ZERO;
   }
 
-  private static long numberIn(byte[] bytes) {
+  static long numberIn(byte[] bytes) {
     long value = bytes[0] < ZERO ? -1 : 0;
     for (int i = 1; i < lengthOfNumber(bytes); i++) {
       value = value << Byte.SIZE | Byte.toUnsignedInt(bytes[i]);

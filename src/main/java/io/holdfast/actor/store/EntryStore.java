@@ -78,6 +78,7 @@ public final class EntryStore {
     }
   }
 
+  final AnswerFilter answers;
   private final ActorFile file;
   private final IntSupplier partitions;
   private volatile boolean takesAllMessages;
@@ -96,6 +97,7 @@ public final class EntryStore {
   EntryStore(ActorFile file, IntSupplier partitions) {
     this.file = file;
     this.partitions = partitions;
+    answers = new AnswerFilter(file, partitions);
   }
 
   /** The replay is over. From now on, a failed write is tried again by the clock. */

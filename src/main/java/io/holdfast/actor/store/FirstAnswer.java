@@ -10,6 +10,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -22,18 +23,17 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
-  /** An answer that is within the limits, and its size as JSON. */
-  public record Storable(Value value, int bytes) {
-  }
+  /** A value of less {@link Weight} is neither too large nor too deep. */
+  private static final int SURELY_FITS = 64;
 
   /**
    * Returns the form in which it is stored. An error that is too large loses its details.
    *
    * @throws TooLarge if the result is beyond the limits of an entry
    */
-  public Storable storable() {
-    Storable whole = measured(failure == null ? Value.list(Value.of(fingerprint), result) : written(failure));
-    if (whole != null) {
+  public Value storable() {
+    Value whole = failure == null ? Value.list(Value.of(fingerprint), result) : written(failure);
+    if (Weight.of(whole, SURELY_FITS) < SURELY_FITS || fits(whole)) {
       return whole;
     } else if (failure == null) {
       throw new TooLarge("the call had no effect: its result cannot be kept for its idempotency key, because it has "
@@ -41,19 +41,17 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
           + "return less, and read the rest with another operation");
     }
     String message = ActorFact.shown(failure.getMessage());
-    return measured(written(failure instanceof Failed failed
+    return written(failure instanceof Failed failed
         ? new Failed(ActorFact.shown(failed.type()), message, List.of(message), "", null, failed.superclasses())
-        : HoldfastException.of(failure.code(), message)));
+        : HoldfastException.of(failure.code(), message));
   }
 
-  /** Returns null if the value is beyond the limits. */
-  private static Storable measured(Value value) {
+  private static boolean fits(Value value) {
     try {
       byte[] stored = EntryBytes.stored(0, value);
-      int bytes = EntryBytes.lengthOfJson(stored);
-      return bytes > EntryBytes.LARGEST_VALUE || EntryBytes.isTooDeep(stored) ? null : new Storable(value, bytes);
+      return EntryBytes.lengthOfJson(stored) <= EntryBytes.LARGEST_VALUE && !EntryBytes.isTooDeep(stored);
     } catch (MalformedValue tooDeep) {
-      return null;
+      return false;
     }
   }
 

@@ -2,17 +2,21 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorFact.AnswerKept;
 import io.holdfast.actor.store.ActorFact.AnswersCounted;
+import io.holdfast.actor.store.ActorFact.AnswersStored;
 import io.holdfast.actor.store.EntryScan.Asked;
 import io.holdfast.actor.store.EntryScan.Found;
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Replica.FactSink;
 import io.holdfast.journal.Replica.StreamedFacts;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import io.vertx.core.Future;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -45,38 +49,67 @@ public final class KeptAnswers {
     return new Space(incarnation, -1 - generation);
   }
 
+  static boolean isOwnSpace(long number) {
+    return number < -1;
+  }
+
+  /** An id is base64, so it sorts within {@link KeyRange#ALL}. */
+  private static byte[] keyOf(String id) {
+    return id.getBytes(StandardCharsets.US_ASCII);
+  }
+
   // ---------------------------------------------------------------- facts
 
   void apply(ActorFact fact) {
-    if (fact instanceof AnswersCounted counted) {
+    if (fact instanceof AnswerKept kept) {
+      AnswersCounted before = generations.get(kept.generation());
+      long bytes = kept.id().length() + Weight.of(kept.answer(), Long.MAX_VALUE);
+      apply(before == null ? new AnswersCounted(kept.generation(), kept.untilMs(), kept.untilMs(), bytes)
+          : new AnswersCounted(kept.generation(), before.firstMs(), Math.max(before.lastMs(), kept.untilMs()),
+              before.bytes() + bytes));
+    } else if (fact instanceof AnswersCounted counted && counted.bytes() == 0) {
+      generations = new TreeMap<>(generations);
+      generations.remove(counted.generation());
+    } else if (fact instanceof AnswersCounted counted) {
       generations = generations.isEmpty() ? new TreeMap<>() : generations;
-      generations.compute(counted.generation(), (number, before) -> counted.bytes() == 0 ? null : counted);
+      generations.put(counted.generation(), counted);
     }
   }
 
   static void apply(ActorFact fact, long incarnation, EntryStore store) {
     if (fact instanceof AnswerKept kept) {
-      store.write(spaceOf(incarnation, kept.generation()),
-          List.of(Map.entry(EntryBytes.key(Value.of(kept.id())), EntryBytes.stored(kept.untilMs(), kept.answer()))));
+      write(List.of(entry(kept.id(), kept.untilMs(), kept.answer())), incarnation, kept.generation(), store);
+    } else if (fact instanceof AnswersStored stored) {
+      write(stored.answers().stream().map(each -> entry(((StringValue) each.get(0)).value(),
+          ((IntValue) each.get(1)).value(), each.get(2))).toList(), incarnation, stored.generation(), store);
     } else if (fact instanceof AnswersCounted counted && counted.bytes() == 0) {
       store.forget(spaceOf(incarnation, counted.generation()));
     }
   }
 
+  /** The time takes the place of an entry's version. */
+  private static Map.Entry<byte[], byte[]> entry(String id, long untilMs, Value answer) {
+    return Map.entry(keyOf(id), EntryBytes.stored(untilMs, answer));
+  }
+
+  private static void write(List<Map.Entry<byte[], byte[]>> answers, long incarnation, long generation,
+      EntryStore store) {
+    store.write(spaceOf(incarnation, generation), answers);
+    answers.forEach(each -> store.answers.add(incarnation, each.getKey()));
+  }
+
   /**
-   * Returns the facts that keep an answer.
+   * Returns the fact that keeps an answer.
    *
    * @param factNumber of the actor's latest fact. A new generation takes the next, so no number is used twice
    */
-  public List<ActorFact> keep(String id, FirstAnswer.Storable answer, long wallMs, long retentionMs, long factNumber) {
+  public AnswerKept keep(String id, Value answer, long wallMs, long retentionMs, long factNumber) {
     long untilMs = wallMs + retentionMs;
-    AnswersCounted before = new AnswersCounted(factNumber + 1, untilMs, untilMs, 0);
+    long generation = factNumber + 1;
     for (AnswersCounted each : generations.values()) {
-      before = Math.abs(untilMs - each.firstMs()) <= retentionMs / GENERATIONS ? each : before;
+      generation = Math.abs(untilMs - each.firstMs()) <= retentionMs / GENERATIONS ? each.generation() : generation;
     }
-    return List.of(new AnswersCounted(before.generation(), before.firstMs(), Math.max(before.lastMs(), untilMs),
-        before.bytes() + id.length() + answer.bytes()),
-        new AnswerKept(before.generation(), id, untilMs, answer.value()));
+    return new AnswerKept(generation, id, untilMs, answer);
   }
 
   /** Returns the facts that end the generations whose answers have all expired at that time. */
@@ -110,11 +143,14 @@ public final class KeptAnswers {
 
   /** Looks for an answer that has not expired. The actor must not change meanwhile. Completes on any thread. */
   public Future<Optional<FirstAnswer>> find(String id, long wallMs, long incarnation, EntryStore store) {
-    List<Space> spaces = new ArrayList<>(generations.size());
-    generations.keySet().forEach(generation -> spaces.add(spaceOf(incarnation, generation)));
-    return store.findInEach(spaces, EntryBytes.key(Value.of(id))).map(found -> found.isEmpty() ? Optional.empty()
-        : found.stream().filter(stored -> EntryBytes.versionOf(stored) > wallMs).findAny()
-            .map(stored -> FirstAnswer.read(EntryBytes.valueOf(stored))));
+    byte[] key = keyOf(id);
+    if (generations.isEmpty() || !store.answers.mayHave(incarnation, key)) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    List<Space> spaces = generations.keySet().stream().map(generation -> spaceOf(incarnation, generation)).toList();
+    return store.findInEach(spaces, key).map(found -> found.stream()
+        .filter(stored -> EntryBytes.versionOf(stored) > wallMs).findAny()
+        .map(stored -> FirstAnswer.read(EntryBytes.valueOf(stored))));
   }
 
   /** Frees the answers of an actor that was dropped. */
@@ -138,12 +174,27 @@ public final class KeptAnswers {
   private static void give(long incarnation, long generation, EntryStore store, FactSink sink) throws IOException {
     for (KeyRange rest = KeyRange.ALL; rest != null;) {
       Found page = store.scanNow(spaceOf(incarnation, generation), new Asked(rest, false, PAGE, PAGE_BYTES));
-      for (Map.Entry<byte[], byte[]> each : page.entries()) {
-        sink.take(FactObject.STORED.facts().encode(new AnswerKept(generation,
-            ((StringValue) EntryBytes.keyOf(each.getKey())).value(), EntryBytes.versionOf(each.getValue()),
-            EntryBytes.valueOf(each.getValue()))));
+      if (!page.entries().isEmpty()) {
+        sink.take(encode(generation, page.entries()));
       }
       rest = page.hasMore() ? rest.after(page.lastKey()) : null;
     }
+  }
+
+  /** An {@link AnswersStored} as its codec writes it. The answers are JSON already, and ids need no escapes. */
+  private static byte[] encode(long generation, List<Map.Entry<byte[], byte[]>> answers) {
+    byte[] empty = FactObject.STORED.facts().encode(new AnswersStored(generation, List.of()));
+    int end = empty.length - "]}]".length();
+    ByteArrayOutputStream out = new ByteArrayOutputStream(PAGE_BYTES / PAGE * answers.size());
+    out.write(empty, 0, end);
+    for (Map.Entry<byte[], byte[]> each : answers) {
+      byte[] stored = each.getValue();
+      out.writeBytes(((out.size() == end ? "[\"" : ",[\"") + new String(each.getKey(), StandardCharsets.US_ASCII)
+          + "\"," + EntryBytes.versionOf(stored) + ",").getBytes(StandardCharsets.US_ASCII));
+      out.write(stored, EntryBytes.lengthOfNumber(stored), EntryBytes.lengthOfJson(stored));
+      out.write(']');
+    }
+    out.write(empty, end, empty.length - end);
+    return out.toByteArray();
   }
 }
