@@ -128,7 +128,7 @@ final class StateClient {
   }
 
   <T, R> AnswerStream<R> follow(T actor, Function<? super T, Future<R>> question) {
-    return new AnswerStream<>(streams, context(), new Question<>(host, nameOf(actor), actor, question),
+    return new AnswerStream<>(streams, context(), new AnswerSource<>(host, nameOf(actor), actor, question),
         termsOf(actor).cancel());
   }
 

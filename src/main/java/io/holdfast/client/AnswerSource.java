@@ -25,7 +25,7 @@ import java.util.function.Function;
  * @param <T> the interface of the actor
  * @param <R> the answer
  */
-final class Question<T, R> implements PagedStream.PageSource<R> {
+final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
   private static final long WAIT_WITHOUT_STATE_MS = 1_000;
   private static final Object NO_ANSWER = new Object();
 
@@ -42,7 +42,7 @@ final class Question<T, R> implements PagedStream.PageSource<R> {
   private Object last = NO_ANSWER;
 
   @SuppressWarnings("unchecked") // the new proxy has the interface of the given one
-  Question(HostOperations host, String name, T proxy, Function<? super T, Future<R>> function) {
+  AnswerSource(HostOperations host, String name, T proxy, Function<? super T, Future<R>> function) {
     CallTerms terms = CallTerms.NONE.withCancel(CancelSignal.of(closed.future()));
     this.name = name;
     this.function = Objects.requireNonNull(function, "'question' is null; pass a method such as Auction::highest");
