@@ -109,9 +109,14 @@ final class ActorOpenApi {
         .put("description", "How many entries the actor has, by their names."));
     answer(route(type, "get", "state", "get_" + type + "_state", "Returns the last committed state."),
         "The state, which is null if the actor has none.", "application/json", stored);
-    answer(route(type, "get", "live", "follow_" + type + "_state", "Sends the state now, and after its changes."),
-        "Server-sent events. The data of each is JSON, as the route 'state' answers it.", "text/event-stream",
-        typed("string"));
+    JsonObject live = route(type, "get", "live", "follow_" + type + "_state",
+        "Sends the state now, and after its changes.");
+    live.getJsonArray("parameters")
+        .add(parameter(AnswerFeed.OPERATION, "query", typed("string"),
+            "A reading operation. The events then have its answers instead of the state."))
+        .add(parameter(AnswerFeed.ARGUMENTS, "query", typed("string"), "Its arguments, as the JSON of a call."));
+    answer(live, "Server-sent events. The data of each is JSON, as the route 'state' or the operation answers it.",
+        "text/event-stream", typed("string"));
   }
 
   private void entries(String type, Map<String, ApiType> entries, JsonSchemas schemas) {

@@ -51,6 +51,10 @@ final class Calls {
     apis = new ActorApis(host);
   }
 
+  TypedBodies typed() {
+    return typed;
+  }
+
   ActorApis apis() {
     return apis;
   }

@@ -22,18 +22,19 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The states of actors: one, a page of its entries, a page of a search, and one with its changes as server-sent events.
- * Thread-safe.
+ * The states of actors: one, a page of its entries, a page of a search, and server-sent events with its changes or with
+ * the answers of a reading operation. Thread-safe.
  */
 final class StateRoutes {
   private static final String READ = "actor_state";
   /** After so long without a change, a comment shows proxies and the client that the stream lives. */
-  private static final long QUIET_MS = 15_000;
+  static final long QUIET_MS = 15_000;
   private static final long RETRY_MS = 500;
 
   private final Host host;
@@ -41,6 +42,33 @@ final class StateRoutes {
   private final ActorApis apis;
   private final int mostStreams;
   private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
+
+  /** What an event stream sends. */
+  interface EventFeed {
+    /** Waits for at most about {@link #QUIET_MS}. Gives the data of an event; empty if there is nothing new. */
+    Future<Optional<Buffer>> next();
+  }
+
+  private final class StateFeed implements EventFeed {
+    private final RoutingContext request;
+    private Value seen = Value.none();
+
+    StateFeed(RoutingContext request) {
+      this.request = request;
+    }
+
+    @Override
+    public Future<Optional<Buffer>> next() {
+      Arguments asked = Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS));
+      return calls.call(request, "", READ, asked).answer().compose(state -> {
+        Value number = ((DictValue) state).get("number");
+        return number.equals(seen) ? Future.succeededFuture(Optional.empty()) : stateJson(request, state).map(json -> {
+          seen = number;
+          return Optional.of(json);
+        });
+      });
+    }
+  }
 
   StateRoutes(Host host, HttpOptions options, Calls calls) {
     mostStreams = options.stateStreams;
@@ -116,32 +144,36 @@ final class StateRoutes {
     } else if (request.request().headers().contains(Calls.NUMBER)) {
       throw new BadArguments("a stream is no single call; leave " + Calls.NUMBER + " out");
     }
+    EventFeed feed = ObjectPaths.isPlain(request) && AnswerFeed.isAskedFor(request) ? new AnswerFeed(calls, request)
+        : new StateFeed(request);
     EventStream stream = new EventStream(request.request());
     streams.add(stream);
     try {
-      ask(request, stream, Value.none());
+      ask(request, stream, feed);
     } catch (HoldfastException malformed) {
       streams.remove(stream);
       throw malformed;
     }
   }
 
-  private void ask(RoutingContext request, EventStream stream, Value seen) {
+  private void ask(RoutingContext request, EventStream stream, EventFeed feed) {
     if (isOver(request, stream)) {
       return;
     }
-    calls.call(request, "", READ, Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS)))
-        .answer().compose(state -> {
-          Value number = ((DictValue) state).get("number");
-          Future<Buffer> event = number.equals(seen) ? Future.succeededFuture(Buffer.buffer(":\n\n"))
-              : stateJson(request, state).map(json -> EventStream.event("message", json));
-          return event.onSuccess(text -> {
-            // the next call waits for the write: a slow client skips states, and takes no memory
-            if (!isOver(request, stream)) {
-              write(stream, text).onSuccess(written -> ask(request, stream, number));
-            }
-          });
-        }).onFailure(e -> failed(request, stream, seen, (HoldfastException) e));
+    feed.next().onSuccess(data -> {
+      // the next call waits for the write: a slow client skips events, and takes no memory
+      if (!isOver(request, stream)) {
+        write(stream, data.map(json -> EventStream.event("message", json)).orElse(Buffer.buffer(":\n\n")))
+            .onSuccess(written -> ask(request, stream, feed));
+      }
+    }).onFailure(e -> {
+      if (e instanceof HoldfastException known) {
+        failed(request, stream, feed, known);
+      } else {
+        request.fail(e);
+        end(stream);
+      }
+    });
   }
 
   /** Ends the stream if its client has gone, or has signed out. */
@@ -153,10 +185,10 @@ final class StateRoutes {
     return isOver;
   }
 
-  private void failed(RoutingContext request, EventStream stream, Value seen, HoldfastException error) {
+  private void failed(RoutingContext request, EventStream stream, EventFeed feed, HoldfastException error) {
     if (error instanceof Unavailable || error instanceof Unknown || error instanceof Timeout) {
       write(stream, Buffer.buffer(":\n\n"))
-          .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, stream, seen)));
+          .onSuccess(written -> host.vertx().setTimer(RETRY_MS, later -> ask(request, stream, feed)));
     } else if (!stream.hasBegun()) {
       streams.remove(stream);
       HttpAnswers.error(request, error);

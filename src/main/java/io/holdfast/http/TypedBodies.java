@@ -15,9 +15,12 @@ import io.holdfast.model.TypedInput;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
+import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.FrameOutput.FrameTooLong;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,6 +37,19 @@ final class TypedBodies {
 
   private final Host host;
   private final Calls calls;
+
+  /** A call that was made, with what has read its arguments. */
+  private record TypedCall(HttpCall call, TypedInput input) {
+    Future<Buffer> encoded() {
+      return call.answer().recover(e -> Future.failedFuture(input.explained(e))).map(result -> {
+        try {
+          return call.encoded(result);
+        } catch (FrameTooLong | MalformedValue e) {
+          throw call.tooLarge("has run", e);
+        }
+      });
+    }
+  }
 
   TypedBodies(Host host, Calls calls) {
     this.host = host;
@@ -61,7 +77,8 @@ final class TypedBodies {
   boolean call(RoutingContext request, String object, String operation) {
     if (ObjectPaths.isPlain(request)) {
       calls.apis().of(request, object).map(api -> {
-        callPlainly(request, object, operation, api);
+        TypedCall made = callPlainly(request, object, operation, api, Requests.body(request));
+        answer(request, made.input, made.call);
         return null;
       }).onFailure(request::fail);
       return true;
@@ -78,17 +95,28 @@ final class TypedBodies {
     return true;
   }
 
-  private void callPlainly(RoutingContext request, String actor, String operation, ClassApi api) {
+  /** Makes a call as a POST with this body would, and gives the body of its response. */
+  Future<Buffer> plainAnswer(RoutingContext request, String actor, String operation, byte[] body) {
+    return calls.apis().of(request, actor).compose(api -> {
+      try {
+        return callPlainly(request, actor, operation, api, body).encoded();
+      } catch (MalformedValue malformed) {
+        throw new BadArguments("the arguments are not JSON that Holdfast accepts: " + malformed.getMessage());
+      }
+    });
+  }
+
+  private TypedCall callPlainly(RoutingContext request, String actor, String operation, ClassApi api, byte[] body) {
     Signature signature = api.operation(operation);
     ExactJson json = new ExactJson();
-    Arguments given = ApiJson.read(Calls.arguments(Requests.body(request),
-        in -> json.noting(ApiJson.withoutTags(in, 1))), signature.parameters());
+    Arguments given = ApiJson.read(Calls.arguments(body, in -> json.noting(ApiJson.withoutTags(in, 1))),
+        signature.parameters());
     CallSchema declared = api.schema() == null ? null : api.schema().operations().get(operation);
     TypedInput input = inputOfCall(request, actor, operation, json, api.schema());
     boolean isAsGiven = declared == null || !converts(request) && !declared.parameters().hasDecimals();
     HttpCall call = calls.call(request, actor, operation, isAsGiven ? given : typed(given, declared, input));
     call.answerPlainly(signature.result());
-    answer(request, input, call);
+    return new TypedCall(call, input);
   }
 
   /** A refusal shows the types, so it is only for users who may make the call. */

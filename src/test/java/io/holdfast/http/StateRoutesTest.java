@@ -10,6 +10,7 @@ import io.holdfast.access.UserKey;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Auction;
 import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
 import io.holdfast.client.SharedObjects;
@@ -170,6 +171,41 @@ class StateRoutesTest extends HttpHost {
     assertThat(second.get("/api/states/sail%2F1/live").message()).contains("1 clients, its limit");
     first.close();
     eventually("room for a stream", () -> second.get("/api/states/sail%2F1/live").status() == 404);
+  }
+
+  @Test
+  void eventsFollowTheAnswersOfAReadingOperation() {
+    String deployment = await(vertx().deployVerticle(Actors.of(Auction.AuctionActor.class)));
+    try {
+      followAnswers(objects.actor(Auction.class, "7"), "/api/actors/auction/7/live?");
+    } finally {
+      await(vertx().undeploy(deployment));
+    }
+  }
+
+  private void followAnswers(Auction auction, String live) {
+    String ann = "&args=" + URLEncoder.encode("{\"bidder\":\"ann\"}", StandardCharsets.UTF_8);
+    Map.of("operation=close", "not marked", "operation=drop", "no operation", "operation=bid_of", "bidder",
+        "operation=bid_of&args=%5B", "JSON", "args=%5B%5D", "operation=NAME").forEach((wrong, says) ->
+            assertThat(program().get(live + wrong).message()).contains(says));
+    assertThat(ana(may("auction/7", "facts")).get(live + "operation=highest").error()).isEqualTo("Denied");
+    assertThat(ana(may("auction/7", "highest")).get(live + "operation=highest").error()).isEqualTo("Denied");
+
+    StringBuffer heard = new StringBuffer();
+    await(ana(may("auction/7", "reads")).request(HttpMethod.GET, live + "operation=bid_of" + ann)
+        .compose(request -> request.send().map(response -> response.handler(heard::append)
+            .endHandler(end -> heard.append("THE END")))));
+    eventually("no bid", () -> heard.toString().contains("null"));
+    await(auction.bid("bo", 3));
+    eventually("an equal answer", () -> heard.toString().endsWith("\n:\n\n"));
+    await(auction.bid("ann", 5));
+    eventually("the bid", () -> heard.toString().contains("amount"));
+    anaMay();
+    await(auction.accept("ann"));
+    eventually("the end", () -> heard.toString().endsWith("THE END"));
+    assertThat(heard.toString().lines().filter(line -> line.startsWith("data: "))).hasSize(3).startsWith(
+        "data: {\"result\":null}", "data: {\"result\":{\"amount\":5,\"accepted\":false}}")
+        .last().asString().contains("Denied");
   }
 
   @Test
