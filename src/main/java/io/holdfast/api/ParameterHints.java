@@ -20,7 +20,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** Tells people what to type for the parameters of an operation. */
 @ApiStatus.Internal
 public final class ParameterHints {
-  private static final int DEEPEST = 3;
+  private static final int DEEPEST = 2;
   private static final int MOST_PARTS = 12;
 
   private ParameterHints() {

@@ -22,8 +22,8 @@ final class ActorOpenApi {
   /** Generators derive the names of types from the id of an operation by these endings. */
   private static final List<String> DERIVED = List.of("", "Params", "Request", "Response", "JSONBody",
       "JSONRequestBody");
-  private static final JsonObject KEY = parameter("key", "path", typed("string"), "The key of the actor.")
-      .put("required", true);
+  private static final JsonObject KEY = parameter("key", "path", typed("string"),
+      "The key of the actor. No part of it between slashes may be empty, '.' or '..'.").put("required", true);
   private static final JsonObject IDEMPOTENCY_KEY = parameter("Idempotency-Key", "header",
       typed("string").put("minLength", 1).put("maxLength", 255),
       "With this key, the call takes effect once, however often you send it. A repeat gets the first answer.");

@@ -232,14 +232,34 @@ class StatesPageIT {
     browser.await(".state", "no stored state");
     assertThat(browser.texts(".calling option")).contains("add").doesNotContain("done");
     browser.find(".calling select").sendKeys("add");
-    browser.find(".calling input").sendKeys("[41", Keys.ENTER);
-    browser.await(".calling .alarm", "as JSON");
-    browser.find(".calling input").sendKeys("]", Keys.ENTER);
+    browser.await(".parameters", "counta whole number");
+    browser.find(".parameters input").sendKeys("41", Keys.ENTER);
     browser.await(".question", "Call add of bill/new?");
     press("Call", ".calling output", "Result: 41");
     browser.await(".state dl", "count41");
     browser.await(".messages", "None waits");
     assertFitsEverywhere("call");
+
+    browser.find(".calling [type=checkbox]").click();
+    browser.find(".calling > input").sendKeys("[1", Keys.ENTER);
+    browser.await(".calling .alarm", "as JSON");
+    browser.find(".calling > input").sendKeys("]", Keys.ENTER);
+    browser.await(".question", "Call add of bill/new?");
+    press("Call", ".calling output", "Result: 42");
+  }
+
+  @Test
+  void listsShowWholeNamesAndAnyKeyOpens() throws IOException {
+    String key = "whole/../100% of a conversation with the support of a mobile phone?&+";
+    await(objects.actor(Bill.class, key).add(7));
+    browser.open(address + "#find/bill%2Fwhole");
+    browser.await(".found", "mobile");
+    press("Search", ".search table", "mobile");
+    assertFitsEverywhere("the lists");
+    assertThat(browser.run("return [...document.querySelectorAll('td.main')]"
+        + ".every(cell => cell.scrollWidth <= cell.clientWidth)")).as("no name is cut").isEqualTo(true);
+    browser.find(".found a").click();
+    browser.await(".state dl", "count7");
   }
 
   @Test

@@ -1,7 +1,7 @@
 /** The form that calls an operation of an actor. */
 import { Ask } from './act.js';
 import { compact, cut, parse, readable } from './exact.js';
-import { exactly } from './host.js';
+import { actorAddress, exactly } from './host.js';
 import { Name, ObjectName, plain } from './names.js';
 import { html, useContext, useState } from './preact.js';
 
@@ -62,8 +62,10 @@ export function Calling({ name, operations }) {
   const [wantsJson, setWantsJson] = useState(false);
   const [{ result, problem }, setOutcome] = useState({});
   const asJson = wantsJson || !chosen.typed;
+  const hints = asJson ? chosen.parameters.map(one => `${one.name}: ${one.expects}.`) : [];
   const call = given => {
-    const address = `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(chosen.name)}?convert=true`;
+    // Fields take the plain JSON that their hints describe. Whole arguments may have tags, and so any value.
+    const address = actorAddress(name, chosen.name, { convert: true, tagged: asJson });
     const run = () => exactly('POST', address,
       compact(given)).then(answer => setOutcome({ result: readable(parse(answer).get('result') ?? 'null') }), error => {
       throw error.status || chosen.reads ? error
@@ -106,7 +108,7 @@ export function Calling({ name, operations }) {
           onChange=${({ target }) => setWantsJson(target.checked)} /> as JSON</label>`}
         <button class="act">Call</button>
       </div>
-      ${chosen.doc && html`<p class="soft">${plain(chosen.doc)}</p>`}
+      <p class="soft">${plain([chosen.doc, ...hints].join(' '))}</p>
       ${asJson ? html`
         <input aria-label="Arguments as JSON" spellcheck=${false} value=${text}
           placeholder=${`[${chosen.parameters.map(parameter => plain(parameter.name)).join(', ')}]`}

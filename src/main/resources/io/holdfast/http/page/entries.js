@@ -25,7 +25,7 @@ async function readPage(actor, name, { reverse, at, after, upTo }) {
   const query = Object.entries({
     name, limit: PAGE, reverse: reverse !== isBack, after: after ?? upTo, [reverse ? 'through' : 'from']: at,
   }).filter(([, value]) => value !== undefined);
-  const page = parse(await exactly('GET', actorAddress(actor, 'entries', query)));
+  const page = parse(await exactly('GET', actorAddress(actor, 'entries', [...query, ['tagged', true]])));
   const rows = page.get('entries').map(entry => ({ key: entry.get('key'), value: entry.get('value') }));
   const hasMore = page.get('next') !== 'null';
   if (isBack) {

@@ -52,13 +52,12 @@ export const signOut = () => request('DELETE', 'api/session');
 export const call = (name, operation, args = {}) =>
   post(`api/objects/${encodeURIComponent(name)}/${operation}`, args).then(({ result }) => result);
 
-/** The address of an actor's `state` or `entries`, with tagged values. No proxy changes a key in the query. */
-export function actorAddress(name, part, query = []) {
+/** The address of an actor's `state`, its `entries` or an operation. No proxy changes a key in the query. */
+export function actorAddress(name, part, query) {
   const [, type, key] = name.match(/^([^/]*)\/(.*)$/s);
-  const parameters = new URLSearchParams([['tagged', true], ...query]);
   // A name escapes its key as an address does, but leaves the characters that only an address must escape.
-  return `api/actors/${encodeURIComponent(type)}/-/${part}?key=${key.replace(/[^%]+/g, encodeURIComponent)}`
-    + `&${parameters}`;
+  return `api/actors/${encodeURIComponent(type)}/-/${encodeURIComponent(part)}`
+    + `?key=${key.replace(/[^%]+/g, encodeURIComponent)}&${new URLSearchParams(query)}`;
 }
 
 /** Calls an operation of the host itself. */

@@ -24,7 +24,7 @@ function useStored(name, time) {
       return;
     }
     asking.current = true;
-    exactly('GET', actorAddress(name, 'state')).then(text => {
+    exactly('GET', actorAddress(name, 'state', { tagged: true })).then(text => {
       if (text !== known.text || known.problem) {
         const { number, version, state, entries } = Object.fromEntries(parse(text));
         setKnown({ text, now: { number, version, entries, state: state === 'null' ? null : state } });
