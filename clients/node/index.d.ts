@@ -48,6 +48,20 @@ export interface CommonOptions {
   durability?: 'journal' | 'memory';
 }
 
+/**
+ * The types of actors that TypeScript knows. The file that `holdfast types` prints adds a member for each, with its
+ * `operations`, its `state` and its `entries`.
+ */
+export interface Actors {}
+
+/** The proxy of an actor of a known type. What every object can do hides an operation of the same name. */
+export type Actor<T extends keyof Actors> = Omit<Actors[T]['operations'], keyof SharedObject | 'then'> & SharedObject;
+
+/** The state of an actor of a known type, as it is stored. */
+export type StateOf<T extends keyof Actors> = Actors[T]['state'];
+
+// The overloads for known actors have more type parameters, so a call such as `state<any>(…)` skips them.
+
 /** A client of a host. It is one session: locks and waiting calls of its proxies end with it. */
 export interface Holdfast extends Types {
   /** The operations of the host itself. */
@@ -58,13 +72,24 @@ export interface Holdfast extends Types {
    */
   object<T = HostedObject>(type: string, name: string, options?: object): T & SharedObject;
   object<T = HostedObject>(type: string, options?: object): T & SharedObject;
+  /** The actor of this type and key. Its first call makes it. */
+  actor<T extends keyof Actors, K extends EntryKey>(type: T, key: K): Actor<T>;
   /** The actor of this type and key. Its first call makes it. T has its operations, which return promises. */
   actor<T = HostedObject>(type: string, key: string | Integer): T & SharedObject;
   /** The last committed state of an actor, as it is stored. It waits for no operation, and needs no class. */
+  state<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+    options?: Abortable): Promise<ActorState<StateOf<T> | null>>;
+  /** The same for a type that `Actors` lacks. */
   state<S = any>(type: string, key: string | Integer, options?: Abortable): Promise<ActorState<S | null>>;
   /** Finds actors by their states. It asks for the next page when the loop wants more. */
+  states<T extends keyof Actors, S extends StateOf<T>>(type: T,
+    options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
+  /** The same for a type that `Actors` lacks. */
   states<S = any>(type: string, options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
   /** The entries that an actor has under this name, by their keys. It asks for a page when the loop wants more. */
+  entries<T extends keyof Actors, K extends EntryKey, N extends keyof Actors[T]['entries']>(type: T, key: K, name: N,
+    options?: EntryOptions): AsyncGenerator<ActorEntry<Actors[T]['entries'][N]>, void>;
+  /** The same for entries that `Actors` lacks. */
   entries<V = any, K extends EntryKey = EntryKey>(type: string, key: string | Integer, name: string,
     options?: EntryOptions): AsyncGenerator<ActorEntry<V, K>, void>;
   /**
@@ -73,6 +98,10 @@ export interface Holdfast extends Types {
    *
    * @param changes or a function that returns them for the present state
    */
+  mend<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+    changes: StateChanges<StateOf<T>> | ((state: StateOf<T>) => StateChanges<any> | Promise<StateChanges<any>>),
+    options?: Abortable): Promise<void>;
+  /** The same for a type that `Actors` lacks, and for values that the host converts, such as the text of a decimal. */
   mend<S = any>(type: string, key: string | Integer,
     changes: StateChanges<S> | ((state: S) => StateChanges<S> | Promise<StateChanges<S>>),
     options?: Abortable): Promise<void>;
@@ -92,6 +121,9 @@ export interface Holdfast extends Types {
    * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
    * changes of the leader.
    */
+  follow<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+    options?: Abortable): AsyncGenerator<ActorState<StateOf<T> | null>, never>;
+  /** The same for a type that `Actors` lacks. */
   follow<S = any>(type: string, key: string | Integer,
     options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
   /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
@@ -105,6 +137,9 @@ export interface Holdfast extends Types {
   until<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>, holds: (answer: R) => unknown,
     options?: Abortable): Promise<R>;
   /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
+  until<T extends keyof Actors, K extends EntryKey>(type: T, key: K, holds: (state: StateOf<T>) => unknown,
+    options?: Abortable): Promise<StateOf<T>>;
+  /** The same for a type that `Actors` lacks. */
   until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: Abortable): Promise<S>;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
@@ -396,4 +431,9 @@ export class Float extends Number {}
 /** A value that JavaScript has no type for, such as an instance of a Python class. Pass it on as it is. */
 export class Opaque {
   private constructor();
+}
+
+/** A decimal, a date, a time of day, a duration or a UUID. Its text is `json.$foreign.parts`. */
+export interface Literal extends Opaque {
+  readonly json: { readonly $foreign: { readonly language: string; readonly type: string; readonly parts: string } };
 }
