@@ -8,12 +8,16 @@ import types
 import typing
 from typing import Any, Callable, Dict, Iterable, NamedTuple, Optional, Tuple
 
+from .columns import Column
 from .hints import hints_of_class
 
 PLAIN = frozenset((type(None), bool, int, float, str, bytes))
 Convert = Callable[[Any, Any], Any]  # takes a part of a value, and the annotation of that part
 Step = Callable[[Any, Convert], Any]  # converts a value, and its parts with that function
 LeftOut = Callable[[Any], Iterable[str]]  # names the fields of a model that its data need not have
+# Writes a column of instances of exactly one class, and columns of their parts with that function. It returns None if
+# they have to be written one by one.
+WriteAll = Callable[[Column, Callable[[Column, Any], Column], Optional[LeftOut]], Optional[Column]]
 registered: Dict[Any, "Form"] = {}
 _PATHS = (pathlib.Path, pathlib.PosixPath, pathlib.WindowsPath, pathlib.PurePath, pathlib.PurePosixPath,
           pathlib.PureWindowsPath)
@@ -30,8 +34,10 @@ class Form(NamedTuple):
     is_shared: bool = False  # every client opens the class itself, so calls need no conversion
     is_lenient: bool = False  # it takes subclasses
     load: Optional[Step] = None  # reads a state. If there is one, `read` is for calls, and gets their instances, too
-    load_own: Optional[Callable[[Any], Any]] = None  # a faster `load`, which raises unless `write` gives the same data
+    # A faster `load` for a column, which raises if it would lose anything. It says if `write` gives the very same data.
+    load_own: Optional[Callable[[Column], Tuple[Column, bool]]] = None
     write_without: Optional[Callable[[Any, LeftOut], Any]] = None  # a `write` that can leave out fields
+    write_all: Optional[WriteAll] = None
 
 
 def registered_form(kind: Any, to_data: Callable[[Any], Any], from_data: Callable[[Any], Any]) -> Form:

@@ -6,15 +6,21 @@ import functools
 import importlib
 import inspect
 import marshal
+import operator
+import types
 import typing
 from collections import deque
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from ..outages import tell
+from .columns import Column, joined, of_types, types_in
 from .forms import PLAIN, Convert, Form, LeftOut, lost
 from .pickles import StandIn
 
 _DEEPEST = 64  # of a host's JSON
+_FIELDS_SET = operator.attrgetter("__pydantic_fields_set__")
+# Models that are equal in these are equal for pydantic, whose own comparison takes several times as long.
+_COMPARED = operator.attrgetter("__class__", "__dict__", "__pydantic_private__", "__pydantic_extra__")
 
 
 class Invalid(TypeError):
@@ -86,7 +92,7 @@ def model_form(kind: Any) -> Optional[Form]:
         tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
         return None
     return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own,
-                write_without=model.write_without)
+                write_without=model.write_without, write_all=model.write_all)
 
 
 class _Model:
@@ -95,6 +101,25 @@ class _Model:
         self._adapter = importlib.import_module("pydantic").TypeAdapter(kind)
         knows_names = "by_name" in inspect.signature(self._adapter.validate_json).parameters  # since 2.11
         self._options = {"by_name": True} if knows_names else {}
+
+    @functools.cached_property
+    def _of_lists(self) -> Any:
+        """The adapter for a column; None for a class that is no model. Some settings count only at the top."""
+        pydantic = importlib.import_module("pydantic")
+        with contextlib.suppress(Exception):  # whatever its settings do
+            return pydantic.TypeAdapter(types.GenericAlias(list, self._kind), config=self._kind.model_config)
+
+    def write_all(self, values: Column, _: Any, left_out: Optional[LeftOut]) -> Optional[Column]:
+        if self._of_lists is None:
+            return None
+        excluded = _excluded(values, left_out) if left_out and not _are_all_set(values) else None
+        with contextlib.suppress(TypeError, ValueError):
+            data: Column = self._dumped(values, True, self._of_lists, exclude=excluded or None)
+            again = self._validated(data, self._of_lists)
+            if self._kind.__eq__ is importlib.import_module("pydantic").BaseModel.__eq__ and all(
+                    map(operator.eq, map(_COMPARED, again), map(_COMPARED, values))) or again == values:
+                return data
+        return None
 
     def write_without(self, value: Any, left_out: LeftOut) -> Any:
         if excluded := _excluded(value, left_out):
@@ -130,19 +155,27 @@ class _Model:
             raise TypeError("%s would lose or change %s" % (self._kind.__name__, part))
         return value
 
-    def load_own(self, data: Any) -> Any:
-        value = self._validated(data)
-        if data is None or marshal.dumps(self._dumped(value, True, exclude_unset=True), 2) != marshal.dumps(data, 2):
+    def load_own(self, column: Column) -> Tuple[Column, bool]:
+        if None in column:
+            raise ValueError
+        if self._of_lists is None:
+            return [self._own(each, self._adapter) for each in column], False
+        values = self._own(column, self._of_lists)
+        return values, types_in(values) == {self._kind} and _are_all_set(values)
+
+    def _own(self, data: Any, adapter: Any) -> Any:
+        value = self._validated(data, adapter)
+        if marshal.dumps(self._dumped(value, True, adapter, exclude_unset=True), 2) != marshal.dumps(data, 2):
             raise ValueError
         return value
 
-    def _dumped(self, value: Any, by_alias: bool, **options: Any) -> Any:
-        return self._adapter.dump_python(value, mode="json", by_alias=by_alias, round_trip=True, warnings=False,
-                                         **options)
+    def _dumped(self, value: Any, by_alias: bool, adapter: Any = None, **options: Any) -> Any:
+        return (adapter or self._adapter).dump_python(value, mode="json", by_alias=by_alias, round_trip=True,
+                                                      warnings=False, **options)
 
-    def _validated(self, data: Any) -> Any:
+    def _validated(self, data: Any, adapter: Any = None) -> Any:
         try:
-            return self._adapter.validate_json(self._core.to_json(data, fallback=_parts), **self._options)
+            return (adapter or self._adapter).validate_json(self._core.to_json(data, fallback=_parts), **self._options)
         except self._core.ValidationError as error:
             raise _invalid(self._kind.__name__, error) from None
 
@@ -156,6 +189,24 @@ def _opener(kind: Any) -> Optional[Callable[[Any], Dict[Any, Any]]]:
         return lambda value: {each.name: getattr(value, each.name, None) for each in dataclasses.fields(kind)}
     return dict if issubclass(kind, dict) else (lambda value: dict(enumerate(value))) if issubclass(
         kind, (list, tuple, deque)) else None
+
+
+def _are_all_set(values: Column) -> bool:
+    """Whether no model in these values, however deep, has an unset field. It looks at one level at a time."""
+    for depth in range(_DEEPEST):
+        inner: Column = []
+        for kind in types_in(values) - PLAIN:
+            if (parts_of := _opener(kind)) is not None:
+                own = of_types(values, {kind})
+                if depth:  # values that contain themselves would multiply
+                    own = list(dict(zip(map(id, own), own)).values())
+                if parts_of is vars and not all(map(set(kind.model_fields).issubset, map(_FIELDS_SET, own))):
+                    return False
+                inner += joined(map(dict.values, map(parts_of, own)))
+        if not inner:
+            return True
+        values = inner
+    return False
 
 
 def _excluded(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:

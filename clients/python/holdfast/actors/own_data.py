@@ -1,26 +1,64 @@
 """The reader's fast path, for stored data that is exactly as this version of the class would write it.
 
-Almost all data is. One function for each annotation checks and converts it in a single pass. It decides nothing: at the
-first difference it raises, and the reader applies its rule to the whole value."""
+Almost all data is. One function for each annotation checks and converts a whole column of it. It decides nothing: at
+the first difference it raises, and the reader applies its rule to the whole value."""
 import collections
 import functools
-from typing import Any, Callable, NoReturn
+import inspect
+import itertools
+import math
+import operator
+from typing import Any, Callable, Collection, Dict, NoReturn, Tuple
 
-from .forms import PLAIN
-from .shapes import ANYTHING, Alias, Choice, Constants, Described, Items, Pairs, Record, Scalar
+from .columns import Column, divided, joined, of_types, replaced, set_in_each, types_in
+from .forms import PLAIN, Form
+from .shapes import ANYTHING, Alias, Choice, Constants, Described, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_named_tuple, shape_of
-from .values import TAG, cached, dependent_caches, from_state, meaning, must_fit
+from .values import DEEPEST, TAG, attributes, cached, dependent_caches, from_state, meaning, must_fit
 
-Load = Callable[[Any], Any]
+# The values, and how many levels deep the writer would go to write the very same data again.
+Loaded = Tuple[Column, float]
+Load = Callable[[Column], Loaded]  # never gets an empty column, and changes none
+_UNSURE = math.inf  # in place of the levels: the writer may give other data, such as a set in another order
+_NONE = type(None)
 
 
 def _differs(_: Any = None) -> NoReturn:
     raise ValueError
 
 
-def load_own(data: Any, hint: Any) -> Any:
-    """Raises some Exception unless the data is in the annotation's own form."""
-    return _loader(hint)(data)
+def load_own(data: Any, hint: Any) -> Tuple[Any, bool]:
+    """The value, and whether writing it is certain to give this data again.
+
+    Raises some Exception unless the data is in the annotation's own form."""
+    values, levels = _loader(hint)([data])
+    return values[0], levels <= DEEPEST
+
+
+def _value(data: Any, hint: Any) -> Any:
+    return load_own(data, hint)[0]
+
+
+def _column(data: Column, hint: Any) -> Loaded:
+    return _loader(hint)(data) if data else (data, 0)
+
+
+def _one_by_one(load: Callable[[Any], Any], levels: float = _UNSURE) -> Load:
+    return lambda column: (list(map(load, column)), levels)
+
+
+def _unless_of(kinds: Collection[type], load: Load) -> Load:
+    """Data of these types stays as it is."""
+    def others(column: Column) -> Loaded:
+        found = types_in(column)
+        if found.isdisjoint(kinds):
+            return load(column)
+        found.difference_update(kinds)
+        if not found:
+            return column, 0
+        values, levels = load(of_types(column, found))
+        return replaced(column, found, values), levels
+    return others
 
 
 @cached
@@ -29,27 +67,20 @@ def _loader(hint: Any) -> Load:
     form, _, inner = meaning(hint)
     if isinstance(shape, Choice):
         return _of_choice(shape)
+    if hint is Any:
+        return _unless_of(PLAIN, _of_anything)
     if shape is ANYTHING or isinstance(shape, Described):
-        return lambda data: data if form is None and type(data) in PLAIN else _converted(data, hint)
+        return _unless_of(PLAIN if form is None else (), _one_by_one(lambda data: _converted(data, hint)))
     if form is not None and form.load_own is not None:
-        return form.load_own
+        return _of_model(form.load_own)
     if isinstance(shape, Constants):
         constants = {(type(each), each): shape.kind(each) if shape.is_enum else each
                      for each in shape.values if type(each) in PLAIN and each is not None}
-        return lambda data: constants[type(data), data]
+        levels = _UNSURE if float in types_in(shape.values) else 1  # -0.0 equals 0.0
+        return _one_by_one(lambda data: constants[type(data), data], levels)
     if isinstance(shape, Record):
         return _of_record(shape)
-    if form is None:
-        return _of_plain(shape, [_loader(each) for each in inner])
-
-    def scalar(data: Any) -> Any:
-        value = form.read(data, load_own)
-        again = form.write(value, load_own)
-        return value if type(again) is type(data) and again == data else _differs()
-
-    if isinstance(shape, Alias) or shape.kind.__module__ == collections.__name__:
-        return lambda data: form.read(data, load_own)
-    return scalar
+    return _of_plain(shape, inner) if form is None else _of_form(shape, form)
 
 
 dependent_caches.append(_loader)
@@ -63,60 +94,116 @@ def _converted(data: Any, hint: Any) -> Any:
         must_fit.reset(token)
 
 
-def _of_plain(shape: Any, parts: "list[Load]") -> Load:
-    kind, first, last = shape.kind, parts[0], parts[-1]
-    if isinstance(shape, Scalar):
-        return lambda data: data if type(data) in shape.accepts else _differs()
-    if isinstance(shape, Pairs) and issubclass(dict, kind):
-        return lambda data: {first(key): last(each) for key, each in data.items()} if type(data) is dict else _differs()
-    if not isinstance(shape, Items):
-        return _differs
-    if shape.is_fixed:
-        return lambda data: tuple(load(each) for load, each in zip(parts, data)) if (
-            type(data) is tuple and len(data) == len(parts)) else _differs()
-    stored = list if issubclass(list, kind) else kind
+def _of_anything(column: Column) -> Loaded:
+    kinds = types_in(column)
+    if kinds == {list} or kinds == {dict}:
+        return _column(column, kinds.pop())
+    return [_converted(each, Any) for each in column], _UNSURE
 
-    def items(data: Any) -> Any:
-        if type(data) is not stored and not (kind in (set, frozenset) and type(data) is list and type(data[0]) is dict):
+
+def _of_model(load: Callable[[Column], Tuple[Column, bool]]) -> Load:
+    def models(column: Column) -> Loaded:
+        values, is_same = load(column)
+        return values, 1 if is_same else _UNSURE
+    return models
+
+
+def _of_form(shape: Shape, form: Form) -> Load:
+    def scalar(data: Any) -> Any:
+        value = form.read(data, _value)
+        again = form.write(value, _value)
+        return value if type(again) is type(data) and again == data else _differs()
+
+    if isinstance(shape, Alias) or shape.kind.__module__ == collections.__name__:
+        return _one_by_one(lambda data: form.read(data, _value))
+    return _one_by_one(scalar, 1 if isinstance(shape, Scalar) else _UNSURE)
+
+
+def _of_plain(shape: Any, inner: Tuple[Any, ...]) -> Load:
+    kind, stored = shape.kind, list if issubclass(list, shape.kind) else shape.kind
+
+    def scalars(column: Column) -> Loaded:
+        kinds = types_in(column)
+        return (column, 0 if kinds <= PLAIN else _UNSURE) if kinds <= shape.accepts else _differs()
+
+    def dicts(column: Column) -> Loaded:
+        if types_in(column) != {dict}:
             _differs()
-        loaded = stored(map(first, data))
-        return loaded if len(loaded) == len(data) else _differs()
-    return items
+        keys, of_keys = _column(joined(column), inner[0])
+        values, of_values = _column(joined(map(dict.values, column)), inner[-1])
+        loaded = divided(zip(keys, values), column, dict)
+        return loaded, 1 + max(of_keys, of_values) if sum(map(len, loaded)) == len(keys) else _UNSURE
+
+    def fixed(data: Any) -> Any:
+        return tuple(map(_value, data, inner)) if type(data) is tuple and len(data) == len(inner) else _differs()
+
+    def items(column: Column) -> Loaded:
+        is_set = kind in (set, frozenset)  # one of records is stored as a list
+        if types_in(column) != {stored} and not (is_set and all(
+                type(each) is stored or type(each) is list and type(each[0]) is dict for each in column)):
+            _differs()
+        values, levels = _column(joined(column), inner[0])
+        loaded = divided(values, column, stored)
+        if sum(map(len, loaded)) != len(values):
+            _differs()
+        return loaded, 1 + levels if stored in (list, tuple) else _UNSURE
+
+    if isinstance(shape, Scalar):
+        return scalars
+    if isinstance(shape, Pairs) and issubclass(dict, kind):
+        return dicts
+    return _differs if not isinstance(shape, Items) else _one_by_one(fixed) if shape.is_fixed else items
 
 
 def _of_choice(shape: Choice) -> Load:
-    plain = {each.kind for each in shape.members if each.kind in PLAIN} | shape.accepts & {type(None)}
-    members = {member: _loader(hint) for member, hint in zip(shape.members, shape.hints)}
+    plain = {each.kind for each in shape.members if each.kind in PLAIN} | shape.accepts & {_NONE}
+    members = dict(zip(shape.members, shape.hints))
     tagged = {tag: members[each] for tag, each in shape.tagged.items()}
-    load = members[shape.members[0]] if len(members) == 1 else (
-        lambda data: tagged[data[TAG]](data["value"]) if len(data) == 2 else _differs())
-    return lambda data: data if type(data) in plain else load(data)
+    return _unless_of(plain, _loader(shape.hints[0]) if len(members) == 1 else _one_by_one(
+        lambda data: _value(data["value"], tagged[data[TAG]]) if len(data) == 2 else _differs()))
 
 
 def _of_record(shape: Record) -> Load:
     kind, is_tuple = shape.kind, is_named_tuple(shape.kind)
+    setter = setattr if kind.__setattr__ is object.__setattr__ else object.__setattr__  # the first is faster
 
     @functools.lru_cache(maxsize=None)
-    def fields() -> Any:
+    def fields() -> Tuple[Dict[str, Load], bool]:
         """Not before the first value, because a record may contain itself."""
-        return {name: (each.shape.accepts & (PLAIN if each.hint in PLAIN else {type(None)}), _loader(each.hint))
-                for name, each in shape.fields.items()}
+        return ({name: _unless_of(each.shape.accepts & (PLAIN if each.hint in PLAIN else {_NONE}), _loader(each.hint))
+                 for name, each in shape.fields.items()}, not is_tuple and _gives_back_its_fields(shape))
 
     def typed_dict(data: Any) -> Any:
         if type(data) is not dict or len(data) < len(shape.fields) and any(
                 each.is_required and name not in data for name, each in shape.fields.items()):
             _differs()
-        return {name: fields()[name][1](each) for name, each in data.items()}
+        return {name: _value(each, shape.fields[name].hint) for name, each in data.items()}
 
-    def record(data: Any) -> Any:
-        if type(data) is not dict or len(data) != len(shape.fields):
+    def records(column: Column) -> Loaded:
+        loads, is_ordinary = fields()
+        if types_in(column) != {dict}:
             _differs()
+        is_in_order = joined(column) == list(loads) * len(column)
+        if not is_in_order and set(map(len, column)) != {len(loads)}:
+            _differs()
+        parts = [load(list(map(operator.itemgetter(name), column))) for name, load in loads.items()]
         if is_tuple:
-            return tuple.__new__(kind, [part if type(part := data[name]) in plain else load(part)
-                                        for name, (plain, load) in fields().items()])
-        made = object.__new__(kind)
-        for name, (plain, load) in fields().items():
-            part = data[name]
-            object.__setattr__(made, name, part if type(part) in plain else load(part))
-        return made
-    return _differs if shape.in_model else typed_dict if shape.keeps_unknown else record
+            return [tuple.__new__(kind, [own[at] for own, _ in parts]) for at in range(len(column))], _UNSURE
+        made = list(map(object.__new__, itertools.repeat(kind, len(column))))
+        for name, (own, _) in zip(loads, parts):
+            set_in_each(setter, made, name, own)
+        return made, 1 + max((levels for _, levels in parts), default=0) if is_ordinary and is_in_order else _UNSURE
+    return _differs if shape.in_model else _one_by_one(typed_dict) if shape.keeps_unknown else records
+
+
+def _gives_back_its_fields(shape: Record) -> bool:
+    """Whether the writer gets from this dataclass what was set, and converts it by the same annotations."""
+    kind = shape.kind
+    try:
+        hints = list(attributes(kind).items())
+    except Exception:  # an annotation may be any expression
+        return False
+    members = [inspect.getattr_static(kind, name, None) for name in shape.fields]
+    return (hints == [(name, each.hint) for name, each in shape.fields.items()]
+            and kind.__getattribute__ is object.__getattribute__ and not issubclass(kind, (dict, list, set))
+            and all(inspect.ismemberdescriptor(each) or not inspect.isdatadescriptor(each) for each in members))

@@ -10,7 +10,7 @@ import contextlib
 import copy
 import enum
 import operator
-from typing import Any, Callable, Dict, FrozenSet, List, Optional, Sequence, Tuple, Type
+from typing import Any, Callable, Dict, FrozenSet, List, NamedTuple, Optional, Sequence, Tuple, Type
 
 from . import forms_0_3
 from .formerly import former_names
@@ -43,6 +43,12 @@ def reason(error: Exception) -> str:
     return "%s: %s" % ("TypeError" if isinstance(error, (Misfit, Invalid)) else type(error).__name__, error)
 
 
+class ReadState(NamedTuple):
+    values: Dict[str, Any]  # of the attributes that the state has
+    unknown: Dict[str, Any]  # the components that the class does not know, which have to be stored again
+    verbatim: Dict[str, Any]  # those that the class would write exactly as they are
+
+
 class Reader:
     """Reads the values of one call, or of one search, for a class of actors."""
 
@@ -70,15 +76,19 @@ class Reader:
     def read(self, data: Any, hint: Any, place: Place, convert: Convert = from_state) -> Any:
         """@param convert: from_state for stored data, and from_call for a result
         @raises Misfit: if this version of the class has to decline the value"""
+        return self._read(data, hint, place, convert)[0]
+
+    def _read(self, data: Any, hint: Any, place: Place, convert: Convert) -> Tuple[Any, bool]:
+        """The value, and whether writing it is certain to give this data again."""
         if type(data) is hint and hint in PLAIN:
-            return data
+            return data, True
         if convert is from_state:
             with contextlib.suppress(Exception):
                 return load_own(data, hint)
         shape = place[2].shape if place[1] == FIELD else shape_of(hint)
         if convert is from_call and not converts(hint) and (shape is ANYTHING or type(data) in shape.accepts):
-            return data
-        return self.fitted(Fitting, data, shape, hint, place, convert)
+            return data, False
+        return self.fitted(Fitting, data, shape, hint, place, convert), False
 
     def fitted(self, by: "Type[Fitting]", data: Any, shape: Shape, hint: Any, place: Place, convert: Convert) -> Any:
         """As `read`, without its fast paths. @param by: arguments have a subclass"""
@@ -95,15 +105,18 @@ class Reader:
         fitting.warn()
         return value
 
-    def state(self, state: Dict[str, Any], is_upgraded: bool = False) -> Tuple[Dict[str, Any], Dict[str, Any]]:
-        """The values of the attributes that the state has, and the unknown components that must be stored again."""
+    def state(self, state: Dict[str, Any], is_upgraded: bool = False) -> ReadState:
         shape, convert = state_shape(self.kind), forms_0_3.read if self.rules.has_forms_of_0_3 else from_state
         fields = shape.fields
         if not state.keys() <= fields.keys():
             state = Fitting(self, False, True).components(state, shape, is_upgraded)
-        return ({name: self.read(state[name], field.hint, (STATE, FIELD, field), convert)
-                 for name, field in fields.items() if name in state},
-                {name: each for name, each in state.items() if name not in fields})
+        values, unknown, verbatim = {}, {name: each for name, each in state.items() if name not in fields}, {}
+        for name, field in fields.items():
+            if name in state:
+                values[name], is_verbatim = self._read(state[name], field.hint, (STATE, FIELD, field), convert)
+                if is_verbatim:
+                    verbatim[name] = state[name]
+        return ReadState(values, unknown, verbatim)
 
     def renamed(self, data: Dict[Any, Any], shape: Record, place: Place) -> Dict[Any, Any]:
         """A copy in the same order, with this version's names for the fields that either version marks as renamed."""

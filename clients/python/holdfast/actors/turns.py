@@ -1,7 +1,9 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
+import contextlib
 import inspect
 import threading
-from typing import Any, Callable, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Type, TypeVar
+from typing import Any, Callable, ContextManager, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set
+from typing import Type, TypeVar
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
@@ -20,7 +22,7 @@ from .places import OtherSchemas, section
 from .reading import Reader, reason
 from .rules import rules_of
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
-from .state_forms import exact, require_readable, restore, state_of as state_of, written
+from .state_forms import exact, require_readable, restore, state_of as state_of, values_of, written
 from .tasks import Task
 from .unawaited import Unawaited, require_awaited
 from .values import attributes, cached
@@ -31,6 +33,7 @@ REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
 MEND = "$mend"  # the one by which it has a mended state checked
 # No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
 _MOST_BYTES = 4 << 20
+_UNTIMED = contextlib.nullcontext()
 
 
 class Unfit(Exception):
@@ -51,7 +54,7 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
     actor_at(kind, "")
     declared(kind)
     check_marks(kind)
-    require_readable(kind, _initial(kind), {})
+    require_readable(kind, _initial(kind))
     tasks = list(tasks)
     schema = schema_of(kind, tasks)
     if not (is_sent := is_within_limits(schema)):
@@ -120,12 +123,14 @@ def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> M
 
 def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dict[str, Any],
         ask: Callable[[Message], Any], sent: Take, finish: Callable[[Coroutine[Any, Any, Any], Effects], Any],
-        is_test: bool = False, fetch: Optional[Fetch] = None, other_schemas: OtherSchemas = tuple) -> Outcome:
+        is_test: bool = False, fetch: Optional[Fetch] = None, other_schemas: OtherSchemas = tuple,
+        timed: ContextManager[None] = _UNTIMED) -> Outcome:
     """Raises Unfit or Mismatch if this version of the class declines the call, or else what the method raises.
 
     @param finish: runs an async method to its end
     @param fetch: reads the entries that the turn names
-    @param other_schemas: see Reader"""
+    @param other_schemas: see Reader
+    @param timed: is entered around the factory, and around the method"""
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
     reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"))
@@ -135,12 +140,14 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
     elif method is None:
         raise Unfit("a class of %s with the method '%s'" % (kind._type, name))
-    actor = (kind._factory or kind)()
+    with timed:
+        actor = (kind._factory or kind)()
     if type(actor) is not kind or "_effects" in vars(actor):
         raise TypeError("the factory of %s must return a new instance of that class each time" % kind.__name__)
     effects = actor._effects = Effects(turn, ask, sent)
     given = None if turn["version"] else members_of(actor)
-    before = load(actor, turn["version"], turn["state"], reader)
+    is_current = turn["version"] == kind._version
+    before = load(actor, turn["version"], turn["state"], reader, may_share=is_current)
     unknown = unknown_in(kind, before)
     stored = turn.get("entries") or {}
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
@@ -157,7 +164,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     begun = shared.begin(is_thorough)
     unawaited = Unawaited()
     try:
-        with entered(kind, name, turn), unawaited:
+        with entered(kind, name, turn), unawaited, timed:
             result = getattr(actor, name)(*args, **named)
             if inspect.iscoroutine(result):
                 result = finish(result if entries is None else _on_loop(result, entries), effects)
@@ -190,14 +197,20 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
-    after = written(kind, remains.values)
+    try:
+        after = written(kind, remains.values)
+    except TypeError:
+        if is_current:  # another worker gets the call if this class cannot even write what it has read
+            load(object.__new__(kind), kind._version, turn["state"], reader)
+        raise
     remains.follow(after)
     if unknown and not effects.deleted:
         after = {**after, **unknown}
-    state = _changed(kind, after, effects.blank if effects.deleted else before)
+    changed = _changed(kind, after, before)
+    state = after if (_changed(kind, after, effects.blank) if effects.deleted else changed) else None
     if state is not None:
-        require_readable(kind, state, before)
-    if changes and state is None and (effects.deleted or turn["version"] != kind._version):
+        require_readable(kind, changed)
+    if changes and state is None and (effects.deleted or not is_current):
         state = after  # which says for the entries, too, which class is too old
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
     planned = {"plans": effects.plans, "cancelled_tasks": effects.cancelled_tasks} if (
@@ -256,15 +269,21 @@ def _as_written(message: Message) -> Message:
     return message._replace(args=named or list(args))
 
 
-def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Reader] = None) -> Dict[str, Any]:
-    """Gives the actor a stored state. @return the same in the form of its own version, with its unknown components"""
+def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Reader] = None,
+         may_share: bool = False) -> Dict[str, Any]:
+    """Gives the actor a stored state. @return the same in the form of its own version, with its unknown components
+
+    @param may_share: whether the result may have the very components of the state, which saves writing them"""
     declared(type(actor))
     try:
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)
         is_old = 0 < version < actor._version
-        unknown = restore(actor, actor.upgrade(version, state) if is_old else state, reader, is_old)
-        return {**state_of(actor), **unknown}
+        read = restore(actor, actor.upgrade(version, state) if is_old else state, reader, is_old)
+        values = values_of(actor)  # a property may give other values than it has got
+        known = {name: data for name, data in read.verbatim.items() if may_share and values[name] is read.values[name]
+                 and not hasattr(type(getattr(type(actor), name, None)), "__set__")}
+        return {**written(type(actor), values, known), **read.unknown}
     except Exception as error:  # whatever upgrade() does
         raise Unfit("a class of %s that can take its state of version %d (%s)"
                     % (actor._type, version, reason(error))) from error
@@ -289,13 +308,14 @@ def _made_anew(kind: Type[Actor]) -> Set[str]:
     return {name for name in one if exact(one[name]) != exact(other[name])}
 
 
-def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -> Optional[Dict[str, Any]]:
-    compared = exact(state)
-    if len(compared) > _MOST_BYTES:
-        largest = max(state, key=lambda name: len(exact(state[name])))
+def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -> Dict[str, Any]:
+    """The components that differ from those before."""
+    compared = {name: exact(each) for name, each in state.items()}
+    if sum(map(len, compared.values())) > _MOST_BYTES:
+        largest = max(state, key=lambda name: len(compared[name]))
         raise TooLarge("the state of %s has more than 1 MiB, the limit, most of it in the attribute '%s'; keep less in "
                        "one actor. The call had no effect" % (kind.__name__, largest))
-    return None if compared == exact(before) else state
+    return {name: each for name, each in state.items() if name not in before or compared[name] != exact(before[name])}
 
 
 def _summary(thing: Any) -> str:

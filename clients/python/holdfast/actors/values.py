@@ -10,6 +10,8 @@ import datetime
 import decimal
 import enum
 import functools
+import itertools
+import operator
 import sys
 import types
 import typing
@@ -17,6 +19,7 @@ import uuid
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVar
 
 from ..outages import tell
+from .columns import Column, of_types, replaced, set_in_each, types_in
 from .formerly import QUALIFIERS
 from .forms import PLAIN as PLAIN, Convert as Convert, Form, LeftOut, library_form, lost, mismatch, plain_number
 from .forms import registered, registered_form
@@ -29,6 +32,7 @@ T = TypeVar("T")
 DEEPEST = 30
 COLLECTIONS = (list, tuple, set, frozenset)
 UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
+_LEAST_COLUMN = 3  # fewer items are faster one by one
 _MICROSECOND = datetime.timedelta(microseconds=1)
 _SETS: Dict[Any, Any] = {set: set, frozenset: frozenset, collections.abc.Set: set, collections.abc.MutableSet: set}
 _DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
@@ -66,19 +70,25 @@ def _form_of(hint: Any, inner: Tuple[Any, ...]) -> Optional[Form]:
             return convert(value, aliased(hint))
         return Form(None, hand_on, hand_on, load=hand_on)
     if hint is decimal.Decimal or hint is uuid.UUID:
-        return Form(hint, lambda value, _: str(value), lambda data, _: hint(str(data)), True)
+        return _scalar_form(hint, str, lambda data: hint(str(data)))
     if hint in (datetime.datetime, datetime.date, datetime.time):  # before Python 3.11, fromisoformat() knows no Z
-        return Form(hint, lambda value, _: value.isoformat(),
-                    lambda data, _: hint.fromisoformat(data.replace("Z", "+00:00")), True)
+        return _scalar_form(hint, operator.methodcaller("isoformat"),
+                            lambda data: hint.fromisoformat(data.replace("Z", "+00:00")))
     if hint is datetime.timedelta:
-        return Form(hint, lambda span, _: span // _MICROSECOND, lambda count, _: count * _MICROSECOND, True)
+        return _scalar_form(hint, lambda span: span // _MICROSECOND, lambda count: count * _MICROSECOND)
     if isinstance(hint, enum.EnumMeta):
-        return Form(hint, value_of, lambda data, _: member_of(hint, data))
+        return Form(hint, value_of, lambda data, _: member_of(hint, data), write_all=_values_of_all)
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
-        return Form(hint, fields_of, lambda data, read: fill(object.__new__(hint), data, read))
+        return Form(hint, fields_of, lambda data, read: fill(object.__new__(hint), data, read),
+                    write_all=_fields_of_all)
     if not isinstance(hint, type):
         return None
     return model_form(hint) or library_form(hint, inner, lambda: all(map(is_shared, inner)))
+
+
+def _scalar_form(kind: Any, to_data: Callable[[Any], Any], from_data: Callable[[Any], Any]) -> Form:
+    return Form(kind, lambda value, _: to_data(value), lambda data, _: from_data(data), is_shared=True,
+                write_all=lambda values, *_: list(map(to_data, values)))
 
 
 def aliased(alias: Any) -> Any:
@@ -108,7 +118,7 @@ def _bound(form: Form, arguments: Dict[Any, Any]) -> Form:
     def bound(step: Any) -> Any:
         return step and (lambda value, convert: step(
             value, lambda part, hint: convert(part, substituted(arguments, hint))))
-    return form._replace(write=bound(form.write), read=bound(form.read), load=bound(form.load))
+    return form._replace(write=bound(form.write), read=bound(form.read), load=bound(form.load), write_all=None)
 
 
 @cached
@@ -212,6 +222,24 @@ class Writer:
             except TypeError:
                 raise error from None
 
+    def write_all(self, values: Column, hint: Any) -> Column:
+        """As `write` for each. It looks only once at the annotation if all values are of the class that it names."""
+        if not values or self._depth > DEEPEST:
+            return [self.write(each, hint) for each in values]
+        form, kinds = meaning(hint)[0], types_in(values)
+        if form is None and kinds <= PLAIN:
+            return values
+        if form is not None and form.write_all and kinds - {type(None)} == {form.kind} and not self._is_call:
+            self._depth += 1
+            try:
+                data = form.write_all(values if len(kinds) == 1 else of_types(values, {form.kind}), self.write_all,
+                                      self._left_out)
+            finally:
+                self._depth -= 1
+            if data is not None:
+                return data if len(kinds) == 1 else replaced(values, {form.kind}, data)
+        return [self.write(each, hint) for each in values]
+
     def _written(self, value: Any, hint: Any) -> Any:
         form, outer, inner = meaning(hint)
         if self._depth > DEEPEST:
@@ -244,11 +272,23 @@ class Writer:
         if not is_data(value := plain_number(value)):
             raise TypeError("it has a %s; use plain data, or name the class in the annotation. For a class that is no "
                             "dataclass, enum or model, see holdfast.register_conversion" % type(value).__name__)
-        data = value if type(value) in PLAIN else _each(value, inner, self.write)
+        data = value if type(value) in PLAIN else self._collection(value, inner)
         if type(data) is not type(value) and outer not in (_DICTS if type(value) is dict else _SETS):
             raise TypeError("it has a %s where its annotation says another collection; convert it"
                             % type(value).__name__)
         return data
+
+    def _collection(self, value: Any, inner: Tuple[Any, ...]) -> Any:
+        if len(value) < _LEAST_COLUMN or type(value) is tuple and len(inner) > 1:
+            return _each(value, inner, self.write)
+        if type(value) is not dict:
+            return collected(type(value), self.write_all(list(value), inner[0]))
+        value = value.copy()  # another thread must not change it between its keys and its values
+        keys, items = self.write_all(list(value), inner[0]), self.write_all(list(value.values()), inner[-1])
+        try:
+            return dict(zip(keys, items))
+        except TypeError:
+            return list(map(list, zip(keys, items)))
 
 
 def is_data(value: Any) -> bool:
@@ -532,6 +572,17 @@ def fields_of(value: Any, write: Convert) -> Dict[str, Any]:
     return {name: write(getattr(value, name), hint) for name, hint in hints.items()}
 
 
+def _fields_of_all(values: Column, write_all: Callable[[Column, Any], Column], _: Any) -> Optional[Column]:
+    hints = attributes(type(values[0]))
+    if isinstance(values[0], (dict, list, set)) or values[0].__class__ is not type(values[0]) or (
+            hasattr(values[0], "__dict__") and not hints.keys() >= set().union(*map(vars, values))):
+        return None
+    records = list(map(dict.copy, itertools.repeat(dict.fromkeys(hints), len(values))))
+    for name, hint in hints.items():
+        set_in_each(operator.setitem, records, name, write_all(list(map(operator.attrgetter(name), values)), hint))
+    return records
+
+
 def _is_cache(kind: Any, name: str) -> bool:
     """Whether the class has a value for an instance that lacks this attribute, and means it to be made again."""
     fallback = getattr(kind, name, dataclasses.MISSING)
@@ -545,6 +596,11 @@ def value_of(member: enum.Enum, _: Convert) -> Any:
               "a member of %s has the value None, so the next call gets None in its place. Give it another value"
               % type(member).__name__)
     return Writer().write(member.value, Any)
+
+
+def _values_of_all(members: Column, *_: Any) -> Optional[Column]:
+    data = [each.value for each in members]
+    return data if types_in(data) <= PLAIN - {type(None)} else None
 
 
 def member_of(kind: Any, data: Any) -> Any:
