@@ -191,8 +191,8 @@ class WorkerTest(unittest.TestCase):
         running = worker.ActorWorker(lambda _: link, "w", [Shelf])
         turn = dict(turn, type="shelf", key="1", method="run", version=1, state={}, reminders={}, now_ms=0)
         steps[:] = [step]
-        with mock.patch.object(running, "_count"):
-            return running._answer(worker._Stay(), link, {"id": 1, "turn": turn})
+        lane = worker.Lane(mock.Mock(), link, self.fail)
+        return running._answer(lane, {"id": 1, "turn": turn}).answer
 
     def test_a_host_that_would_ignore_changes_gets_none(self) -> None:
         self.assertEqual({"result": 0, "effects": None}, self.answer(lambda a: len(a.other)))

@@ -179,7 +179,8 @@ class HostedTasksTest(BuyerCase):
             turn = {"type": "buyer", "key": "1", "method": "run", "version": 0, "state": {}, "reminders": {},
                     "now_ms": 0}
             with self.worker._link() as link:
-                answer = self.worker._answer(self.worker._stay, link, {"id": 1, "turn": turn, "args": [], "named": {}})
+                lane = worker.Lane(self.worker._crew, link, self.fail)
+                answer = self.worker._answer(lane, {"id": 1, "turn": turn, "args": [], "named": {}}).answer
             self.assertEqual(({"error"}, "holdfast.Unavailable"), (set(answer), answer["error"]["type"]))
             self.assertIn("upgrade the hosts", answer["error"]["message"])
 

@@ -29,7 +29,7 @@ class Draft:
     def __init__(self, call: "EntryEffects", form: EntryForm, stored: Dict[str, Any], is_cleared: bool = False) -> None:
         """@param stored: as a turn describes them; empty if there are none"""
         self._call, self.form, self.is_cleared = call, form, is_cleared
-        self.pages = Pages(form.name, stored.get("size", 0), call.fetch)
+        self.pages = Pages(form.name, stored.get("size", 0), call.fetch, stored.get("ahead", ()))
         self._has_other_keys = bool(stored) and stored["text_keys"] != (form.keys is str)
         self.changes: Dict[Any, _Change] = {}
         self.bytes = 0  # of the changes

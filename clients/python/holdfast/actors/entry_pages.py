@@ -50,9 +50,11 @@ class Range(NamedTuple):
 class Pages:
     """Threads may use it without a lock: all that it remembers stays true."""
 
-    def __init__(self, name: str, size: int, fetch: Fetch) -> None:
+    def __init__(self, name: str, size: int, fetch: Fetch, ahead: Iterable[Stored] = ()) -> None:
+        """@param ahead: those that came with the turn, with the value None for a key that is not stored"""
         self.size, self._name, self._fetch = size, name, fetch
-        self._cache: Dict[Any, Optional[Stored]] = {}  # None for a key that is not stored
+        self._cache: Dict[Any, Optional[Stored]] = {  # None for a key that is not stored
+            each["key"]: None if each["value"] is None else each for each in ahead}
         self._cached_bytes = 0
         self._top: Any = None  # no higher key is stored, so appending needs no read
         self._passed: Dict[bool, Any] = {}  # by direction: the method has changed all entries up to this key

@@ -4,6 +4,7 @@ import functools
 import io
 import pickle
 from multiprocessing import AuthenticationError
+from multiprocessing.managers import RemoteError
 from typing import Any, Dict, Protocol, Sequence, Tuple
 
 from .. import workers
@@ -18,6 +19,11 @@ worker: Any = workers  # which has no types
 LEASE_S = 5.0  # for so long, the calls of a killed worker wait before another one gets them
 # The host has understood the request and said no, or it could not be written. Another attempt would not help.
 REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
+
+
+def is_trouble(error: BaseException) -> bool:
+    """Whether the link has failed, so that its session has to end."""
+    return isinstance(error, (OSError, EOFError, RemoteError)) and not isinstance(error, REFUSALS)
 
 
 class Link(Protocol):

@@ -3,7 +3,6 @@ import asyncio
 import contextlib
 import functools
 import os
-import secrets
 import threading
 import time
 from concurrent import futures
@@ -21,8 +20,10 @@ from ..proxy import classes as proxy_classes
 from . import Actor, Effects, Message, migration
 from . import turns as actor_turns
 from .calls import Mismatch
+from .crews import Crew
 from .failure_log import FailureLog
 from .known_schemas import KnownSchemas
+from .lanes import Answer, Done, Lane, Watchdog
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
 from .reading import Reader
 from .rules import rules_of
@@ -31,33 +32,13 @@ from .task_runner import TaskRunner
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
 MOST_SHARES = 8  # with more types, they share the threads of so many
-MOST_ASKING = 2_000  # each has a thread and a connection
 MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
-IDLE_MS = 20_000  # a thread that has waited so long for a call ends, if another one waits, too
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 WARNINGS_S = 10.0  # how often a worker repeats its warnings, because a host keeps them only in memory
 
 
-class _Stay:
-    """The time for which the worker is attached under one id."""
-
-    def __init__(self) -> None:
-        self.id = secrets.token_hex(16)
-        self.over = threading.Event()
-        self.threads = self.busy = self.asking = 0
-        self._told: Dict[Any, Tuple[int, float]] = {}  # by class: how many warnings the host has got, and when
-
-    def warnings_due(self, kind: Type[Actor]) -> List[str]:
-        warnings = rules_of(kind).warnings()
-        count, when = self._told.get(kind, (0, 0.0))
-        if not warnings or len(warnings) == count and time.monotonic() - when < WARNINGS_S:
-            return []
-        self._told[kind] = len(warnings), time.monotonic()
-        return warnings
-
-
 class ActorWorker:
-    """Has a thread for each call that runs, and one more that waits for the next. Async methods share an event loop."""
+    """Runs methods on the threads of a crew, each of which has a lane. Async methods share an event loop."""
 
     def __init__(self, connect: Callable[[Tuple[Any, ...]], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
         """@param connect: takes the classes"""
@@ -66,7 +47,8 @@ class ActorWorker:
         self.tasks = dict(defined_tasks)
         self._schemas = KnownSchemas()
         self._runner = TaskRunner(name, self.tasks, self._link, lambda turn, link: Reader(
-            self._classes[turn["type"]], self._schemas.of(turn, link, self._stay.id)))
+            self._classes[turn["type"]],
+            self._schemas.of(turn, functools.partial(link.call, "actor_schemas", self._crew.id))))
         self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
         for offer in self._offers.values() if self.tasks else ():
             offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
@@ -75,8 +57,10 @@ class ActorWorker:
         self._failures = FailureLog()
         self._links: Set[Link] = set()
         self._own_objects: Set[str] = set()  # not built in. They may be busy, so each is asked for its type only once
-        self._stay = _Stay()
+        self._crew = Crew(name, self._most_threads, self._serve)
+        self._told: Dict[Any, Tuple[int, float]] = {}  # by class: how many warnings the host has got, and when
         self._closed = threading.Event()
+        self._watchdog = Watchdog()
         self._trouble = "the host has not answered"
         self._loop: Optional[asyncio.AbstractEventLoop] = None
 
@@ -84,6 +68,8 @@ class ActorWorker:
         """Returns when the host knows the classes. Raises why the host refuses them."""
         attached: "Future[None]" = Future()
         threading.Thread(target=self._attend, args=(attached,), name="holdfast-actors", daemon=True).start()
+        threading.Thread(target=self._watchdog.watch, args=(self._closed,), name="holdfast-actor-watchdog",
+                         daemon=True).start()
         try:
             if not futures.wait([attached], timeout).done:
                 raise futures.TimeoutError("the actors could not attach within %g s: %s; check the host, and that it "
@@ -96,7 +82,7 @@ class ActorWorker:
     def retire(self, wait_ms: Optional[int]) -> None:
         """Takes no more calls, and waits so long for those that run."""
         with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
-            link.call("leave", self._stay.id, wait_ms)
+            link.call("leave", self._crew.id, wait_ms)
 
     def leave(self) -> None:
         """Finishes the calls and tasks that run, and closes. The supervisor ends this process after --grace."""
@@ -108,7 +94,8 @@ class ActorWorker:
         if self._pid != os.getpid() or self._closed.is_set():
             return
         self._closed.set()
-        self._stay.over.set()
+        self._crew.end()
+        self._watchdog.wake()
         for link in list(self._links):
             link.close()
         self._runner.close()
@@ -131,21 +118,22 @@ class ActorWorker:
         """Attaches, and does so again whenever the host was away."""
         pauses = 0
         while not self._closed.is_set():
-            stay = self._stay = _Stay()
+            crew = self._crew = Crew(self._name, self._most_threads, self._serve)
+            self._told = {}
             try:
                 with self._link() as link:
-                    link.call("attach", stay.id, self._name)
+                    link.call("attach", crew.id, self._name)
                     for name, offer in self._offers.items():
-                        link.call("offer_actor", name, stay.id, offer)
-                    link.call("take", stay.id, [], 0, 0)  # a user may lack this permission
-                    self._count(stay, 0)
+                        link.call("offer_actor", name, crew.id, offer)
+                    link.call("take", crew.id, [], 0, 0)  # a user may lack this permission
+                    crew.count()
                     if not attached.done():
                         attached.set_result(None)
                     pauses = 0
                     if self.tasks:
-                        self._runner.serve(link, stay.id)
+                        self._runner.serve(link, crew.id)
                     while True:
-                        link.call("take", stay.id, [], 0, None)
+                        link.call("take", crew.id, [], 0, None)
             except Exception as error:
                 if not attached.done() and isinstance(error, REFUSALS):
                     return attached.set_exception(error)
@@ -153,88 +141,42 @@ class ActorWorker:
                 if not pauses and not self._closed.is_set() and threading.main_thread().is_alive():
                     tell("the actors of the worker %s are not attached, and try again: %s", self._name, self._trouble)
             finally:
-                stay.over.set()
+                crew.end()
             self._closed.wait(backoff_pause(0.1, LONGEST_PAUSE_S, pauses))
             pauses += 1
 
-    def _count(self, stay: _Stay, more_busy: int, more_asking: int = 0) -> None:
-        """Starts another thread if none is left to take the next call. Those that ask do not count towards the limit:
-        their answers may need a thread of this worker."""
-        with self._lock:
-            if more_asking > 0 and stay.asking >= MOST_ASKING:
-                raise Unavailable("%d calls of the worker %s wait in ask, the limit; try again later, or start more "
-                                  "workers" % (MOST_ASKING, self._name))
-            stay.busy += more_busy
-            stay.asking += more_asking
-            if stay.busy == stay.threads and stay.threads - stay.asking < self._most_threads:
-                if stay.threads == MOST_THREADS:
-                    worker.allow_many_connections()
-                with contextlib.suppress(RuntimeError):  # the system has no more threads, so the next call waits
-                    threading.Thread(target=self._serve, args=(stay,), name="holdfast-actor", daemon=True).start()
-                    stay.threads += 1
-
-    def _retires(self, stay: _Stay, was_idle: bool) -> bool:
-        with self._lock:
-            is_spare = stay.threads - stay.busy > 1 if was_idle else stay.threads - stay.asking > self._most_threads
-            stay.threads -= is_spare
-            return is_spare
-
-    def _serve(self, stay: _Stay) -> None:
+    def _serve(self, crew: Crew) -> None:
         """After any trouble it begins a new session, so that the host hands out again what the old one had taken."""
+        if crew.threads >= MOST_THREADS:
+            worker.allow_many_connections()
         pause = 0.0
-        while not stay.over.wait(pause):
+        while not crew.over.wait(pause):
             try:
-                with self._link() as link:
-                    return self._work(stay, link)
+                with self._link() as link, self._watchdog.watching(Lane(crew, link, self._watchdog.wake)) as lane:
+                    return lane.work(self._answer)
             except (OSError, EOFError, LookupError, RemoteError):
                 pass  # the host is away or has forgotten the worker, which _attend() reports
             except Exception as error:
-                if not stay.over.is_set():
+                if not crew.over.is_set():
                     tell("the worker %s cannot take a call of an actor: %r", self._name, error)
             pause = 0.2
 
-    def _work(self, stay: _Stay, link: Link) -> None:
-        done: List[Dict[str, Any]] = []
-        while True:
-            try:
-                if done and stay.threads - stay.asking > self._most_threads:  # it was started while others asked
-                    link.call("take", stay.id, done, 0, 0)
-                    done = []
-                    if self._retires(stay, False):
-                        return
-                tasks = link.call("take", stay.id, done, 1, IDLE_MS)
-            except REFUSALS as error:
-                why = worker.refused("the host cannot take the answer, so the call had no effect: %s" % error)
-                link.call("take", stay.id, [{"id": each["id"], "error": why} for each in done], 0, 0)
-                raise
-            if not tasks and self._retires(stay, True):
-                return
-            done = [dict(self._answer(stay, link, task), id=task["id"]) for task in tasks if "turn" in task]
-
-    def _answer(self, stay: _Stay, link: Link, task: Dict[str, Any]) -> Dict[str, Any]:
+    def _answer(self, lane: Lane, task: Dict[str, Any]) -> Done:
+        link = lane.link
         turn: Dict[str, Any] = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
         troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
-        in_use = threading.Lock()  # the link takes one call at a time, and the method may have threads
+        in_use = threading.Lock()  # the method may have threads, whose calls must end before its answer
         unread: List[Exception] = []  # likewise, of reads of entries
         is_over = False
 
-        def call(op: str, argument: Any) -> Any:
-            try:
-                return link.call(op, stay.id, task["id"], argument)
-            except (OSError, EOFError, RemoteError) as error:
-                if not isinstance(error, REFUSALS):
-                    troubles.append(error)
-                raise
+        def call(op: str, argument: Any, asks: bool = False) -> Any:
+            return lane.call(op, task["id"], argument, asks, troubles.append)
 
         def ask(question: Message) -> Any:
             with in_use:
                 if is_over:
                     raise RuntimeError("the call of this actor has ended; ask before the method returns")
-                self._count(stay, 0, 1)
-                try:
-                    reply = call("actor_asks", question._asdict())
-                finally:
-                    self._count(stay, 0, -1)
+                reply = call("actor_asks", question._asdict(), asks=True)
             if reply["code"]:
                 raise actor_turns.error_of_question(reply)
             return reply["result"]
@@ -254,14 +196,22 @@ class ActorWorker:
                                           % (turn["type"], turn["method"], why)))
                 raise unread[0]
 
+        def failure(error: BaseException) -> Answer:
+            is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
+            has_no_caller = is_refusal or turn.get("waits_for_code") or actor_turns.is_internal(
+                self._classes[turn["type"]], turn["method"])
+            if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
+                self._failures.raised(turn, error)
+            return {"error": described_error(link, error, keeps_code=not is_refusal or bool(unread))}
+
         sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
-        others = self._schemas.of(turn, link, stay.id)
-        self._count(stay, 1)
+        others = self._schemas.of(turn, lane.schemas)
+        messages: List[Dict[str, Any]] = []
         try:
             try:
                 kind, (args, named) = self._classes[turn["type"]], link.arguments(task)
                 outcome = migration.outcome_of(kind, turn, args, others, lambda: actor_turns.run(
-                    kind, turn, args, named, ask, sent, self._finish, fetch=fetch, other_schemas=others))
+                    kind, turn, args, named, ask, sent, self._finish, fetch=fetch, other_schemas=others, timed=lane))
             finally:
                 with in_use:
                     is_over = True
@@ -275,8 +225,8 @@ class ActorWorker:
                 self._require_plans_run(turn, outcome.effects["plans"])
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
-                call("actor_sends", [message._asdict() for message in self._for_their_types(outcome, call)])
-            if warnings := stay.warnings_due(self._classes[turn["type"]]):
+                messages = [message._asdict() for message in self._for_their_types(outcome, call)]
+            if warnings := self._warnings_due(kind):
                 answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
             answer = {"lacks": str(unfit)}
@@ -285,17 +235,18 @@ class ActorWorker:
             if not turn.get("waits_for_code"):
                 answer["error"] = described_error(link, TypeError(str(mismatch)))
         except BaseException as error:  # sys.exit() too: the caller has to know
-            is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
-            has_no_caller = is_refusal or turn.get("waits_for_code") or actor_turns.is_internal(
-                self._classes[turn["type"]], turn["method"])
-            if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
-                self._failures.raised(turn, error)
-            answer = {"error": described_error(link, error, keeps_code=not is_refusal or bool(unread))}
-        finally:
-            self._count(stay, -1)
+            answer = failure(error)
         if troubles:
             raise troubles[0]
-        return answer
+        return Done(answer, messages, failure)
+
+    def _warnings_due(self, kind: Type[Actor]) -> List[str]:
+        warnings = rules_of(kind).warnings()
+        count, when = self._told.get(kind, (0, 0.0))
+        if not warnings or len(warnings) == count and time.monotonic() - when < WARNINGS_S:
+            return []
+        self._told[kind] = len(warnings), time.monotonic()
+        return warnings
 
     def _require_plans_run(self, turn: Dict[str, Any], plans: List[Dict[str, Any]]) -> None:
         """An earlier host would take a request for a message, and drop a task."""

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Workers are sessions w1, w2 …; their ids are made of these names. */
@@ -850,8 +851,66 @@ class PoolObjectTest {
   }
 
   private List<DictValue> takeAll(String session) {
+    return Stream.generate(() -> takeBatch(session)).takeWhile(batch -> !batch.isEmpty()).flatMap(List::stream)
+        .toList();
+  }
+
+  private List<DictValue> takeBatch(String session) {
     return ((ListValue) kit.call(session, "", "take", id("w1"), List.of(), 1_000, 0).result()).items().stream()
         .map(DictValue.class::cast).filter(task -> task.get("type").equals(Value.of("call_actor"))).toList();
+  }
+
+  @Test
+  void aMethodThatHasLostAWorkerOrHasAShortTimeLimitIsTakenAlone() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    List.of("a", "b").forEach(key -> act("cart", key, Optional.empty()));
+    assertThat(takeBatch("killed")).hasSize(2);
+    kit.endSession("killed");
+    act("cart", "c", Optional.empty());
+    act("cart", "d", Optional.of(10_000L));
+    act("cart", "e", Optional.of(9_999L));
+    act("cart", "f", Optional.empty());
+    assertThat(Stream.generate(() -> takeBatch("w1").size()).limit(5)).containsExactly(1, 1, 2, 1, 1);
+  }
+
+  private static Map<String, Object> answerWithMessages(DictValue task, int count) {
+    return Map.of("id", number(task), "result", 1, "effects", Map.of("deleted", false, "version", 1, "reminders",
+        List.of(), "cancelled", List.of(), "to_actors", Collections.nCopies(count, false)));
+  }
+
+  private void sendForNextAnswers(String session, String... objects) {
+    kit.call(session, "", "actor_sends", id("w1"), 0,
+        Stream.of(objects).map(object -> Map.of("object", object, "op", "put", "args", List.of())).toList()).result();
+  }
+
+  @Test
+  void theAnswersOfABatchShareOutItsMessagesAlsoIfOneCallerHasLeft() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    List<KitCall> calls = Stream.of("a", "b", "c").map(key -> act("cart", key, Optional.empty())).toList();
+    List<DictValue> taken = takeBatch("w1");
+    calls.get(1).cancel();
+    sendForNextAnswers("w1", "one", "two", "lost", "last");
+    kit.call("w1", "", "take", id("w1"), List.of(answerWithMessages(taken.get(0), 2),
+        answerWithMessages(taken.get(1), 1), answerWithMessages(taken.get(2), 1)), 0, 0).result();
+    assertThat(Stream.of(0, 2).map(at -> ((ListValue) ((DictValue) calls.get(at).result()).get("messages")).items()
+        .stream().map(message -> ((DictValue) message).get("object")).toList()))
+        .containsExactly(List.of(Value.of("one"), Value.of("two")), List.of(Value.of("last")));
+  }
+
+  @Test
+  void messagesForTheNextAnswersCountOnlyInTheirSessionAndNumber() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    for (List<String> senderAndMessages : List.of(List.of("other", "one"), List.of("w1", "one", "two"))) {
+      KitCall call = act("cart");
+      DictValue task = task(take("w1"));
+      takeBatch("other");
+      sendForNextAnswers(senderAndMessages.get(0), senderAndMessages.stream().skip(1).toArray(String[]::new));
+      kit.call("w1", "", "take", id("w1"), List.of(answerWithMessages(task, 1)), 0, 0).result();
+      assertThat(call.failure()).hasMessageContaining("has sent 0 messages");
+    }
   }
 
   @Test

@@ -72,5 +72,9 @@ public interface ActorCode {
     default boolean readsWith(Value token) {
       return false;
     }
+
+    /** Its worker has asked for the entry with this key. */
+    default void askedFor(String entries, Value key) {
+    }
   }
 }

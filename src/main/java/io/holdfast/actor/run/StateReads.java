@@ -118,6 +118,8 @@ public final class StateReads {
         throw new Unavailable("the operation that reads the entries of '" + name + "' has ended, or another host "
             + "leads now; try again");
       } else if (asked.ofOperation() && isOwn) {
+        asked.from().filter(key -> asked.through().equals(asked.from()))
+            .ifPresent(key -> running.turn.askedFor(asked.name(), key));
         return scan(name, StateNumbers.read(cell.loaded.runtime, cell.loaded.data()), asked);
       } else if (readers.getOrDefault(OF_ENTRIES, Set.of()).size() > MOST_PAGES) {
         throw new Unavailable(MOST_PAGES + " calls read entries on this event loop, the limit; try again later");

@@ -57,6 +57,7 @@ public final class WorkerClass implements ActorClass {
   private final ActorRules rules;
   private final Optional<ClassSchema> schema;
   private final Warnings warnings = new Warnings();
+  private final ReadAhead readAhead = new ReadAhead();
 
   /** Reads a {@link HostedClass} that workers offer, and throws if it breaks a rule. */
   public WorkerClass(Value typeName, Value offer) {
@@ -96,7 +97,7 @@ public final class WorkerClass implements ActorClass {
 
   @Override
   public ActorCode codeFor(ActorSite actor) {
-    return new WorkerCode(actor);
+    return new WorkerCode(actor, readAhead);
   }
 
   @Override
@@ -129,10 +130,10 @@ public final class WorkerClass implements ActorClass {
     return "the class of " + name();
   }
 
-  private record WorkerCode(ActorSite home) implements ActorCode {
+  private record WorkerCode(ActorSite home, ReadAhead readAhead) implements ActorCode {
     @Override
     public CodeTurn prepare(Activation activation) {
-      return new WorkerTurn(home, activation);
+      return new WorkerTurn(home, activation, readAhead);
     }
 
     @Override

@@ -57,6 +57,7 @@ import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
+import io.holdfast.types.pool.ActorTurn.EntryAhead;
 import io.holdfast.types.pool.ActorTurn.VersionsOfTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
@@ -97,10 +98,12 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private final Activation activation;
   private final Call call;
   private final Effects effects;
+  private final ReadAhead readAhead;
   private final Long entriesToken; // null if the actor has none
   private final Promise<Value> result = Promise.promise();
   private volatile String worker; // as the pool said last: empty if none runs it; null if it has not said
-  private PromisedCall attempt; // this and the rest: on the loop of the actor
+  private Map<String, List<EntryAhead>> ahead = Map.of(); // this and the rest: on the loop of the actor
+  private PromisedCall attempt; // null while entries are read ahead
   private long storedVersion; // of its type, when the attempt began
   private Clock.Timer deadline; // null unless the pool does not know the deadline of the call
   private long pauses;
@@ -108,8 +111,9 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private boolean isGivenUp; // its caller does not wait any more
   private boolean isAbandoned;
 
-  WorkerTurn(ActorSite home, Activation activation) {
+  WorkerTurn(ActorSite home, Activation activation, ReadAhead readAhead) {
     this.home = home;
+    this.readAhead = readAhead;
     this.activation = activation;
     type = home.actorClass().name();
     call = activation.call();
@@ -122,7 +126,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     if (activation.operation().name().equals(Refusal.NOTICE) && activation.cause() != Activation.Cause.REFUSAL) {
       throw new Denied("only the host calls " + call + "; call a method of the actor");
     }
-    send();
+    begin();
     call.onCancel(() -> home.run(() -> callerLeaves(new Cancelled(call + " was cancelled, and had no effect"))));
     if (attemptDeadlineMs() != call.deadlineMs()) {
       deadline = home.clock().after(Math.max(1, call.deadlineMs() - home.clock().nowMs()),
@@ -130,6 +134,21 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     }
     return result.future().recover(why -> isGivenUp ? untilWorkerIsDone().transform(done -> Future.failedFuture(why))
         : Future.failedFuture(why)).compose(effects::settle);
+  }
+
+  private void begin() {
+    Future<Map<String, List<EntryAhead>>> read = entriesToken == null ? Future.succeededFuture(Map.of())
+        : readAhead.read(home, activation.operation().name(), withoutNames());
+    if (read.isComplete()) {
+      sendWith(read.result());
+    } else {
+      read.onSuccess(found -> home.run(() -> sendWith(found)));
+    }
+  }
+
+  private void sendWith(Map<String, List<EntryAhead>> found) {
+    ahead = found;
+    send();
   }
 
   @Override
@@ -185,6 +204,9 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private Future<Value> untilWorkerIsDone() {
     PromisedCall given = attempt;
+    if (given == null) {
+      return Future.succeededFuture();
+    }
     given.cancel();
     return given.answer().transform(over -> Future.future(done -> home.run(() -> {
       if (isAbandoned) {
@@ -200,7 +222,9 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   public void abandon() {
     isAbandoned = true;
     result.tryFail(new Cancelled(call + " was cancelled, and had no effect"));
-    attempt.cancel();
+    if (attempt != null) {
+      attempt.cancel();
+    }
   }
 
   private PromisedCall askForWorker(Value wait) {
@@ -288,13 +312,19 @@ final class WorkerTurn implements ActorCode.CodeTurn {
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
         Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
         Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
-            stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys())))),
-        Optional.ofNullable(entriesToken)).with(versionsOf(home.classes(), type));
+            stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys(),
+                Optional.ofNullable(ahead.get(stored.name())))))),
+        Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(), Optional.of(true));
   }
 
   @Override
   public boolean readsWith(Value token) {
     return token == null || entriesToken != null && token.equals(Value.of(entriesToken));
+  }
+
+  @Override
+  public void askedFor(String entries, Value key) {
+    readAhead.learn(activation.operation().name(), withoutNames(), entries, key);
   }
 
   /** What code in a worker has raised. One of Holdfast's errors keeps its code. */

@@ -35,6 +35,8 @@ final class ActorTask {
   static final int MOST_WITHOUT_WORKER = 1_000;
   /** The sessions of killed processes end one by one, and each may be given the method first. That is one loss. */
   private static final long ONE_LOSS_MS = 1_000;
+  /** The other methods of a batch could use up a shorter time limit. */
+  private static final long SHORTEST_LIMIT_IN_BATCH_MS = 10_000;
   private static final long LONGEST_ASK_MS = 30_000;
 
   private final ActorTurn turn;
@@ -110,6 +112,11 @@ final class ActorTask {
     return losses >= LOSSES_OF_SUSPECT;
   }
 
+  /** Whether no other call is taken with it. A worker that was lost in a batch says nothing about its single calls. */
+  boolean goesAlone() {
+    return losses > 0 || turn.timeLimitMs().orElse(Long.MAX_VALUE) < SHORTEST_LIMIT_IN_BATCH_MS;
+  }
+
   WaitLine mourners(Supplier<WaitLine> opener) {
     mourners = mourners == null ? opener.get() : mourners;
     return mourners;
@@ -155,13 +162,18 @@ final class ActorTask {
   }
 
   ActorOutcome<Value> outcome(TaskAnswer<Value> answer) {
-    int announced = answer.effects().map(effects -> effects.toActors().size()).orElse(0);
+    int announced = messagesOf(answer);
     if (announced != messages.size()) {
       throw new Failed("ValueError", "the worker has sent " + messages.size() + " messages, but 'to_actors' has "
           + announced + " entries; correct the worker. The call had no effect");
     }
     return new ActorOutcome<>(answer.result(), answer.effects(), messages, answer.lacks(),
         answer.warnings().map(all -> all.stream().limit(Warnings.MOST).toList()));
+  }
+
+  /** How many messages the answer says that its method has sent. */
+  static int messagesOf(TaskAnswer<Value> answer) {
+    return answer.effects().map(effects -> effects.toActors().size()).orElse(0);
   }
 
   static ActorOutcome<Value> lacking(String what) {

@@ -3,6 +3,7 @@ package io.holdfast.types.pool;
 import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,8 @@ import org.jetbrains.annotations.ApiStatus;
  *     read of entries; absent if none are stored
  * @param versions absent if only one version of the class has run, and it stores its own version
  * @param names of the arguments by position, in the code that has made the call; absent unless the call has waited
+ * @param takesBatches true if a worker may take several methods at a time, and hand in their messages together. A pool
+ *     of version 0.4 drops it
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
@@ -33,7 +36,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
     @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
     @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions,
-    @AbsentIfEmpty Optional<List<Value>> names) {
+    @AbsentIfEmpty Optional<List<Value>> names, @AbsentIfEmpty Optional<Boolean> takesBatches) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -57,9 +60,20 @@ public record ActorTurn(String type, String key, String method, long version, Di
       @AbsentIfEmpty Optional<Integer> losses) {
   }
 
-  /** The stored entries of one name. @param version of the class that has changed them last */
+  /**
+   * The stored entries of one name.
+   *
+   * @param version of the class that has changed them last
+   * @param ahead some that the method will probably read
+   */
   @ApiStatus.Internal
-  public record EntriesOfTurn(long size, long version, boolean textKeys) {
+  public record EntriesOfTurn(long size, long version, boolean textKeys,
+      @AbsentIfEmpty Optional<List<EntryAhead>> ahead) {
+  }
+
+  /** An entry that comes with the turn. @param value None if no entry has this key */
+  @ApiStatus.Internal
+  public record EntryAhead(Value key, long version, Value value) {
   }
 
   /**
@@ -78,7 +92,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
       Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task,
       Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken) {
     this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
-        task, entries, entriesToken, Optional.empty(), Optional.empty());
+        task, entries, entriesToken, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Without entries. */
@@ -108,13 +122,19 @@ public record ActorTurn(String type, String key, String method, long version, Di
   @ApiStatus.Internal
   public ActorTurn with(Optional<VersionsOfTurn> known) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, known, names);
+        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches);
   }
 
   /** The same turn with these names, which may be null. */
   @ApiStatus.Internal
   public ActorTurn withNames(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored));
+        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches);
+  }
+
+  /** What its state and its entries weigh, but at most {@code enough} each. */
+  long weight(long enough) {
+    return Weight.of(state, enough) + Weight.of(entries.orElse(Map.of()).values().stream()
+        .flatMap(stored -> stored.ahead().orElse(List.of()).stream()).map(EntryAhead::value).toList(), enough);
   }
 }

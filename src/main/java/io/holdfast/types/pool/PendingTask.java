@@ -68,6 +68,10 @@ final class PendingTask {
     return actor;
   }
 
+  boolean goesAlone() {
+    return actor != null && actor.goesAlone();
+  }
+
   PendingTask attempting(ActorTurn turn) {
     attempt = turn;
     if (losses() >= ActorTask.LOSSES_OF_SUSPECT) {

@@ -71,6 +71,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private static final int LONGEST_OFFER = 1 << 18;
   private static final int MOST_ACTOR_TYPES = 1_000;
   private static final int MOST_SHOWN = 9;
+  /** In place of the id of a call in {@link #actorSends}. */
+  private static final long OF_NEXT_ANSWERS = 0;
 
   private long mostBytes;
   private int mostWorkers;
@@ -79,6 +81,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private final Workforce workers = new Workforce();
   private final LatestMethods methods = new LatestMethods();
   private final Set<String> takers = new HashSet<>(); // sessions that have taken calls
+  private final Map<String, List<ObjectCall>> unclaimed = new HashMap<>(); // by session: for its next answers
   private long over; // calls that were answered or given up
   private HandOut latest; // what the last take was given
 
@@ -290,6 +293,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       throw new BadArguments("'thread' is a name without a '/', and 'most' is at least 1 with it");
     }
     WorkerThread thread = worker.thread(ofThread, this::openOnLook);
+    shareOutMessages(worker, session, done);
     done.forEach(answer -> answered(worker, session, answer));
     takers.add(session);
     worker.sessions().add(session);
@@ -321,6 +325,23 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   private static ObjectGone notAttached() {
     return new ObjectGone("this worker is not attached: it never was, or the session that attached it has ended. "
         + "Attach again, with a new id");
+  }
+
+  /** Each answer gets as many of the session's messages as it announces, also if nobody waits for it any more. */
+  private void shareOutMessages(PoolWorker worker, String session, List<TaskAnswer<Value>> done) {
+    List<ObjectCall> messages = unclaimed.remove(session);
+    if (messages == null || messages.size() != done.stream().mapToLong(ActorTask::messagesOf).sum()) {
+      return; // a method that announces messages and has none fails
+    }
+    int from = 0;
+    for (TaskAnswer<Value> answer : done) {
+      int to = from + ActorTask.messagesOf(answer);
+      PendingTask task = tasks.find(answer.id(), worker);
+      if (task != null && task.actor() != null && task.isTakenBy(session) && !task.isOver()) {
+        task.actor().sends(List.copyOf(messages.subList(from, to)));
+      }
+      from = to;
+    }
   }
 
   private void answered(PoolWorker worker, String session, TaskAnswer<Value> answer) {
@@ -371,7 +392,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     List<WorkerTask<Value>> all = new ArrayList<>(given.news);
     long weight = 0;
     for (PendingTask task = tasks.next(worker, thread); task != null && given.tasks.size() < most
-        && (given.tasks.isEmpty() || weight + task.weight() <= HEAVIEST_TAKEN); task = tasks.next(worker, thread)) {
+        && (given.tasks.isEmpty() || weight + task.weight() <= HEAVIEST_TAKEN && !task.goesAlone()
+            && !given.tasks.get(0).goesAlone()); task = tasks.next(worker, thread)) {
       weight += task.weight();
       given.tasks.add(task);
       WorkerTask<Value> taken = tasks.take(task, worker, session, nowMs());
@@ -513,7 +535,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
           + "others; try again later");
     }
     long id = newToken();
-    return ask(task(id, need, ActorTask.TRIES, weight(args, named) + Weight.of(turn.state(), mostBytes),
+    return ask(task(id, need, ActorTask.TRIES, weight(args, named) + turn.weight(mostBytes),
         (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named))
         .of(new ActorTask(turn, originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
   }
@@ -546,7 +568,12 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
 
   @Override
   public Future<Void> actorSends(String worker, long task, List<ObjectCall> messages) {
-    takenActor(worker, task).sends(messages);
+    String session = requireHolder().session();
+    if (task != OF_NEXT_ANSWERS) {
+      takenActor(worker, task).sends(messages);
+    } else if (workers.find(worker) != null && takers.contains(session)) { // otherwise its answers are of no use
+      unclaimed.put(session, messages);
+    }
     return Future.succeededFuture();
   }
 
@@ -617,6 +644,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   protected void sessionEnded(String session) {
     workers.all().stream().filter(worker -> worker.isOf(session)).forEach(this::detach);
     if (takers.remove(session)) {
+      unclaimed.remove(session);
       workers.all().forEach(worker -> worker.sessions().remove(session));
       tasks.taken(task -> task.isTakenBy(session)).forEach(task -> lose(task, task.worker().isLeaving()));
       methods.lost(task -> task.isTakenBy(session));

@@ -102,7 +102,8 @@ public interface SharedPool<V> {
   Future<Optional<String>> actorWorker(String type, String key, Wait wait);
 
   @Operation(value = "Hands in all messages of the method of an actor that this session has taken, before its answer. "
-      + "A user needs the permission for each of them. Fails with Cancelled if nobody waits for the method.",
+      + "A user needs the permission for each of them. Fails with Cancelled if nobody waits for the method. With task "
+      + "= 0, they are those of all answers in this session's next take, in their order.",
       grows = true)
   Future<Void> actorSends(String worker, long task, List<ObjectCall> messages);
 

@@ -1,0 +1,183 @@
+"""A worker takes quick methods in batches, and no call of a batch suffers from another."""
+import threading
+import time
+import unittest
+from typing import Any, Callable
+from unittest import mock
+
+import holdfast
+from holdfast import Actor, Entries
+from holdfast.actors import crews, lanes
+from holdfast.actors.links import BridgeLink
+from holdfast.actors.worker import ActorWorker
+
+from .host import starts_hosts
+
+LATEST_S = 60
+UNSTARTED = "unstarted"
+steps: dict[str, Callable[[Any], Any]] = {}  # by the key of an actor
+
+
+class Runner(Actor, type="runner"):
+    laps: Entries[int, str]
+
+    def quick(self) -> Any:
+        return steps.get(self.key, lambda _: None)(self)
+
+    def new(self) -> None:
+        pass
+
+    def swap(self, text: str, lap: int) -> Any:
+        before = self.laps.get(lap)
+        self.laps[lap] = text
+        self.send("laps").add(1)
+        return before
+
+
+class Pool:
+    """Plays the host for one lane: it gives out one batch, and notes what it gets."""
+
+    is_of_user = False
+
+    def __init__(self, turns: list[dict[str, Any]]) -> None:
+        self.batches = [[{"id": number, "turn": turn} for number, turn in enumerate(turns, 1)]]
+        self.takes: list[dict[int, Any]] = []  # the answers of each take that has some
+        self.sends: list[tuple[int, list[str]]] = []
+        self.has_answers = threading.Event()
+
+    def call(self, op: str, _: str, *args: Any) -> Any:
+        if op == "actor_sends":
+            if "forbidden" in (names := [each["object"] for each in args[1]]):
+                raise holdfast.Denied("not there")
+            return self.sends.append((args[0], names))
+        if op == "actor_asks":
+            return {"code": "", "result": len(self.takes)}
+        if any(each.get("result") == "too large" for each in args[0]):
+            raise holdfast.TooLarge("it is")
+        if args[0]:
+            self.takes.append({each["id"]: UNSTARTED if UNSTARTED in each else each["error"]["type"] if "error" in each
+                               else each["result"] for each in args[0]})
+            self.has_answers.set()
+        return self.batches.pop() if self.batches and args[1] else []
+
+    def arguments(self, _: Any) -> Any:
+        return (), {}
+
+    def result(self, value: Any) -> Any:
+        return {"result": value}
+
+
+def turn_of(key: int, method: str = "quick", **more: Any) -> dict[str, Any]:
+    return dict(type="runner", key=str(key), method=method, version=0, state={}, reminders={}, now_ms=0, **more)
+
+
+def in_batch(*methods: str) -> Pool:
+    return Pool([turn_of(key, method, takes_batches=True) for key, method in enumerate(methods, 1)])
+
+
+class LaneTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.addCleanup(steps.clear)
+        for patch in mock.patch.object(crews, "QUICK_S", LATEST_S), mock.patch.object(lanes, "_LONGEST_HOLD_S", 60):
+            patch.start()
+            self.addCleanup(patch.stop)
+
+    def work(self, pool: Any, is_watched: bool = False) -> None:
+        worker, watchdog, closed = ActorWorker(self.fail, "w", [Runner]), lanes.Watchdog(), threading.Event()
+        crew = mock.Mock(pace=crews.Pace(), has_too_many=lambda: False)
+        crew.pace.took(turn_of(0), 0)
+        if is_watched:
+            threading.Thread(target=watchdog.watch, args=(closed,), daemon=True).start()
+            self.addCleanup(watchdog.wake)
+            self.addCleanup(closed.set)
+        with watchdog.watching(lanes.Lane(crew, pool, watchdog.wake)) as lane:
+            lane.work(worker._answer)
+
+    def test_a_batch_has_one_call_for_its_messages_and_one_for_its_answers(self) -> None:
+        steps.update({"1": lambda a: a.send("a").put(1), "3": lambda a: a.send("b").put(1)})
+        self.work(pool := in_batch("quick", "quick", "quick"))
+        self.assertEqual(([(0, ["a", "b"])], [{1: None, 2: None, 3: None}]), (pool.sends, pool.takes))
+
+    def test_a_method_that_is_not_known_to_be_quick_runs_last_and_alone(self) -> None:
+        self.work(pool := in_batch("new", "new", "quick"))
+        self.assertEqual([{3: None, 2: UNSTARTED}, {1: None}], pool.takes)
+
+    def test_a_quick_method_that_blocks_holds_up_neither_earlier_nor_later_calls(self) -> None:
+        steps["2"] = lambda _: pool.has_answers.wait(LATEST_S)
+        self.work(pool := in_batch("quick", "quick", "quick"), is_watched=True)
+        self.assertEqual((True, UNSTARTED), (pool.takes[-1][2], pool.takes[0][3]))
+
+    def test_a_method_that_asks_frees_the_others_first(self) -> None:
+        steps["2"] = lambda a: a.ask("jobs").size()
+        self.work(pool := in_batch("quick", "quick", "quick"))
+        self.assertEqual([{1: None, 3: UNSTARTED}, {2: 1}], pool.takes)
+
+    def test_a_refused_message_fails_only_its_call(self) -> None:
+        steps.update({"1": lambda a: a.send("a").put(1), "2": lambda a: a.send("forbidden").put(1)})
+        self.work(pool := in_batch("quick", "quick", "quick"))
+        self.assertEqual(([(0, ["a"])], [{1: None}, {2: "holdfast.Denied"}, {3: None}]), (pool.sends, pool.takes))
+
+    def test_a_refused_answer_fails_only_its_call(self) -> None:
+        steps["1"] = lambda _: "too large"
+        self.assertRaises(holdfast.TooLarge, self.work, pool := in_batch("quick", "quick"))
+        self.assertEqual([{1: "RemoteError"}, {2: None}], pool.takes)
+
+    def test_a_host_of_0_4_gets_each_call_by_itself(self) -> None:
+        steps["1"] = lambda a: a.send("a").put(1)
+        self.work(pool := Pool([turn_of(1), turn_of(2)]))
+        self.assertEqual(([(1, ["a"])], [{2: UNSTARTED}, {1: None}]), (pool.sends, pool.takes))
+
+
+class PaceTest(unittest.TestCase):
+    def test_batches_grow_while_methods_are_quick_on_average(self) -> None:
+        pace, turn = crews.Pace(), turn_of(1, takes_batches=True)
+
+        def after(calls: int, seconds: float) -> tuple[bool, int]:
+            for _ in range(calls):
+                pace.took(turn, seconds)
+            return pace.is_quick(turn), pace.batch_size()
+        self.assertEqual([(False, 1), (True, crews.MOST_TURNS), (True, crews.MOST_TURNS), (False, 1), (True, 1)],
+                         [after(1, 0), after(200, 0), after(1, 0.005), after(100, 0.001), after(18, 0)])
+
+    def test_it_knows_only_so_many_methods(self) -> None:
+        pace = crews.Pace()
+        turns = [turn_of(1, name, takes_batches=True) for name in "abc"]
+        with mock.patch.object(crews, "_MOST_METHODS", 2):
+            for turn in turns * 20:
+                pace.took(turn, 0)
+        self.assertEqual([True, True, False], list(map(pace.is_quick, turns)))
+
+
+@starts_hosts
+class HostTest(unittest.TestCase):
+    def test_entries_come_with_their_turns_and_each_message_arrives(self) -> None:
+        calls: list[tuple[str, Any]] = []
+
+        class Noting(BridgeLink):
+            def call(self, op: str, *args: Any) -> Any:
+                calls.append((op, args[1]))
+                return super().call(op, *args)
+
+        with holdfast.Manager() as private, holdfast.Manager(private._host.bridge, private._host.key) as m:
+            worker = ActorWorker(lambda known: Noting(m._line.settings, known), "w", [Runner])
+            worker.start(LATEST_S)
+            self.addCleanup(worker.close)
+            laps, runners = m.named("laps").Counter(), [m.find("runner/%d" % key) for key in range(20)]
+
+            def swap_all(text: str, lap: int) -> set[Any]:
+                with m.pipeline() as pipeline:
+                    answers = [pipeline(each).swap(text, lap) for each in runners]
+                return {each.result() for each in answers}
+
+            large = "x" * 20_000
+            self.assertEqual([{None}, {"a"}], [swap_all("a", 1), swap_all("b", 1)])
+            calls.clear()
+            self.assertEqual([{"b"}, {None}, {"c"}], [swap_all("c", 1), swap_all(large, 2), swap_all("d", 1)])
+            self.assertNotIn("actor_entries", dict(calls))
+            self.assertEqual({large}, swap_all("e", 2))
+            self.assertIn("actor_entries", dict(calls))
+            end = time.monotonic() + LATEST_S
+            while laps.get() < 120 and time.monotonic() < end:
+                time.sleep(0.01)
+            self.assertEqual((120, {0}), (laps.get(), {task for op, task in calls if op == "actor_sends"}))
+            worker.close()
