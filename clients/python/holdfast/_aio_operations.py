@@ -1471,7 +1471,8 @@ class PoolOperations(ObjectOperations, Generic[V]):
 
     def actor_sends(self, worker: str, task: int, messages: List[ObjectCall]) -> Answer[None]:
         """Hands in all messages of the method of an actor that this session has taken, before its answer. A user needs
-        the permission for each of them. Fails with Cancelled if nobody waits for the method."""
+        the permission for each of them. Fails with Cancelled if nobody waits for the method. With task = 0, they are
+        those of all answers in this session's next take, in their order."""
         return self._call("actor_sends", worker, task, messages)
 
     def actor_worker(self, type: str, key: str, timeout: Optional[Time] = None) -> Answer[Optional[str]]:
