@@ -5,7 +5,6 @@ import dataclasses
 import datetime
 import decimal
 import enum
-import importlib.util
 import logging
 import random
 import unittest
@@ -108,6 +107,8 @@ class Chance(random.Random):
 
 
 class ChanceOfModels(Chance):
+    """For test_pydantic."""
+
     def records(self, *_: Any) -> tuple[Any, Make]:
         import pydantic
         (keys, key), (hint, make) = self.choice(self.scalars()[:6]), self.choice(self.scalars())
@@ -132,7 +133,7 @@ def written(value: Any, hint: Any, left_out: Any = None) -> Any:
         return "refused"
 
 
-class ColumnsTest(unittest.TestCase):
+class ColumnsCase(unittest.TestCase):
     def setUp(self) -> None:
         logging.disable()
         self.addCleanup(logging.disable, logging.NOTSET)
@@ -163,12 +164,10 @@ class ColumnsTest(unittest.TestCase):
                     self.assertTrue(not loaded[1] or before == written(loaded[0], hint, left_out), where)
         self.assertEqual({"refused", "other", "verbatim", "own"}, seen.keys())
 
+
+class ColumnsTest(ColumnsCase):
     def test_dataclasses_and_collections_come_out_the_same(self) -> None:
         self.compare(Chance(SEED), 400)
-
-    @unittest.skipUnless(importlib.util.find_spec("pydantic"), "pydantic is not installed")
-    def test_models_come_out_the_same(self) -> None:
-        self.compare(ChanceOfModels(SEED), 150)
 
     def test_data_that_is_too_deep_to_be_written_is_not_taken_for_written(self) -> None:
         data = None

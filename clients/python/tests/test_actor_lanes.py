@@ -2,6 +2,7 @@
 import threading
 import time
 import unittest
+import uuid
 from typing import Any, Callable
 from unittest import mock
 
@@ -11,9 +12,10 @@ from holdfast.actors import crews, lanes
 from holdfast.actors.links import BridgeLink
 from holdfast.actors.worker import ActorWorker
 
-from .host import starts_hosts
+from .host import HOST, KEY
 
 LATEST_S = 60
+LAPS = "laps-" + uuid.uuid4().hex
 UNSTARTED = "unstarted"
 steps: dict[str, Callable[[Any], Any]] = {}  # by the key of an actor
 
@@ -30,7 +32,7 @@ class Runner(Actor, type="runner"):
     def swap(self, text: str, lap: int) -> Any:
         before = self.laps.get(lap)
         self.laps[lap] = text
-        self.send("laps").add(1)
+        self.send(LAPS).add(1)
         return before
 
 
@@ -148,7 +150,6 @@ class PaceTest(unittest.TestCase):
         self.assertEqual([True, True, False], list(map(pace.is_quick, turns)))
 
 
-@starts_hosts
 class HostTest(unittest.TestCase):
     def test_entries_come_with_their_turns_and_each_message_arrives(self) -> None:
         calls: list[tuple[str, Any]] = []
@@ -158,11 +159,11 @@ class HostTest(unittest.TestCase):
                 calls.append((op, args[1]))
                 return super().call(op, *args)
 
-        with holdfast.Manager() as private, holdfast.Manager(private._host.bridge, private._host.key) as m:
+        with holdfast.Manager(HOST, KEY) as m:
             worker = ActorWorker(lambda known: Noting(m._line.settings, known), "w", [Runner])
             worker.start(LATEST_S)
             self.addCleanup(worker.close)
-            laps, runners = m.named("laps").Counter(), [m.find("runner/%d" % key) for key in range(20)]
+            laps, runners = m.named(LAPS).Counter(), [m.find("runner/%s-%d" % (LAPS, key)) for key in range(20)]
 
             def swap_all(text: str, lap: int) -> set[Any]:
                 with m.pipeline() as pipeline:

@@ -20,7 +20,9 @@ from .attached import attached
 from .deployments import DeployingCase
 from .holders import HolderCase, holder
 from .host import starts_hosts
+from .seeds import SEED
 from .test_actor_arguments import PLACES, REFUSED, TYPES, ArgumentsCase, Case, cases
+from .test_actor_columns import ChanceOfModels, ColumnsCase
 
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
@@ -353,3 +355,9 @@ class StrictArgumentsTest(ArgumentsCase):
 
 class NotStrictArgumentsTest(StrictArgumentsTest):
     strict = False
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class ColumnsOfModelsTest(ColumnsCase):
+    def test_models_come_out_the_same_by_columns(self) -> None:
+        self.compare(ChanceOfModels(SEED), 150)
