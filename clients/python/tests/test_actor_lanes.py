@@ -1,39 +1,25 @@
 """A worker takes quick methods in batches, and no call of a batch suffers from another."""
 import threading
-import time
 import unittest
-import uuid
 from typing import Any, Callable
 from unittest import mock
 
 import holdfast
-from holdfast import Actor, Entries
+from holdfast import Actor
 from holdfast.actors import crews, lanes
-from holdfast.actors.links import BridgeLink
 from holdfast.actors.worker import ActorWorker
 
-from .host import HOST, KEY
-
 LATEST_S = 60
-LAPS = "laps-" + uuid.uuid4().hex
 UNSTARTED = "unstarted"
 steps: dict[str, Callable[[Any], Any]] = {}  # by the key of an actor
 
 
 class Runner(Actor, type="runner"):
-    laps: Entries[int, str]
-
     def quick(self) -> Any:
         return steps.get(self.key, lambda _: None)(self)
 
     def new(self) -> None:
         pass
-
-    def swap(self, text: str, lap: int) -> Any:
-        before = self.laps.get(lap)
-        self.laps[lap] = text
-        self.send(LAPS).add(1)
-        return before
 
 
 class Pool:
@@ -148,37 +134,3 @@ class PaceTest(unittest.TestCase):
             for turn in turns * 20:
                 pace.took(turn, 0)
         self.assertEqual([True, True, False], list(map(pace.is_quick, turns)))
-
-
-class HostTest(unittest.TestCase):
-    def test_entries_come_with_their_turns_and_each_message_arrives(self) -> None:
-        calls: list[tuple[str, Any]] = []
-
-        class Noting(BridgeLink):
-            def call(self, op: str, *args: Any) -> Any:
-                calls.append((op, args[1]))
-                return super().call(op, *args)
-
-        with holdfast.Manager(HOST, KEY) as m:
-            worker = ActorWorker(lambda known: Noting(m._line.settings, known), "w", [Runner])
-            worker.start(LATEST_S)
-            self.addCleanup(worker.close)
-            laps, runners = m.named(LAPS).Counter(), [m.find("runner/%s-%d" % (LAPS, key)) for key in range(20)]
-
-            def swap_all(text: str, lap: int) -> set[Any]:
-                with m.pipeline() as pipeline:
-                    answers = [pipeline(each).swap(text, lap) for each in runners]
-                return {each.result() for each in answers}
-
-            large = "x" * 20_000
-            self.assertEqual([{None}, {"a"}], [swap_all("a", 1), swap_all("b", 1)])
-            calls.clear()
-            self.assertEqual([{"b"}, {None}, {"c"}], [swap_all("c", 1), swap_all(large, 2), swap_all("d", 1)])
-            self.assertNotIn("actor_entries", dict(calls))
-            self.assertEqual({large}, swap_all("e", 2))
-            self.assertIn("actor_entries", dict(calls))
-            end = time.monotonic() + LATEST_S
-            while laps.get() < 120 and time.monotonic() < end:
-                time.sleep(0.01)
-            self.assertEqual((120, {0}), (laps.get(), {task for op, task in calls if op == "actor_sends"}))
-            worker.close()

@@ -33,7 +33,7 @@ class PythonClientIT extends ContractHost {
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
       "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
-      "tests.test_names", "tests.test_revert");
+      "tests.test_names", "tests.test_revert", "tests.test_actor_batches");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
