@@ -127,6 +127,13 @@ class PaceTest(unittest.TestCase):
         self.assertEqual([(False, 1), (True, crews.MOST_TURNS), (True, crews.MOST_TURNS), (False, 1), (True, 1)],
                          [after(1, 0), after(200, 0), after(1, 0.005), after(100, 0.001), after(18, 0)])
 
+    def test_a_method_is_not_quick_from_the_moment_that_it_waits(self) -> None:
+        pace, turn = crews.Pace(), turn_of(1, takes_batches=True)
+        for _ in range(200):
+            pace.took(turn, 0)
+        pace.may_wait(turn)
+        self.assertEqual((False, 1), (pace.is_quick(turn), pace.batch_size()))
+
     def test_it_knows_only_so_many_methods(self) -> None:
         pace = crews.Pace()
         turns = [turn_of(1, name, takes_batches=True) for name in "abc"]

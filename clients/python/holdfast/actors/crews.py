@@ -4,6 +4,7 @@ A method that may wait gets a thread to itself, while another thread takes the n
 threads and asking the host would cost more than the call. So while all methods are quick, two threads take them in
 batches, and the others rest."""
 import contextlib
+import math
 import secrets
 import threading
 from typing import Any, Callable, Dict, Tuple
@@ -38,9 +39,11 @@ class Pace:
             self._credits[method] = max(_LEAST_CREDIT_S, min(credit, _MOST_CREDIT_S))
         self._streak = self._streak + 1 if self.is_quick(turn) else 0
 
-    def interrupt(self) -> None:
-        """A method may wait."""
+    def may_wait(self, turn: Dict[str, Any]) -> None:
+        """The next calls of its method must not pass for quick until this one has ended."""
         self._streak = 0
+        if self.is_quick(turn):
+            self.took(turn, math.inf)
 
     def batch_size(self) -> int:
         return min(MOST_TURNS, 1 + self._streak // 4)

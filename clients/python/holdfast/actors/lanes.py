@@ -35,7 +35,8 @@ class Lane:
         self._lock = threading.RLock()  # for the link and all below, which the watchdog and the method's threads use
         self._waiting: Deque[Dict[str, Any]] = collections.deque()
         self._done: Dict[int, Done] = {}
-        self._takes_batches = self._is_busy = False
+        self._turn: Dict[str, Any] = {}  # the latest that has begun
+        self._is_busy = False
         self._held_since = self._entered = self._code_s = 0.0
         self._turn_due = self._code_due = math.inf  # when the watchdog has the lane step aside
 
@@ -69,9 +70,9 @@ class Lane:
         if self._done and time.perf_counter() - self._held_since > _LONGEST_HOLD_S:
             self._take(0)
         task = self._waiting.popleft()
-        self._takes_batches, self._code_s = "takes_batches" in task["turn"], 0.0
+        self._turn, self._code_s = task["turn"], 0.0
         try:
-            if self.crew.pace.is_quick(task["turn"]):
+            if self.crew.pace.is_quick(self._turn):
                 self._turn_due = time.perf_counter() + _PATIENCE_FOR_TURN_S
                 self._wake_watchdog()
             else:
@@ -83,7 +84,7 @@ class Lane:
                 if self._is_busy:
                     self._is_busy = False
                     self.crew.count(-1)
-        self.crew.pace.took(task["turn"], self._code_s)
+        self.crew.pace.took(self._turn, self._code_s)
         self._done[task["id"]] = done
 
     def call(self, op: str, task_id: int, argument: Any, asks: bool, note_trouble: Callable[[Exception], None]) -> Any:
@@ -126,7 +127,7 @@ class Lane:
     def _step_aside(self) -> None:
         if not self._is_busy:
             self._is_busy, self._turn_due = True, math.inf
-            self.crew.pace.interrupt()
+            self.crew.pace.may_wait(self._turn)
             self.crew.count(1)
             self._done.update({each["id"]: Done({"unstarted": True}) for each in self._waiting})
             self._waiting.clear()
@@ -165,7 +166,8 @@ class Lane:
         senders = [task_id for task_id, each in done.items() if each.messages]
         if senders:
             try:
-                self.link.call("actor_sends", self.crew.id, OF_NEXT_ANSWERS if self._takes_batches else senders[0],
+                self.link.call("actor_sends", self.crew.id,
+                               OF_NEXT_ANSWERS if "takes_batches" in self._turn else senders[0],
                                [message for task_id in senders for message in done[task_id].messages])
             except Exception as error:  # whatever an argument does when it is pickled
                 if is_trouble(error):
