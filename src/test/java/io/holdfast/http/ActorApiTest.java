@@ -134,6 +134,16 @@ class ActorApiTest extends HttpHost {
   }
 
   @Test
+  void aClassWithoutAnInstanceHasTheEntriesThatAreRemembered() {
+    Program program = program();
+    program.call(ECHO + "6/count", "");
+    await(vertx().deployVerticle(Actors.of(Echo.EchoActor.class)));
+    assertThat(host().schemaOf("java_echo/6").orElseThrow().entries()).isEmpty();
+    assertThat(program.get("/api/openapi.json").json().getJsonObject("paths").getJsonObject(DESCRIBED + "entries")
+        .encode()).contains("prices", "\"format\":\"decimal\"");
+  }
+
+  @Test
   void aUserSeesOnlyWhatTheyMayCall() {
     assertThat(routesFor(program()))
         .containsExactly("add", "count", "echo", "fail", "keep", "real", "tree", "state", "live", "entries");

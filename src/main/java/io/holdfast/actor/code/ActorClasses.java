@@ -116,8 +116,7 @@ public final class ActorClasses implements Shareable {
     Map<String, ActorClass> now = new HashMap<>();
     ofWorkers.values().forEach(one -> now.put(one.name(), one));
     deployments.values().forEach(classes -> classes.forEach(one -> now.put(one.name(), one)));
-    now.forEach((name, one) -> one.schema().filter(its -> its.toValue().get("operations") != null) // else an outline
-        .ifPresent(its -> schemas.note(name, its)));
+    now.forEach((name, one) -> one.schema().filter(its -> !its.isOutline()).ifPresent(its -> schemas.note(name, its)));
     byType = now;
     types.clear();
     Map<String, TaskCode> code = new HashMap<>();
