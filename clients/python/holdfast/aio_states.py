@@ -142,9 +142,6 @@ class States:
     @overload
     def follow(self, actor: A, question: Callable[[A], Awaitable[R]], /) -> AsyncIterator[R]: ...
 
-    @overload
-    def follow(self, actor: A, question: Callable[[A], R], /) -> AsyncIterator[R]: ...
-
     @chosen_by(states_or_namesake)
     async def follow(self, type: Any, key: Any) -> AsyncIterator[Any]:
         """The state now, and the latest one after each change: `async for state in m.follow(Order, "42")`. Or each new
@@ -167,10 +164,6 @@ class States:
 
     @overload
     async def until(self, actor: A, question: Callable[[A], Awaitable[R]], /, condition: Callable[[R], object],
-                    timeout: Optional[Time] = None) -> R: ...
-
-    @overload
-    async def until(self, actor: A, question: Callable[[A], R], /, condition: Callable[[R], object],
                     timeout: Optional[Time] = None) -> R: ...
 
     @chosen_by(states_or_namesake)

@@ -62,7 +62,7 @@ for key, order in m.states(Order, where=[("total", ">=", 100)]):
 count = m.state(Order, 42).total  # type: ignore[union-attr]
 count = m.until(Order, 42, lambda now: now.total > 1).total + m.until("order", 42, lambda now: now["total"])["total"]
 count = len(m.until(m.actor(Order, 42), lambda order: order.last(), lambda lines: lines[0].isupper(), timeout=1))
-text = next(m.follow(m.actor(Order, 42), Order.last))  # type: ignore[arg-type]
+text = next(m.follow(m.actor(Order, 42), Order.last))  # type: ignore[assignment]
 m.follow(m.actor(Order, 42), lambda order: order.lst())  # type: ignore[attr-defined]
 m.until(m.actor("order", 42), lambda order: order.last(), bool)
 m.mend(Order, 42, lambda now: now.totl)  # type: ignore[attr-defined]
@@ -123,7 +123,8 @@ async def use(m: Shop, plain: holdfast.Manager) -> int:
     await cart.ad(1)  # type: ignore[misc]
     print(cart.count)  # type: ignore[misc]
     await m.actor("cart", 1).anything()
-    text = await m.until(cart, lambda asked: asked.total(), lambda total: total > 1)  # type: ignore[assignment]
+    reached = await m.until(cart, lambda asked: asked.add(1), bool)
+    text = reached  # type: ignore[assignment]
     async for total in m.follow(cart, lambda asked: asked.total()):
         text = total  # type: ignore[assignment]
     print(next(plain.follow(plain.actor(Cart, 1), lambda asked: asked.total())) + 1)
