@@ -96,6 +96,10 @@ final class KeeperProcess implements AutoCloseable {
    * {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
+    Thread.currentThread().setUncaughtExceptionHandler((main, failure) -> {
+      failure.printStackTrace();
+      System.exit(1); // the threads of its host would keep it alive, and the benchmark waiting
+    });
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
     Path directory = Files.createDirectories(Path.of(arguments[1]));
     Keeper keeper = switch (arguments[0]) {
