@@ -60,9 +60,9 @@ public final class StateModel {
     recordClass = record;
     Conversions parts = new Conversions(isOfActor ? Conversions.TypeUse.STATE_OF_ACTOR : Conversions.TypeUse.ANY);
     shape = shapeOf(record, parts);
-    mayShareLists = parts.passesValuesOn();
     schema = new JavaSchemas().stateOf(record);
     showsChanges = RoundTrip.showsChanges(TypeFactory.defaultInstance().constructType(record));
+    mayShareLists = parts.passesValuesOn() || !showsChanges;
     isImmutable = ClassFields.isFlat(record)
         && Arrays.stream(record.getRecordComponents()).noneMatch(component -> component.getType().isArray());
     upgrades = Arrays.stream(type.getMethods())
