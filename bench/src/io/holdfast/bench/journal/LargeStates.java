@@ -91,7 +91,8 @@ public final class LargeStates {
       keeper.prepare(work.toString());
     }
     ActorCalls.measure(keepers, IN_FLIGHT, 1, millis); // the code of this row may be new to the compiler
-    return ActorCalls.measure(keepers, IN_FLIGHT, count, millis);
+    // With the largest states, a slow contestant may answer no call in a short round.
+    return ActorCalls.measure(keepers, IN_FLIGHT, count, work.carts() < CartWork.MOST_CARTS ? 2 * millis : millis);
   }
 
   private void print(CartWork work) throws IOException {
