@@ -231,7 +231,7 @@ public sealed interface ActorFact {
   }
 
   /**
-   * The answer for an idempotency key. The {@link EntryStore} keeps it, and the actor adds it to its generation's count.
+   * The answer for an idempotency key. The {@link EntryStore} keeps it, and the actor counts it in its generation.
    *
    * @param id a hash of the user and the key
    * @param untilMs when it expires, in milliseconds since 1970
