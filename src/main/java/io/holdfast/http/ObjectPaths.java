@@ -9,7 +9,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the name of an object in a path that may have it in several segments. A proxy may turn {@code %2F} into a
@@ -70,7 +72,9 @@ final class ObjectPaths {
   }
 
   private static String key(RoutingContext request, String inPath) {
-    List<String> inQuery = request.queryParam(KEY);
+    // Vert.x would end the key at a semicolon, and replace bytes that are not UTF-8.
+    List<String> inQuery = Stream.of(Objects.toString(request.request().query(), "").split("&"))
+        .filter(parameter -> (parameter + "=").startsWith(KEY + "=")).toList();
     if (inQuery.isEmpty()) {
       return inPath;
     }
@@ -78,7 +82,7 @@ final class ObjectPaths {
       throw new BadArguments("this address has more than one key; with ?key=, write - for the key in the path");
     }
     request.queryParams().remove(KEY); // It is no argument of the call.
-    return inQuery.get(0);
+    return decoded(inQuery.get(0).replaceFirst(KEY + "=?", "").replace('+', ' '));
   }
 
   private static String after(String route, RoutingContext request) {
@@ -106,7 +110,7 @@ final class ObjectPaths {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
     } catch (CharacterCodingException e) {
-      throw new BadArguments("the path is not UTF-8; write each byte of a letter's UTF-8 as % and two hex digits");
+      throw new BadArguments("the address is not UTF-8; write each byte of a letter's UTF-8 as % and two hex digits");
     }
   }
 }

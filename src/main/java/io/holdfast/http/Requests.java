@@ -44,6 +44,7 @@ final class Requests {
   static void requireAddress(RoutingContext request) {
     try {
       request.normalizedPath();
+      request.request().params();
     } catch (IllegalArgumentException malformed) {
       throw new BadArguments("the address is malformed: " + malformed.getMessage());
     }

@@ -44,6 +44,7 @@ class ObjectPathsTest extends HttpHost {
       -             | ?key=..          | ..
       -             | ?key=https://a/  | https://a/
       -             | ?key=            | ''
+      -             | ?key=a;b+c%2Bd   | a;b c+d
       """)
   void aKeyIsEncodedOnceAsInAnyUrl(String inPath, String query, String key) {
     Program program = program();
@@ -69,8 +70,9 @@ class ObjectPathsTest extends HttpHost {
   void aPathThatCouldMeanAnotherActorIsRefused() {
     Program program = program();
     for (String path : List.of("sale/a//b/pay", "sale/a/./b/pay", "sale/a/%2E%2e/b/pay", "sale/a//pay", "sale/%FF/pay",
+        "sale/-/pay?key=%FF", "sale/-/pay?key=100%", "sale/a/pay?x=%zz",
         "sale%2Fa/b/pay", "sale/a/pay?key=b", "sale/-/pay?key=a&key=b", "sale/" + "k".repeat(2_000) + "/pay")) {
-      assertThat(program.post("/api/actors/" + path, "").status()).as(path).isEqualTo(400);
+      assertThat(program.post("/api/actors/" + path, "").error()).as(path).isEqualTo("BadArguments");
     }
     assertThat(program.post("/api/actors/sale/pay", "").status()).isEqualTo(404);
     assertThat(stranger().post("/api/actors/sale/1/pay", "").status()).isEqualTo(401);
