@@ -39,6 +39,6 @@ public record IdempotencyKey(String text) {
   /** Returns the error for a call whose key the actor knows with another operation or other arguments. */
   public static BadArguments reusedBy(Call call) {
     return new BadArguments(call + " did not run: its idempotency key was used with another operation or other "
-        + "arguments; repeat the first call as it was, or use a new key");
+        + "arguments, and that call has run; repeat it as it was, or use a new key if you mean a further call");
   }
 }

@@ -183,12 +183,12 @@ class IdempotencyKeysTest {
         .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).containsExactly(
             "['state_set',{'version':1,'state':{'total':5}}]",
             "['answer_kept',{'generation':1,'id':'NnM_Peapr6aYoCOUo0F0','until_ms':1735689700000,"
-                + "'answer':['dEL1N_TMD2rh',5]}]");
+                + "'answer':['dEL1N_TMD2rhsu2qsqpDwW3A',5]}]");
     assertThat(((KeptFacts) snapshot().get(1)).facts())
         .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).endsWith(
-            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':56}]",
+            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':68}]",
             "['answers_stored',{'generation':1,'answers':[['NnM_Peapr6aYoCOUo0F0',1735689700000,"
-                + "['dEL1N_TMD2rh',5]]]}]");
+                + "['dEL1N_TMD2rhsu2qsqpDwW3A',5]]]}]");
   }
 
   @Test

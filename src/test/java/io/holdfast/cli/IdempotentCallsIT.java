@@ -3,10 +3,12 @@ package io.holdfast.cli;
 import static io.holdfast.cli.ServedShop.succeeded;
 import static io.holdfast.http.Program.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.http.Program;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -18,7 +20,9 @@ import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +110,25 @@ class IdempotentCallsIT {
     }
     assertThat(host.call(type + "/1", "pay", "0", "nothing")).isEqualTo("100");
     assertThat(host.run("call", "--idempotency-key", keys.get(0), type + "/1", "pay", "21", "tea").code()).isEqualTo(1);
+  }
+
+  @Test
+  void aWorkerFinishesTheMethodAfterItsDeadlineAndTheRepeatGetsItsAnswer(@TempDir Path gate) throws Exception {
+    Arguments where = Arguments.positional(Value.of(gate.toString()));
+    assertThatThrownBy(objects.idempotentCall("a", "python_purse/slow", "pay_slowly", where,
+        Duration.ofSeconds(3))::await).isInstanceOf(Unknown.class);
+    Future<Value> repeat = objects.idempotentCall("a", "python_purse/slow", "pay_slowly", where, null);
+    Files.createFile(gate.resolve("go"));
+    assertThat(await(repeat)).isEqualTo(Value.of(1));
+    assertThat(gate.resolve("runs")).hasContent("x");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"java_purse", "python_purse"})
+  void argumentsThatAreRefusedDoNotUseUpTheKey(String type) {
+    String path = "/api/actors/" + type + "/wrong/pay";
+    assertThat(http.with("Idempotency-Key", "k").post(path, "{\"note\": \"tea\"}").status()).isIn(400, 422);
+    assertThat(http.call(path, "[20, \"tea\"]")).isEqualTo(20);
   }
 
   private List<String> pay(Payer payer, String type, List<String> keys) throws Exception {

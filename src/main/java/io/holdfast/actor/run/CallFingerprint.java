@@ -2,6 +2,7 @@ package io.holdfast.actor.run;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.ScalarKind;
 import io.holdfast.model.Schema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
@@ -14,6 +15,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -21,21 +23,29 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The hashes by which an actor recognises a repeated call. The journal stores them, so they must never change.
  *
- * <p>A repeat may come from another process, language or listener. So the fingerprint does not depend on what differs
- * between those: positions or names of arguments, defaults that are written out, the order in dicts and sets, tuples or
- * lists, 2 or 2.0, and an instance or the dict of its attributes.
+ * <p>A repeat may come from another process, language or listener. So the first half of a fingerprint does not depend
+ * on what differs between those: positions or names of arguments, defaults that are written out, the order in dicts and
+ * sets, tuples or lists, 2 or 2.0, a decimal or its text, and an instance or the dict of its attributes. That half
+ * depends on the class, which a deployment may change. So the second half has the arguments as they were sent.
  */
 final class CallFingerprint {
   private static final int ID_BYTES = 15;
   /** It is only compared with that of one earlier call by the same user. */
   private static final int FINGERPRINT_BYTES = 9;
+  private static final int HALF = FINGERPRINT_BYTES * 4 / 3; // in base64
+  /** Dropping the trailing zeros of a longer decimal would take too long. */
+  private static final int MOST_DIGITS = 1_000;
+  /** The kinds that one client sends as text, and another as an instance. */
+  private static final Set<ScalarKind> SPELLED = EnumSet.range(ScalarKind.DECIMAL, ScalarKind.ID);
   private static final double GREATEST_EXACT = 1L << 53;
   private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(() -> {
     try {
@@ -59,6 +69,15 @@ final class CallFingerprint {
    * @param parameters of the operation; {@link Schema#ANY} if they are not known
    */
   static String of(String operation, Arguments arguments, Schema parameters) {
+    return half(operation, arguments, parameters) + half(operation, arguments, Schema.ANY);
+  }
+
+  /** Returns whether two fingerprints are those of the same call. */
+  static boolean match(String one, String other) {
+    return one.regionMatches(0, other, 0, HALF) || one.regionMatches(HALF, other, HALF, HALF);
+  }
+
+  private static String half(String operation, Arguments arguments, Schema parameters) {
     List<Value> names = List.copyOf(parameters.properties().keySet());
     Map<Value, Value> byName = new LinkedHashMap<>();
     for (int i = 0; i < arguments.size(); i++) {
@@ -78,7 +97,10 @@ final class CallFingerprint {
 
   /** Each form shows where it ends, so no two values have the same. */
   private static StringBuilder write(Value value, Schema schema, StringBuilder out) {
-    if (value instanceof StringValue string) {
+    Object meaning = meaningOf(value, schema);
+    if (meaning != null) {
+      return text(meaning.toString(), out.append('='));
+    } else if (value instanceof StringValue string) {
       return text(string.value(), out);
     } else if (value instanceof IntValue number) {
       return out.append(number.value()).append(';');
@@ -97,6 +119,13 @@ final class CallFingerprint {
       return foreign(foreign, schema, out);
     }
     return out.append(ValueJson.toText(value)).append(';');
+  }
+
+  /** Returns the decimal, time, duration or UUID that the value stands for, or null. */
+  private static Object meaningOf(Value value, Schema schema) {
+    ScalarKind kind = ScalarKind.of(schema);
+    Object read = SPELLED.contains(kind) ? kind.read(value, schema) : null;
+    return read instanceof BigDecimal number && number.precision() <= MOST_DIGITS ? ScalarKind.key(number) : read;
   }
 
   /** UTF-8 has no form for half of a surrogate pair, so surrogates are written as numbers. */

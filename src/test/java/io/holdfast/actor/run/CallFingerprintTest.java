@@ -6,7 +6,11 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.Schema;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.PythonLiteral;
+import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.math.BigDecimal;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,14 +29,33 @@ class CallFingerprintTest {
     assertThat(Stream.of("[{\"sku\": \"tea\"}, [\"a\", 2]]",
         "[{\"count\": 1.0, \"sku\": \"tea\"}, {\"$set\": [2.0, \"a\"]}]",
         "{\"tags\": {\"$tuple\": [2, \"a\"]}, \"item\": {\"sku\": \"tea\"}}").map(CallFingerprintTest::of))
-        .containsOnly("SPSlFG6btmBF");
+        .allMatch(fingerprint -> fingerprint.startsWith("SPSlFG6btmBF"));
+  }
+
+  @Test
+  void aCallThatIsSentAgainAsItWasMatchesAfterADeployment() {
+    String sent = "[{\"sku\": \"tea\"}, []]";
+    String before = CallFingerprint.of("add", Arguments.of(ValueJson.fromText(sent)), Schema.ANY);
+    assertThat(CallFingerprint.match(before, of(sent))).isTrue();
+    assertThat(CallFingerprint.match(before, of("[{\"sku\": \"tea\"}, [1]]"))).isFalse();
+  }
+
+  @Test
+  void aDecimalMatchesItsText() {
+    Schema price = Schema.parse((DictValue) ValueJson.fromText("""
+        {"type": "object", "properties": {"price": {"type": "string", "format": "decimal"}}}"""));
+    Function<Value, String> paying = value -> CallFingerprint.of("pay", Arguments.positional(value), price);
+    String first = paying.apply(PythonLiteral.of(new BigDecimal("10.50")));
+    assertThat(Stream.of(Value.of("10.50"), Value.of("10.5"), Value.of(10.5), Value.of("10.51"), Value.of("NaN"),
+        Value.none(), Value.list()).map(other -> CallFingerprint.match(first, paying.apply(other))))
+        .containsExactly(true, true, true, false, false, false, false);
   }
 
   @Test
   void otherCallsHaveOthers() {
     assertThat(Stream.of("[]", "[null]", "[1]", "[true]", "[\"1\"]", "[1.5]", "[[1, 2]]", "[[2, 1]]", "[[12]]",
         "[[[1], 2]]", "[[\"a\", \"b\"]]", "[[\"a\\\"\\\"b\"]]", "[{}]", "[{\"count\": 2}]", "[{\"other\": 1}]",
-        "{\"tags\": [1]}", "[1, [], 1]").map(CallFingerprintTest::of)).doesNotHaveDuplicates();
+        "{\"tags\": [1]}", "[1, [], 1]").map(arguments -> of(arguments).substring(0, 12))).doesNotHaveDuplicates();
     assertThat(Stream.of("\ud800", "\ud801", "?").map(key -> CallFingerprint.idOf("", new IdempotencyKey(key))))
         .doesNotHaveDuplicates();
   }
