@@ -451,6 +451,8 @@ class BacklogTest {
     // The first three only remove data. The others are a few bytes beside a message or a count of entries.
     Set<Class<?>> made = new HashSet<>(List.of(ActorFact.ReminderEnded.class, ActorFact.FailureEnded.class,
         ActorFact.Deleted.class, ActorFact.Traced.class, ActorFact.EntriesMixed.class));
+    // Only a caller can pile up answers. KeptAnswersIT does so, and restarts with a small heap.
+    made.addAll(List.of(ActorFact.AnswerKept.class, ActorFact.AnswersCounted.class, ActorFact.AnswersStored.class));
     log.stream().filter(StoredRecord.Turn.class::isInstance).map(StoredRecord.Turn.class::cast)
         .forEach(turn -> turn.facts().forEach(fact -> made.add(FactObject.STORED.facts().decode(fact).getClass())));
 

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess;
@@ -16,6 +17,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.model.Arguments;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -115,6 +118,25 @@ class ReleasedUpgradeIT {
     for (String script : scripts) {
       assertThat(pending(script, "check", hosts.get(2))).isEqualTo("all work is done");
     }
+  }
+
+  @ReleaseTest
+  @Test
+  void aCallWithAnIdempotencyKeyIsRefusedUntilAllHostsAreUpgraded() throws Exception {
+    Path jar = RELEASED.resolve("49d6d624").resolve("host.jar");
+    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+    HostProcess leader = cluster.owner();
+    List<HostProcess> others = cluster.others();
+    upgrade(others.get(0));
+    SharedObjects objects = cluster.connect(vertx, others.get(0));
+    Supplier<Future<Value>> walk = () -> objects.idempotentCall("a", "postman/1", "walk", Arguments.none(), null);
+    assertThatThrownBy(walk.get()::await).hasMessageContaining("does not know idempotency keys");
+    makeLeader(others.get(0));
+    assertThatThrownBy(walk.get()::await).hasMessageContaining("idempotency keys need a later version");
+    upgrade(others.get(1));
+    upgrade(leader);
+    awaitOwnProtocol(jar);
+    Calls.await(walk.get(), "the call");
   }
 
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */

@@ -1,0 +1,207 @@
+package io.holdfast.cluster;
+
+import static io.holdfast.cluster.Calls.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.actor.Till;
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The answers for idempotency keys in the files of real hosts, whose heap is 256 MB. */
+@ReleaseTest
+@ExtendWith(HostLogs.class)
+class KeptAnswersIT {
+  private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", 1_000_000);
+  private static final int IN_FLIGHT = 256;
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final String JAVA = "-XX:+UseSerialGC -Xmx256m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final List<String> TILLS = List.of("--classpath",
+      Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", Till.TillActor.class.getName());
+
+  @TempDir
+  private Path directory;
+  private final Vertx vertx = Vertx.vertx();
+  private final List<HostProcess> hosts = new ArrayList<>();
+  private SharedObjects client;
+
+  @AfterEach
+  void end() throws Exception {
+    hosts.forEach(HostProcess::close);
+    hosts.forEach(HostProcess::awaitEnd);
+    await(vertx.close(), "the end of the clients");
+    assertThat(hosts).noneMatch(host -> host.log().contains("OutOfMemory"));
+  }
+
+  private HostProcess single(String name, String java) {
+    List<String> arguments = new ArrayList<>(TILLS);
+    arguments.addAll(List.of("--bridge", "127.0.0.1:0", "--python", "off"));
+    hosts.add(new HostProcess(directory.resolve(name), arguments).byLauncher(java));
+    return hosts.get(hosts.size() - 1);
+  }
+
+  private String start(HostProcess host) throws Exception {
+    String bridge = host.start().awaitReady().getString("bridge");
+    client = await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+    return bridge;
+  }
+
+  private Till till(Object actor, String key) {
+    return client.idempotent(client.within(client.actor(Till.class, actor.toString()), PATIENCE), key);
+  }
+
+  private void run(String... arguments) throws Exception {
+    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory,
+        Map.of("HOLDFAST_JAVA_OPTS", JAVA, "HOLDFAST_AUTHKEY", HostProcess.KEY),
+        Stream.concat(Stream.of(HostProcess.LAUNCHER), Stream.of(arguments)).toList())) {
+      assertThat(tool.endsWithin(PATIENCE.toMillis())).as("the end of %s", List.of(arguments)).isTrue();
+      HoldfastProcess.Ended ended = tool.ended();
+      assertThat(ended.code()).as("%s", ended).isZero();
+    }
+  }
+
+  private static List<Path> filesOf(HostProcess host) {
+    try (Stream<Path> all = Files.walk(host.data())) {
+      return all.filter(Files::isRegularFile).toList();
+    } catch (UncheckedIOException deletedMeanwhile) {
+      return filesOf(host);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Leaves out the log, which a snapshot shortens only after it has grown by some more. */
+  private static long bytesOf(HostProcess host) {
+    return filesOf(host).stream().filter(file -> !file.getFileName().toString().startsWith("log_"))
+        .mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  @Test
+  void aMillionAnswersOfOneActorFitAndTheirSpaceComesBack() throws Exception {
+    fillAndExpire(number -> till("one", "key " + number).pay(1, "EUR"), ANSWERS);
+  }
+
+  @Test
+  void soDoThoseOfAMillionDeletedActors() throws Exception {
+    fillAndExpire(number -> till(number, "key").close(), 0);
+  }
+
+  /** A test cannot wait for a day, so it moves the times in an export back. Then all answers expire at once. */
+  private void fillAndExpire(IntFunction<Future<Long>> call, long total) throws Exception {
+    HostProcess host = single("first", JAVA);
+    start(host);
+    long[] answers = new long[ANSWERS];
+    NumberedJobs.call(ANSWERS, IN_FLIGHT,
+        number -> call.apply(number).andThen(done -> answers[number] = done.result()));
+    await(client.close(), "the end of the session");
+    host.kill();
+    start(host);
+    for (int number = 0; number < ANSWERS; number += 997) {
+      assertThat(await(call.apply(number), "a repeat")).isEqualTo(answers[number]);
+    }
+    assertThat(await(client.actor(Till.class, "one").total(), "the total")).isEqualTo(total);
+    await(client.close(), "the end of the session");
+    host.stop();
+
+    run("journal", "export", "export.jsonl", "--data", host.data().toString());
+    assertThat(age(directory.resolve("export.jsonl"), directory.resolve("aged.jsonl"))).isGreaterThan(ANSWERS);
+    HostProcess later = single("later", JAVA);
+    run("journal", "import", "aged.jsonl", "--data", later.data().toString());
+    long full = bytesOf(later);
+    start(later);
+    LocalCluster.until(vertx, "the space of " + full + " bytes is free", PATIENCE, () -> bytesOf(later) < full / 5)
+        .await();
+    assertThat(await(till("one", "key 0").pay(1, "EUR"), "a late repeat")).isEqualTo(total + 1);
+  }
+
+  /** Returns how many times it has moved. */
+  private static long age(Path export, Path aged) throws IOException {
+    Pattern time = Pattern.compile("(?<=_ms\":|\",)\\d{13}\\b");
+    long[] moved = {0};
+    try (Stream<String> lines = Files.lines(export); BufferedWriter out = Files.newBufferedWriter(aged)) {
+      for (String line : (Iterable<String>) lines::iterator) {
+        out.write(!line.startsWith("{\"fact\":[\"answers_") ? line : time.matcher(line).replaceAll(found -> {
+          moved[0]++;
+          return Long.toString(Long.parseLong(found.group()) - Duration.ofDays(1).toMillis());
+        }));
+        out.newLine();
+      }
+    }
+    return moved[0];
+  }
+
+  @Test
+  void answersOutliveACheckpointAnErasureAndAnImportButThoseOfADeletedActorAreErased() throws Exception {
+    HostProcess host = single("first", JAVA + " -Dholdfast.test.checkpointEntries=5");
+    start(host);
+    await(till("forget-me", "a").print("a-secret-", 2), "an answer");
+    await(till("forget-me", "b").close(), "a deletion");
+    NumberedJobs.call(20_000, IN_FLIGHT, number -> till("kept", "key " + number).print("x", 500));
+    await(client.close(), "the end of the session");
+    host.stop();
+
+    String bridge = start(host);
+    assertThat(host.log()).contains("read the checkpoint");
+    assertThat(await(till("forget-me", "a").print("a-secret-", 2), "a repeat")).isEqualTo("a-secret-a-secret-");
+    assertThat(await(client.actor(Till.class, "forget-me").total(), "the total")).isZero();
+    await(client.close(), "the end of the session");
+    run("erase", "--at", bridge);
+    for (Path file : filesOf(host)) {
+      assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).as("%s", file)
+          .matches(text -> !text.contains("a-secret-") && !text.contains("forget-me"));
+    }
+    client = await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+    repeatAll();
+    host.stop();
+
+    HostProcess copy = single("copy", JAVA);
+    run("journal", "export", "export.jsonl", "--data", host.data().toString());
+    run("journal", "import", "export.jsonl", "--data", copy.data().toString());
+    start(copy);
+    repeatAll();
+  }
+
+  private void repeatAll() throws Exception {
+    NumberedJobs.call(20_000, IN_FLIGHT, number -> till("kept", "key " + number).print("x", 500));
+    assertThat(await(client.actor(Till.class, "kept").total(), "the total")).isEqualTo(20_000);
+    await(client.close(), "the end of the session");
+  }
+
+  @Test
+  @StartsCluster
+  void answersOutliveTheirLeader() throws Exception {
+    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
+      String[] arguments = Stream.concat(Stream.of("--expect", "3"), TILLS.stream()).toArray(String[]::new);
+      cluster.add(3, arguments).forEach(place -> hosts.add(place.host().byLauncher(JAVA)));
+      cluster.startAll();
+      HostProcess first = cluster.owner();
+      HostProcess[] others = cluster.others().toArray(HostProcess[]::new);
+      client = cluster.connect(vertx, others);
+      NumberedJobs.call(15_000, IN_FLIGHT, number -> till("kept", "key " + number).print("x", 500));
+      first.kill();
+      client = cluster.connect(vertx, others);
+      repeatAll();
+    }
+  }
+}
