@@ -96,7 +96,8 @@ class Lane:
             except Exception as error:
                 note_trouble(error)
                 raise
-            self.crew.count(0, asks)
+            if asks:
+                self.crew.count(0, 1)
             try:
                 return self.link.call(op, self.crew.id, task_id, argument)
             except Exception as error:
@@ -104,7 +105,8 @@ class Lane:
                     note_trouble(error)
                 raise
             finally:
-                self.crew.count(0, -asks)
+                if asks:
+                    self.crew.count(0, -1)
 
     def schemas(self, type_name: str) -> Any:
         with self._lock:

@@ -168,10 +168,12 @@ def _of_record(shape: Record) -> Load:
     setter = setattr if kind.__setattr__ is object.__setattr__ else object.__setattr__  # the first is faster
 
     @functools.lru_cache(maxsize=None)
-    def fields() -> Tuple[Dict[str, Load], bool]:
+    def fields() -> Tuple[Dict[str, Load], Dict[str, Collection[type]], bool]:
         """Not before the first value, because a record may contain itself."""
-        return ({name: _unless_of(each.shape.accepts & (PLAIN if each.hint in PLAIN else {_NONE}), _loader(each.hint))
-                 for name, each in shape.fields.items()}, not is_tuple and _gives_back_its_fields(shape))
+        plain: Dict[str, Collection[type]] = {name: each.shape.accepts & (PLAIN if each.hint in PLAIN else {_NONE})
+                                              for name, each in shape.fields.items()}
+        return ({name: _unless_of(plain[name], _loader(each.hint)) for name, each in shape.fields.items()}, plain,
+                not is_tuple and _gives_back_its_fields(shape))
 
     def typed_dict(data: Any) -> Any:
         if type(data) is not dict or len(data) < len(shape.fields) and any(
@@ -179,8 +181,23 @@ def _of_record(shape: Record) -> Load:
             _differs()
         return {name: _value(each, shape.fields[name].hint) for name, each in data.items()}
 
+    def single(data: Any) -> Loaded:
+        """For one record, such as an entry, the steps over columns would cost more than they save."""
+        loads, plain, is_ordinary = fields()
+        if type(data) is not dict or len(data) != len(loads):
+            _differs()
+        made, levels = object.__new__(kind), 0.0
+        for name, load in loads.items():
+            if type(part := data[name]) not in plain[name]:
+                (part,), of_part = load([part])
+                levels = max(levels, of_part)
+            setter(made, name, part)
+        return [made], 1 + levels if is_ordinary and list(data) == list(loads) else _UNSURE
+
     def records(column: Column) -> Loaded:
-        loads, is_ordinary = fields()
+        if len(column) == 1 and not is_tuple:
+            return single(column[0])
+        loads, _, is_ordinary = fields()
         if types_in(column) != {dict}:
             _differs()
         is_in_order = joined(column) == list(loads) * len(column)
