@@ -115,6 +115,11 @@ class LaneTest(unittest.TestCase):
         self.work(pool := Pool([turn_of(1), turn_of(2)]))
         self.assertEqual(([(1, ["a"])], [{2: UNSTARTED}, {1: None}]), (pool.sends, pool.takes))
 
+    def test_a_turn_from_a_host_of_0_4_does_not_mix_up_the_messages_of_its_batch(self) -> None:
+        steps.update({"1": lambda a: a.send("a").put(1), "2": lambda a: a.send("b").put(1)})
+        self.work(pool := Pool([turn_of(1, takes_batches=True), turn_of(2, takes_batches=True), turn_of(3)]))
+        self.assertEqual([(0, ["a", "b"])], pool.sends)
+
 
 class PaceTest(unittest.TestCase):
     def test_batches_grow_while_methods_are_quick_on_average(self) -> None:
