@@ -69,6 +69,10 @@ class PydanticTest(HolderCase):
         secret = create_model("Secret", __base__=meeting, pin=(SecretStr, ...))
         self.assert_refused(secret, secret(at=at, others={}, pin="1234"), "a secret")
 
+    def test_a_model_that_would_come_back_as_none_is_refused_in_a_long_list_too(self) -> None:
+        maybe = RootModel[Union[int, None]]
+        self.assert_refused(list[maybe], [maybe(1), maybe(None), maybe(3)], "would come back as None")
+
     def test_data_is_validated(self) -> None:
         self.assert_read(Line, {"SKU": "tea", "price": "1.10"}, LINE)
         self.assert_read(Union[Order, Line], {"SKU": "tea", "price": Decimal("1.10")}, LINE)

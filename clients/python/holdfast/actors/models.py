@@ -115,6 +115,8 @@ class _Model:
         excluded = _excluded(values, left_out) if left_out and not _are_all_set(values) else None
         with contextlib.suppress(TypeError, ValueError):
             data: Column = self._dumped(values, True, self._of_lists, exclude=excluded or None)
+            if None in data:  # such a model would come back as None, which the writer reports
+                return None
             again = self._validated(data, self._of_lists)
             if self._kind.__eq__ is importlib.import_module("pydantic").BaseModel.__eq__ and all(
                     map(operator.eq, map(_COMPARED, again), map(_COMPARED, values))) or again == values:
