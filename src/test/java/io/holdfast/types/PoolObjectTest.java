@@ -874,6 +874,17 @@ class PoolObjectTest {
     assertThat(Stream.generate(() -> takeBatch("w1").size()).limit(5)).containsExactly(1, 1, 2, 1, 1);
   }
 
+  @Test
+  void theMethodsOfABatchThatItsTakerCannotReceiveAreTakenAlone() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    List.of("a", "b").forEach(key -> act("cart", key, Optional.empty()));
+    TooLarge why = new TooLarge("the frame is too short");
+    assertThat(kit.request("take", id("w1"), List.of(), 2, 0).as("w1", "").refusing(why).send().failure())
+        .isSameAs(why);
+    assertThat(Stream.generate(() -> takeBatch("w1").size()).limit(2)).containsExactly(1, 1);
+  }
+
   private static Map<String, Object> answerWithMessages(DictValue task, int count) {
     return Map.of("id", number(task), "result", 1, "effects", Map.of("deleted", false, "version", 1, "reminders",
         List.of(), "cancelled", List.of(), "to_actors", Collections.nCopies(count, false)));

@@ -68,8 +68,9 @@ final class PendingTask {
     return actor;
   }
 
+  /** A batch that its taker could not receive says nothing about its single calls. */
   boolean goesAlone() {
-    return actor != null && actor.goesAlone();
+    return actor != null && (refusals > 0 || actor.goesAlone());
   }
 
   PendingTask attempting(ActorTurn turn) {
