@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Till.TillActor;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Arguments;
@@ -60,6 +61,22 @@ class IdempotencyScriptsTest {
         assertThat(cluster.world.failureOf(pay(at, other, "a").answer())).isInstanceOf(BadArguments.class)
             .hasMessageContaining("leave the key out");
       }
+    });
+  }
+
+  /** Otherwise HTTP would read the arguments of a repeat without their types, and they would count as others. */
+  @Test
+  void noTypeIsUnknownBeforeTheOffersOfWorkersCanBeRead() {
+    SimulatedCluster.run(Seeds.of(1), 1, TILLS, cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      Value purse = Value.list(Value.of("purse"));
+      cluster.stop(0);
+      cluster.world.run(1_000);
+      assertThat(cluster.world.failureOf(cluster.command(at, "actor_classes", purse))).isInstanceOf(Unavailable.class);
+      cluster.world.await("a known type", cluster.command(at, "actor_classes", Value.list(Value.of("till"))));
+      cluster.consensus.holdElections(false);
+      cluster.settle();
+      assertThat(cluster.world.await("no class", cluster.command(at, "actor_classes", purse))).isEqualTo(Value.list());
     });
   }
 }

@@ -31,11 +31,13 @@ public final class ClassCatalog {
   }
 
   private final ActorClasses classes;
+  private final OfferedActors offered;
   private final Directory directory;
   private final Scheduler clock;
 
-  ClassCatalog(ActorClasses classes, Directory directory, Scheduler clock) {
+  ClassCatalog(ActorClasses classes, OfferedActors offered, Directory directory, Scheduler clock) {
     this.classes = classes;
+    this.offered = offered;
     this.directory = directory;
     this.clock = clock;
     directory.answer(DescribeClasses.class, (from, asked) -> Future.succeededFuture(here(asked.types, asked.known)));
@@ -57,12 +59,19 @@ public final class ClassCatalog {
     return clock.ask(() -> {
       List<Future<List<ActorDescription>>> others = directory.otherHosts().stream()
           .map(host -> directory.ask(host, new DescribeClasses(types, known))).toList();
-      return clock.atMost(LONGEST_WAIT_MS, Future.join(others)).map(over -> {
+      return clock.atMost(LONGEST_WAIT_MS, Future.join(others)).compose(over -> {
         Map<String, ActorDescription> all = new TreeMap<>();
         own.forEach(each -> all.put(each.type(), each));
         others.stream().filter(Future::succeeded)
             .forEach(answer -> answer.result().forEach(each -> all.putIfAbsent(each.type(), each)));
-        return List.copyOf(all.values());
+        if (all.keySet().containsAll(types)) {
+          return Future.succeededFuture(List.copyOf(all.values()));
+        }
+        // All hosts may have just started. A call would wait for its class, and run with arguments read without types.
+        return offered.readOnce().map(read -> {
+          here(types, known).forEach(each -> all.put(each.type(), each));
+          return List.copyOf(all.values());
+        });
       });
     });
   }

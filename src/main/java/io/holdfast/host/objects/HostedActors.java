@@ -73,9 +73,9 @@ public final class HostedActors {
     this.objects = objects;
     this.directory = directory;
     schemas = new SchemaRegistry(classes, directory, clock);
-    catalog = new ClassCatalog(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
+    catalog = new ClassCatalog(classes, offered, directory, clock);
   }
 
   public SchemaRegistry schemas() {

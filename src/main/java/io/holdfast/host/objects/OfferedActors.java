@@ -3,7 +3,9 @@ package io.holdfast.host.objects;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.model.Arguments;
@@ -53,6 +55,7 @@ public final class OfferedActors {
   private volatile Value version = Value.none(); // of the dict, when it was read last
   private volatile boolean hasRead;
   private Future<Void> latest = Future.succeededFuture(); // guarded by this
+  private Future<Void> firstRead = Future.succeededFuture(); // likewise; the latest attempt
 
   @Message.Topic("actors.offered")
   private record Version(Value version) implements Message<Void> {
@@ -111,6 +114,24 @@ public final class OfferedActors {
         held.remove(type); // last, so that no call overtakes them
       }
     });
+  }
+
+  /** Completes when this host has read the dict since its start, or has just learned that there is none. */
+  Future<Void> readOnce() {
+    if (hasRead) {
+      return Future.succeededFuture();
+    }
+    Promise<Void> done = Promise.promise();
+    synchronized (this) {
+      if (!firstRead.isComplete()) {
+        return firstRead;
+      }
+      firstRead = done.future();
+    }
+    inOrder(this::read).recover(why -> why instanceof NoSuchObject ? Future.succeededFuture()
+        : Future.failedFuture(new Unavailable("the call did not run, because this host cannot learn yet which actors "
+            + "workers have offered (" + why.getMessage() + "); try again in a moment"))).onComplete(done);
+    return done.future();
   }
 
   /** The next host of this Vert.x instance may have another journal. */
