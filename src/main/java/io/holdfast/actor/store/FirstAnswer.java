@@ -80,7 +80,8 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
     return ((ListValue) list).items();
   }
 
+  /** The code of an actor may throw an error without a message, or without a stack. */
   private static String text(Value text) {
-    return ((StringValue) text).value();
+    return text == Value.none() ? null : ((StringValue) text).value();
   }
 }
