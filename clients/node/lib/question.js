@@ -6,7 +6,7 @@ class Question {
   #name;
   #function;
   #readOnly;
-  #reading = new Set(); // the operations that have passed the host's check
+  #hasCalled = false;
 
   /**
    * @param {any} host the proxy of the host
@@ -20,8 +20,8 @@ class Question {
         inspect(question)}`);
     }
     const call = async (operation, given) => {
-      if (!this.#reading.has(operation)) await host.requireReading(name, operation);
-      this.#reading.add(operation);
+      await host.requireReading(name, operation); // each time: a deployment can make the operation write
+      this.#hasCalled = true;
       return actor[operation](...given);
     };
     this.#name = name;
@@ -34,7 +34,7 @@ class Question {
 
   async ask() {
     const answer = await this.#function(this.#readOnly);
-    if (this.#reading.size === 0) {
+    if (!this.#hasCalled) {
       throw new TypeError(`the question for '${this.#name}' must call an operation of the proxy that it is given, and `
         + 'return its promise; write it as (auction) => auction.highest()');
     }

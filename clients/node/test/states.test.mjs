@@ -6,7 +6,7 @@ import { TARGET } from '../lib/shared-object.js';
 import { States } from '../lib/states.js';
 
 /** States whose host gives these answers, and the calls that it has got. */
-function scripted(answers, patience = 60_000) {
+function scripted(answers, patience = 60_000, requireReading = () => {}) {
   const calls = [];
   const answer = async (...args) => {
     calls.push(args);
@@ -14,7 +14,7 @@ function scripted(answers, patience = 60_000) {
     if (next instanceof Error) throw next;
     return next;
   };
-  const host = { actorState: answer, actorStates: answer, requireReading: () => {} };
+  const host = { actorState: answer, actorStates: answer, requireReading };
   return [new States({ with: () => host }, { patience }), calls];
 }
 
@@ -40,6 +40,18 @@ test('a question is asked again after a failure without a wait, and an equal ans
   }, errors.Denied);
   assert.deepEqual(seen, [undefined, 'tea']);
   assert.deepEqual(calls.map(([, ...wait]) => wait), [[null, 0], [0, 1_000], [1, 0], [1, 20_000], [2, 20_000]]);
+});
+
+test('a question ends before it runs, when a deployment has made its operation write', async () => {
+  let calls = 0;
+  const [states] = scripted([{ number: 1 }, { number: 2 }], 60_000, () => {
+    if (calls > 0) throw new errors.BadArguments('cart.items is not marked');
+  });
+  const cart = { [TARGET]: { reference: { name: 'cart/1', incarnation: 0 } }, with: () => ({ items: () => ++calls }) };
+  const follower = states.followAnswers(cart, (c) => c.items());
+  assert.equal((await follower.next()).value, 1);
+  await assert.rejects(follower.next(), errors.BadArguments);
+  assert.equal(calls, 1);
 });
 
 test('a search repeats a page, passes an empty one, and asks no further than it is read', async () => {

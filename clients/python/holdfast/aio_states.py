@@ -35,9 +35,8 @@ async def _next(following: Following) -> Data:
 
 async def _next_answer(asking: Asking) -> Any:
     async def call(operation: str, /, *args: Any, **named: Any) -> Any:
-        if asking.needs_check(operation):
-            with asking.checking(operation) as host:
-                await host.require_reading(asking.name, operation)
+        with asking.checking(operation) as host:
+            await host.require_reading(asking.name, operation)
         return await asking.method(operation)(*args, **named)
 
     async def ask() -> Tuple[int, Any]:

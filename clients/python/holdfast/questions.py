@@ -4,7 +4,7 @@ import functools
 import io
 import operator
 import pickle
-from typing import Any, Callable, Iterator, Optional, Set
+from typing import Any, Callable, Iterator, Optional
 
 from .actor_names import class_at, proxy_type
 from .errors import HoldfastError, NoSuchOperation, Timeout
@@ -43,7 +43,7 @@ class Asking(Following):
         name = getattr(question, "__name__", "")
         is_method = getattr(self._kind, name, None) is question  # it must run in the actor, not here
         self._question = operator.methodcaller(name) if is_method else question
-        self._reading: Set[str] = set()
+        self._has_called = False
         self._last: Any = None
         self._error: Optional[HoldfastError] = None
 
@@ -51,25 +51,23 @@ class Asking(Following):
         """Runs the question. @param call: gets the name and the arguments of each operation that the question calls"""
         return self._question(_ReadOnly(call))
 
-    def needs_check(self, operation: str) -> bool:
-        return operation not in self._reading
-
     @contextlib.contextmanager
     def checking(self, operation: str) -> Iterator[Any]:
-        """Gives the host for `require_reading`. One of version 0.4 cannot say, so there the program's class counts."""
+        """Gives the host for `require_reading`, which precedes each call: a deployment can make an operation write.
+        A host of version 0.4 cannot say, so there the program's class counts."""
         try:
             yield self.in_time(self.host)
         except NoSuchOperation:
             if not hasattr(getattr(self._kind, operation, None), "_holdfast_reads"):
                 raise
-        self._reading.add(operation)
+        self._has_called = True
 
     def method(self, operation: str) -> Any:
         return getattr(self.in_time(self._actor), operation)
 
     def is_new_answer(self, number: int, answer: Any) -> bool:
         """@param number: of the state, before the question was asked"""
-        if not self._reading:
+        if not self._has_called:
             raise TypeError("the question for '%s' must call an operation of the proxy that it is given; write it as "
                             "lambda auction: auction.highest()" % self.name)
         before, self._last = self._last, _comparable(answer)

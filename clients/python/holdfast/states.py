@@ -32,9 +32,8 @@ def _followed(following: Following) -> Iterator[Data]:
 
 def _answers(asking: Asking) -> Iterator[Any]:
     def call(operation: str, /, *args: Any, **named: Any) -> Any:
-        if asking.needs_check(operation):
-            with asking.checking(operation) as host:
-                host.require_reading(asking.name, operation)
+        with asking.checking(operation) as host:
+            host.require_reading(asking.name, operation)
         return asking.method(operation)(*args, **named)
 
     while True:

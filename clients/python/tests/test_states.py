@@ -277,15 +277,33 @@ class HostTest(unittest.TestCase):
     def test_a_question_outlasts_its_worker_skips_equal_answers_and_trusts_the_class_at_an_old_host(self) -> None:
         atlas, old = self.m.actor(Atlas, self.key), holdfast.NoSuchOperation("host has no operation")
         answers = [["Ulm"], holdfast.Unavailable("no worker"), ["Ulm"], []]
-        of_host = [{"number": 1}, old, {"number": 2}, {"number": 2}, {"number": 3}, {"number": 3}, old]
+        of_host = [each for number in (1, 2, 2, 3, 3) for each in ({"number": number}, old)]
         with mock.patch.object(type(self.m.host), "_call", side_effect=of_host) as asked, \
                 mock.patch("holdfast.states.time"), \
                 mock.patch.object(questions.Asking, "method", return_value=mock.Mock(side_effect=answers)):
             follower = self.m.follow(atlas, Atlas.beginning)
             self.assertEqual(["Ulm", []], [next(follower).pop(), next(follower)])
             self.assertRaises(holdfast.NoSuchOperation, next, self.m.follow(atlas, lambda one: one.add("Bonn")))
-        self.assertEqual([(1, 20_000), (2, 20_000)], [each.args[2:] for each in asked.call_args_list[2:5:2]])
-        self.assertEqual((1, 0), asked.call_args_list[3].args[2:])
+        self.assertEqual([(1, 20_000), (2, 20_000)], [each.args[2:] for each in asked.call_args_list[2:7:4]])
+        self.assertEqual((1, 0), asked.call_args_list[4].args[2:])
+
+    def test_a_question_ends_before_it_runs_when_a_deployment_has_made_its_operation_write(self) -> None:
+        of_host = [{"number": 1}, None, {"number": 2}, BadArguments("python_atlas.beginning is not marked")]
+
+        async def with_asyncio() -> None:
+            async with holdfast.aio.Manager(*self.at) as m:
+                follower = m.follow(m.actor(Atlas, self.key), Atlas.beginning)
+                with mock.patch.object(type(m.host), "_call", mock.AsyncMock(side_effect=of_host)):
+                    self.assertEqual([], await follower.__anext__())
+                    with self.assertRaisesRegex(BadArguments, "not marked"):
+                        await follower.__anext__()
+
+        follower = self.m.follow(self.m.actor(Atlas, self.key), Atlas.beginning)
+        with mock.patch.object(type(self.m.host), "_call", side_effect=of_host):
+            self.assertEqual([], next(follower))
+            with mock.patch.object(questions.Asking, "method", side_effect=AssertionError("it has run")):
+                self.assertRaisesRegex(BadArguments, "not marked", next, follower)
+        asyncio.run(with_asyncio())
 
     def test_entries_go_on_after_a_failover_and_after_the_key_0(self) -> None:
         def page(key: int, then: Optional[int]) -> Dict[str, Any]:

@@ -14,8 +14,6 @@ import io.vertx.core.Promise;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -35,7 +33,6 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
   private final HostOperations host;
   private final ObjectProxy actor;
   private final T readOnly;
-  private final Set<String> reading = ConcurrentHashMap.newKeySet(); // the operations that have passed the check
   private volatile boolean hasCalled;
   private Value seen = Value.none();
   private long waitMs;
@@ -54,17 +51,13 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
     });
   }
 
-  /** The class at the host decides. A host of version 0.4 cannot say, so there the mark in the interface counts. */
+  /**
+   * The class at the host decides, before each call, because a deployment can make an operation write. A host of
+   * version 0.4 cannot say, so there the mark in the interface counts.
+   */
   private Future<Void> requireReading(OperationModel operation) {
-    return reading.contains(operation.name()) ? Future.succeededFuture()
-        : host.requireReading(name, operation.name())
-            .recover(e -> e instanceof NoSuchOperation && operation.reads() ? Future.succeededFuture()
-                : Future.failedFuture(e))
-            .andThen(check -> {
-              if (check.succeeded()) {
-                reading.add(operation.name());
-              }
-            });
+    return host.requireReading(name, operation.name()).recover(e ->
+        e instanceof NoSuchOperation && operation.reads() ? Future.succeededFuture() : Future.failedFuture(e));
   }
 
   @Override

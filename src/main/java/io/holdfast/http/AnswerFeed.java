@@ -26,7 +26,6 @@ final class AnswerFeed implements StateRoutes.EventFeed {
   private final String actor;
   private final String operation;
   private final byte[] arguments;
-  private boolean isChecked;
   private Value seen = Value.none();
   private long waitMs;
   private Buffer last; // null before the first answer
@@ -49,15 +48,11 @@ final class AnswerFeed implements StateRoutes.EventFeed {
   /** Also asks if the wait has ended without a change: an answer may depend on the time, or on other actors. */
   @Override
   public Future<Optional<Buffer>> next() {
-    Future<Value> check = isChecked ? Future.succeededFuture() : askHost("require_reading", operation);
-    return check.compose(reads -> {
-      isChecked = true;
-      return askHost("actor_state", seen, waitMs);
-    }).compose(state -> {
+    return askHost("actor_state", seen, waitMs).compose(state -> {
       seen = ((DictValue) state).get("number");
       waitMs = 0; // after a failure, it asks again without waiting for a change
-      return calls.typed().plainAnswer(request, actor, operation, arguments);
-    }).map(answer -> {
+      return askHost("require_reading", operation); // each time: a deployment can make the operation write
+    }).compose(reads -> calls.typed().plainAnswer(request, actor, operation, arguments)).map(answer -> {
       boolean isNews = !answer.equals(last);
       last = answer;
       // The number 0 comes again after a deletion, so it does not prove that a new answer still holds.

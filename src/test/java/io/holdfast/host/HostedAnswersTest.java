@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Auction;
 import io.holdfast.actor.Auction.Bid;
+import io.holdfast.actor.CountingAuction;
 import io.holdfast.client.AnswerStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -143,6 +144,24 @@ class HostedAnswersTest {
     assertThat(price).isZero();
     assertThatThrownBy(() -> await(objects.until(auction, a -> auction.highest(), any -> true)))
         .isInstanceOf(BadArguments.class).hasMessageContaining("the proxy that it is given");
+  }
+
+  @Test
+  void aDeploymentThatMakesTheOperationWriteEndsTheWaitBeforeItRuns() {
+    await(auction.bid("ann", 5));
+    Future<Long> price = objects.until(auction, this::counted, any -> false);
+    kept.eventually("the first question", () -> asked.get() == 1);
+    await(kept.host().vertx().undeploy(deployment));
+    String next = await(kept.host().vertx().deployVerticle(Actors.of(CountingAuction.CountingAuctionActor.class)));
+    try {
+      await(objects.actor(CountingAuction.class, key).close());
+      kept.eventually("the next question", () -> price.isComplete() || CountingAuction.CALLS.get() > 0);
+      assertThat(CountingAuction.CALLS).hasValue(0);
+      assertThat(price.cause()).isInstanceOf(BadArguments.class).hasMessageContaining("auction.highest is not marked");
+    } finally {
+      await(kept.host().vertx().undeploy(next));
+      deploy();
+    }
   }
 
   @Test

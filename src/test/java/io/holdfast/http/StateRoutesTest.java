@@ -11,6 +11,7 @@ import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Auction;
+import io.holdfast.actor.CountingAuction;
 import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
 import io.holdfast.client.SharedObjects;
@@ -180,6 +181,25 @@ class StateRoutesTest extends HttpHost {
       followAnswers(objects.actor(Auction.class, "7"), "/api/actors/auction/7/live?");
     } finally {
       await(vertx().undeploy(deployment));
+    }
+  }
+
+  @Test
+  void eventsEndWhenADeploymentMakesTheirOperationWrite() {
+    StringBuffer heard = new StringBuffer();
+    String first = await(vertx().deployVerticle(Actors.of(Auction.AuctionActor.class)));
+    await(objects.actor(Auction.class, "8").bid("ann", 5));
+    await(program().request(HttpMethod.GET, "/api/actors/auction/8/live?operation=highest")
+        .compose(request -> request.send().map(response -> response.handler(heard::append))));
+    eventually("the first answer", () -> heard.toString().contains("{\"result\":5}"));
+    await(vertx().undeploy(first));
+    String next = await(vertx().deployVerticle(Actors.of(CountingAuction.CountingAuctionActor.class)));
+    try {
+      await(objects.actor(CountingAuction.class, "8").close());
+      eventually("the next question", () -> heard.toString().contains("not marked") || CountingAuction.CALLS.get() > 0);
+      assertThat(CountingAuction.CALLS).hasValue(0);
+    } finally {
+      await(vertx().undeploy(next));
     }
   }
 
