@@ -1,0 +1,204 @@
+"""Runs the Python of docs/recipes.md. Its clients call the host under test, and kits play what takes time."""
+import pathlib
+import re
+import sys
+import threading
+import types
+import unittest
+from concurrent.futures import Future
+from datetime import timedelta
+from typing import Any, Iterator
+from unittest import mock
+
+import holdfast
+from holdfast import ActorKit, Message
+
+from .host import HOST, KEY
+
+PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "recipes.md"
+BLOCKS = re.findall(r"^```python\n(.*?)^```", PAGE.read_text(encoding="utf-8"), re.M | re.S)
+CLIENTS = {block.split()[0]: block for block in BLOCKS if "m.actor(" in block}  # by the name of their proxy
+
+page: Any = types.ModuleType("recipes_page")
+sys.modules[page.__name__] = page  # so that annotations and pickles find its classes
+exec(compile("\n".join(block for block in BLOCKS if block not in CLIENTS.values()), str(PAGE), "exec"), vars(page))
+
+
+def own_code(name: str, function: Any) -> Any:
+    """Supplies a function that the page leaves to its reader."""
+    return mock.patch.object(page, name, function, create=True)
+
+
+class ClientsTest(unittest.TestCase):
+    m: holdfast.Manager
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.m = holdfast.Manager(HOST, KEY)
+        cls.addClassCleanup(cls.m.shutdown)
+        cls.m.run_actors(page.Export, page.Tender, page.Chat, page.Expense, page.Draft)
+
+    def run_client(self, name: str, **given: Any) -> dict[str, Any]:
+        variables = dict(vars(page), m=self.m, **given)
+        exec(CLIENTS[name], variables)
+        return variables
+
+    def test_each_client_of_the_page_has_a_test(self) -> None:
+        self.assertEqual(["export", "tender", "chat", "expense", "draft"], list(CLIENTS))
+
+    def test_a_client_waits_for_the_outcome_of_an_export(self) -> None:
+        with own_code("write_file", lambda query: query + ".csv"):
+            self.assertEqual(page.Outcome(url="orders.csv"), self.run_client("export")["outcome"])
+
+    def test_an_export_goes_on_after_its_client_has_timed_out(self) -> None:
+        url: Future[str] = Future()
+        export = self.m.actor(page.Export, "slow")
+        with own_code("write_file", lambda query: url.result(60)):
+            export.start("orders")
+            self.assertRaises(holdfast.Timeout, self.m.until, export, lambda e: e.outcome(), bool, timeout=0.02)
+            url.set_result("late.csv")
+            self.assertEqual("late.csv", self.m.until(export, lambda e: e.outcome(), bool, timeout=60).url)
+
+    def test_a_client_gets_the_prices_of_all_suppliers(self) -> None:
+        closed, together = self.m.named("closed-tenders").Queue(), threading.Barrier(2)
+
+        def fetch_price(supplier: str) -> int:
+            together.wait(60)
+            return 100 * len(supplier)
+        with own_code("fetch_price", fetch_price):
+            self.assertEqual({"acme": 400, "globex": 600}, self.run_client("tender")["prices"])
+        self.assertEqual("42", closed.get(timeout=60))
+
+    def test_a_client_sees_the_reply_while_it_is_written(self) -> None:
+        shown: list[str] = []
+        has_shown = threading.Event()
+
+        def model(question: str) -> Iterator[str]:
+            yield "Why"
+            has_shown.wait(60)
+            yield " not?"
+
+        def show(text: str) -> None:
+            if text:
+                shown.append(text)
+                has_shown.set()
+        with own_code("model", model):
+            self.assertEqual("done", self.run_client("chat", show=show)["reply"].status)
+        self.assertEqual(("Why", {"Why not?"}), (shown[0], set(shown[1:])))
+
+    def test_a_client_approves_an_expense(self) -> None:
+        payouts = self.m.named("payouts").Queue()
+        self.assertEqual("approved", self.run_client("expense")["status"])
+        self.assertEqual("42", payouts.get(timeout=60))
+
+    def test_a_client_saves_a_draft(self) -> None:
+        self.assertEqual("Dear Bob", self.run_client("draft")["text"])
+
+
+class ExportTest(unittest.TestCase):
+    def test_a_failed_export_has_an_outcome_and_does_not_start_again(self) -> None:
+        kit, write = ActorKit(page.Export, 42), mock.Mock(side_effect=[holdfast.DoNotRetry("no table"), "second.csv"])
+        kit.stub(page.write_export, write)
+        kit.actor.start("orders")
+        kit.restart().actor.start("orders")
+        self.assertIsNone(kit.actor.outcome().url)
+        self.assertIn("no table", kit.actor.outcome().error)
+
+
+class TenderTest(unittest.TestCase):
+    def open(self, *suppliers: str) -> None:
+        self.quotes: dict[str, Future[int]] = {}
+        self.kit = ActorKit(page.Tender, 42)
+        self.kit.stub(page.quote, lambda supplier: self.quotes.setdefault(supplier, Future()))
+        self.kit.actor.open(set(suppliers))
+        self.assertEqual(set(suppliers), set(self.quotes), "the tasks that run at once")
+
+    def assert_closes_once(self, prices: dict[str, int]) -> None:
+        self.assertEqual(prices, self.kit.actor.prices())
+        self.kit.actor.open({"initech"})
+        self.assertEqual(prices, self.kit.advance(3600).actor.prices())
+        self.assertEqual([Message("closed-tenders", "put", ["42"])], self.kit.sent)
+        self.assertEqual(([], []), (self.kit.failed, self.kit.warnings()))
+
+    def test_it_closes_when_each_supplier_has_answered_or_failed(self) -> None:
+        self.open("acme", "globex")
+        self.quotes["globex"].set_result(7)
+        self.assertIsNone(self.kit.restart().actor.prices())
+        self.quotes["acme"].set_exception(holdfast.DoNotRetry("sold out"))
+        self.assert_closes_once({"globex": 7})
+
+    def test_it_closes_at_its_deadline_and_ignores_a_late_answer(self) -> None:
+        self.open("acme", "globex")
+        self.quotes["globex"].set_result(7)
+        self.assertIsNone(self.kit.advance(19).actor.prices())
+        self.kit.advance(1)
+        self.quotes["acme"].set_result(1)
+        self.assert_closes_once({"globex": 7})
+
+    def test_without_suppliers_it_closes_at_once(self) -> None:
+        self.open()
+        self.assert_closes_once({})
+
+
+class ChatTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.failures = 1
+        self.kit = ActorKit(page.Chat, "ann")
+        self.kit.stub(page.answer, page.answer)
+        model = own_code("model", self.model)
+        model.start()
+        self.addCleanup(model.stop)
+
+    def model(self, question: str) -> Iterator[str]:
+        yield question
+        if self.failures:
+            self.failures -= 1
+            raise ConnectionError("the connection broke")
+        yield "!"
+
+    def test_a_second_attempt_does_not_repeat_the_text(self) -> None:
+        self.kit.actor.prompt("one")
+        self.assertEqual(page.Reply("writing", "one"), self.kit.actor.reply())
+        self.assertEqual(page.Reply("done", "one!"), self.kit.advance(1).actor.reply())
+
+    def test_a_new_prompt_replaces_the_answer_that_is_under_way(self) -> None:
+        self.kit.actor.prompt("one")
+        self.kit.actor.prompt("two")
+        self.assertEqual(page.Reply("done", "two!"), self.kit.advance(3600).actor.reply())
+
+    def test_a_reply_fails_with_its_last_attempt(self) -> None:
+        self.failures = 3
+        self.kit.actor.prompt("one")
+        self.assertEqual("failed", self.kit.advance(60).actor.reply().status)
+
+
+class ExpenseTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.kit = ActorKit(page.Expense, 42)
+        self.assertEqual("new", self.kit.actor.decide(True))
+        self.kit.actor.submit()
+        self.kit.restart().advance(timedelta(hours=71))
+
+    def test_the_first_decision_stays_and_is_paid_once(self) -> None:
+        self.kit.actor.decide(True)
+        self.kit.advance(timedelta(days=1))
+        self.assertEqual(("approved", "approved"), (self.kit.actor.decide(False), self.kit.actor.decide(True)))
+        self.assertEqual([Message("payouts", "put", ["42"])], self.kit.sent)
+
+    def test_a_rejected_expense_is_not_paid(self) -> None:
+        self.assertEqual(("rejected", []), (self.kit.actor.decide(False), self.kit.sent))
+
+    def test_a_late_approval_learns_that_the_expense_has_expired(self) -> None:
+        self.kit.actor.submit()
+        self.assertEqual("expired", self.kit.advance(timedelta(hours=1)).actor.decide(True))
+        self.assertEqual(([], []), (self.kit.sent, self.kit.failed))
+
+
+class DraftTest(unittest.TestCase):
+    def test_it_expires_thirty_days_after_its_last_change_however_often_it_is_read(self) -> None:
+        kit = ActorKit(page.Draft, "ann")
+        kit.actor.save("Dear")
+        kit.advance(timedelta(days=29)).actor.save("Dear Bob")
+        self.assertEqual("Dear Bob", kit.restart().advance(timedelta(days=29)).actor.text())
+        self.assertEqual("", kit.advance(timedelta(days=1)).actor.text())
+        self.assertTrue(kit.is_deleted())

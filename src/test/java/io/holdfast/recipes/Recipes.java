@@ -1,0 +1,274 @@
+package io.holdfast.recipes;
+
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Strict;
+import io.holdfast.actor.TaskContext;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.Internal;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The classes of {@code docs/recipes.md}. {@link RecipesPageTest} fails if the page shows other code. */
+final class Recipes {
+  private Recipes() {
+  }
+
+  @SharedType("export")
+  public interface Export {
+    record Outcome(String url, String error) {}
+
+    Future<Void> start(String query);
+
+    @Operation(reads = true) Future<Outcome> outcome(); // null until the export has ended
+
+    @Internal Future<Void> written(String url);
+
+    @Internal Future<Void> failed(HoldfastException error);
+  }
+
+  public interface Exporter {
+    String write(String query);
+  }
+
+  @Strict
+  public static class ExportActor extends Actor<ExportActor.State> implements Export {
+    public record State(boolean started, Outcome outcome) {}
+
+    @Override protected State initial() {
+      return new State(false, null);
+    }
+
+    @Override public Future<Void> start(String query) {
+      if (!state().started()) {
+        setState(new State(true, null));
+        task(Exporter.class, Exporter::write, query).then(Export::written).orElse(Export::failed);
+      }
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Outcome> outcome() {
+      return Future.succeededFuture(state().outcome());
+    }
+
+    @Override public Future<Void> written(String url) {
+      setState(new State(true, new Outcome(url, null)));
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Void> failed(HoldfastException error) {
+      setState(new State(true, new Outcome(null, error.getMessage())));
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("tender")
+  public interface Tender {
+    Future<Void> open(Set<String> suppliers);
+
+    @Operation(reads = true) Future<Map<String, Long>> prices(); // null until the tender has closed
+
+    @Internal Future<Void> quoted(long cents, String supplier);
+
+    @Internal Future<Void> settle(String supplier);
+
+    @Internal Future<Void> finish();
+  }
+
+  public interface Suppliers {
+    Future<Long> quote(String supplier);
+  }
+
+  @Strict
+  public static class TenderActor extends Actor<TenderActor.State> implements Tender {
+    public record State(boolean opened, Set<String> waiting, Map<String, Long> prices) {}
+
+    @Override protected State initial() {
+      return new State(false, new HashSet<>(), new HashMap<>());
+    }
+
+    @Override public Future<Void> open(Set<String> suppliers) {
+      if (state().opened()) {
+        return Future.succeededFuture();
+      }
+      setState(new State(true, new HashSet<>(suppliers), new HashMap<>()));
+      for (String supplier : suppliers) {
+        task(Suppliers.class, Suppliers::quote, supplier).named(supplier)
+            .then(Tender::quoted, supplier).orElse(Tender::settle, supplier);
+      }
+      remind("deadline", Duration.ofSeconds(20), Tender::finish);
+      return suppliers.isEmpty() ? finish() : Future.succeededFuture();
+    }
+
+    @Override public Future<Map<String, Long>> prices() {
+      return Future.succeededFuture(state().opened() && state().waiting().isEmpty() ? state().prices() : null);
+    }
+
+    @Override public Future<Void> quoted(long cents, String supplier) {
+      state().prices().put(supplier, cents);
+      return settle(supplier);
+    }
+
+    @Override public Future<Void> settle(String supplier) {
+      state().waiting().remove(supplier);
+      return state().waiting().isEmpty() ? finish() : Future.succeededFuture();
+    }
+
+    @Override public Future<Void> finish() {
+      cancelReminder("deadline");
+      state().waiting().forEach(supplier -> cancelTask(supplier));
+      state().waiting().clear();
+      send(ObjectCall.of("closed-tenders", "put", key())); // the next step, which happens once
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("chat")
+  public interface Chat {
+    enum Status { IDLE, WRITING, DONE, FAILED }
+
+    record Reply(Status status, String text) {}
+
+    Future<Void> prompt(String question);
+
+    @Operation(reads = true) Future<Reply> reply();
+
+    @Internal Future<Void> begin();
+
+    @Internal Future<Void> append(String part);
+
+    @Internal Future<Void> end(Status status);
+  }
+
+  public interface Assistant {
+    void answer(String question);
+  }
+
+  public record ModelAssistant(Function<String, Iterable<String>> model) implements Assistant {
+    @Override public void answer(String question) {
+      TaskContext task = TaskContext.current();
+      task.report(Chat.class, Chat::begin); // drops the text of an earlier attempt
+      for (String part : model.apply(question)) {
+        if (task.isCancelled()) {
+          return;
+        }
+        task.report(Chat.class, Chat::append, part);
+      }
+    }
+  }
+
+  @Strict
+  public static class ChatActor extends Actor<Chat.Reply> implements Chat {
+    @Override protected Reply initial() {
+      return new Reply(Status.IDLE, "");
+    }
+
+    @Override public Future<Void> prompt(String question) {
+      task(Assistant.class, Assistant::answer, question).named("answer") // cancels the previous answer
+          .timeout(Duration.ofMinutes(5)).attempts(3).then(Chat::end, Status.DONE).orElse(Chat::end, Status.FAILED);
+      return begin();
+    }
+
+    @Override public Future<Reply> reply() {
+      return Future.succeededFuture(state());
+    }
+
+    @Override public Future<Void> begin() {
+      setState(new Reply(Status.WRITING, ""));
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Void> append(String part) {
+      setState(new Reply(Status.WRITING, state().text() + part));
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Void> end(Status status) {
+      setState(new Reply(status, state().text()));
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("expense")
+  public interface Expense {
+    enum Status { NEW, PENDING, APPROVED, REJECTED, EXPIRED }
+
+    Future<Void> submit();
+
+    Future<Status> decide(boolean approved);
+
+    @Internal Future<Status> end(Status status);
+  }
+
+  @Strict
+  public static class ExpenseActor extends Actor<ExpenseActor.State> implements Expense {
+    public record State(Status status) {}
+
+    @Override protected State initial() {
+      return new State(Status.NEW);
+    }
+
+    @Override public Future<Void> submit() {
+      if (state().status() == Status.NEW) {
+        setState(new State(Status.PENDING));
+        remind("deadline", Duration.ofDays(3), Expense::end, Status.EXPIRED);
+      }
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Status> decide(boolean approved) {
+      return end(approved ? Status.APPROVED : Status.REJECTED);
+    }
+
+    @Override public Future<Status> end(Status status) {
+      if (state().status() == Status.PENDING) {
+        setState(new State(status));
+        cancelReminder("deadline");
+        if (status == Status.APPROVED) {
+          send(ObjectCall.of("payouts", "put", key()));
+        }
+      }
+      return Future.succeededFuture(state().status());
+    }
+  }
+
+  @SharedType("draft")
+  public interface Draft {
+    Future<Void> save(String text);
+
+    @Operation(reads = true) Future<String> text();
+
+    @Internal Future<Void> expire();
+  }
+
+  @Strict
+  public static class DraftActor extends Actor<DraftActor.State> implements Draft {
+    public record State(String text) {}
+
+    @Override protected State initial() {
+      return new State("");
+    }
+
+    @Override public Future<Void> save(String text) {
+      setState(new State(text));
+      remind("expire", Duration.ofDays(30), Draft::expire); // replaces the earlier reminder
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<String> text() {
+      return Future.succeededFuture(state().text());
+    }
+
+    @Override public Future<Void> expire() {
+      delete();
+      return Future.succeededFuture();
+    }
+  }
+}

@@ -1,0 +1,326 @@
+package io.holdfast.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.actor.ActorKit;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.DoNotRetry;
+import io.holdfast.client.AnswerStream;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.ObjectCall;
+import io.holdfast.recipes.Recipes.Assistant;
+import io.holdfast.recipes.Recipes.Chat;
+import io.holdfast.recipes.Recipes.ChatActor;
+import io.holdfast.recipes.Recipes.Draft;
+import io.holdfast.recipes.Recipes.DraftActor;
+import io.holdfast.recipes.Recipes.Expense;
+import io.holdfast.recipes.Recipes.ExpenseActor;
+import io.holdfast.recipes.Recipes.Export;
+import io.holdfast.recipes.Recipes.ExportActor;
+import io.holdfast.recipes.Recipes.Exporter;
+import io.holdfast.recipes.Recipes.ModelAssistant;
+import io.holdfast.recipes.Recipes.Suppliers;
+import io.holdfast.recipes.Recipes.Tender;
+import io.holdfast.recipes.Recipes.TenderActor;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The Java of {@code docs/recipes.md}. Its clients call a host in this process, and kits play what takes time. */
+@Timeout(60)
+class RecipesPageTest {
+  private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
+  private static final Path HERE = Path.of("src/test/java/io/holdfast/recipes");
+  /** On the host, the export of this query and the second word of the model wait until a test lets them go on. */
+  private static final String SLOW = "slow";
+  private static final CompletableFuture<String> SLOW_URL = new CompletableFuture<>();
+  private static final CompletableFuture<String> SECOND_WORD = new CompletableFuture<>();
+
+  private static Vertx vertx;
+  private static SharedObjects objects;
+
+  private final BlockingQueue<String> shown = new LinkedBlockingQueue<>();
+  private final Map<String, Promise<Long>> quotes = new HashMap<>();
+
+  @BeforeAll
+  static void startHost() {
+    vertx = Vertx.vertx();
+    vertx.deployVerticle(Actors.of(ExportActor.class, TenderActor.class, ChatActor.class, ExpenseActor.class,
+            DraftActor.class)
+        .withTasks(Exporter.class, query -> query.equals(SLOW) ? SLOW_URL.join() : query + ".csv")
+        .withTasks(Suppliers.class, supplier -> Future.succeededFuture(100L * supplier.length()))
+        .withTasks(Assistant.class, new ModelAssistant(question ->
+            Stream.of(CompletableFuture.completedFuture("Why"), SECOND_WORD).map(CompletableFuture::join)::iterator)))
+        .await();
+    objects = SharedObjects.connect(vertx).await();
+  }
+
+  @AfterAll
+  static void stopHost() {
+    vertx.close().await();
+  }
+
+  private static String unindented(String code) {
+    return code.replaceAll("(?m)^ +", "").replace("public static class", "public class");
+  }
+
+  @Test
+  void thePageShowsOnlyCodeThatIsTestedHere() throws IOException {
+    String tested = unindented(Files.readString(HERE.resolve("Recipes.java"))
+        + Files.readString(HERE.resolve("RecipesPageTest.java")));
+    assertThat(BLOCK.matcher(Files.readString(Path.of("docs/recipes.md"))).results().map(block -> block.group(1)))
+        .hasSize(12).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
+            .as("this package has the block%n%s", block).isTrue());
+  }
+
+  @Test
+  void aClientWaitsForTheOutcomeOfAnExport() {
+    Export export = objects.actor(Export.class, "42");
+    Future<Export.Outcome> outcome = export.start("orders").compose(started ->
+        objects.until(objects.within(export, Duration.ofSeconds(30)), Export::outcome, Objects::nonNull));
+
+    assertThat(outcome.await()).isEqualTo(new Export.Outcome("orders.csv", null));
+  }
+
+  @Test
+  void anExportGoesOnAfterItsClientHasTimedOut() {
+    Export export = objects.actor(Export.class, SLOW);
+    export.start(SLOW).await();
+    assertThatThrownBy(() -> objects.until(objects.within(export, Duration.ofMillis(20)), Export::outcome,
+        Objects::nonNull).await()).isInstanceOf(HoldfastException.Timeout.class);
+    SLOW_URL.complete("late.csv");
+    assertThat(objects.until(export, Export::outcome, Objects::nonNull).await().url()).isEqualTo("late.csv");
+  }
+
+  @Test
+  void aFailedExportHasAnOutcomeAndDoesNotStartAgain() {
+    ActorKit<Export> kit = ActorKit.of(ExportActor.class, "42");
+    kit.stub(Exporter.class, query -> {
+      throw new DoNotRetry("no table " + query);
+    }).actor().start("orders").await();
+    kit.restart().stub(Exporter.class, query -> "second.csv").actor().start("orders").await();
+    Export.Outcome outcome = kit.actor().outcome().await();
+    assertThat(outcome.url()).isNull();
+    assertThat(outcome.error()).contains("no table orders");
+  }
+
+  @Test
+  void aClientGetsThePricesOfAllSuppliers() {
+    Tender tender = objects.actor(Tender.class, "42");
+    Future<Map<String, Long>> prices = tender.open(Set.of("acme", "globex"))
+        .compose(opened -> objects.until(tender, Tender::prices, Objects::nonNull));
+
+    assertThat(prices.await()).isEqualTo(Map.of("acme", 400L, "globex", 600L));
+  }
+
+  private ActorKit<Tender> tender(String... suppliers) {
+    ActorKit<Tender> kit = ActorKit.of(TenderActor.class, "42");
+    kit.stub(Suppliers.class, supplier -> quotes.computeIfAbsent(supplier, any -> Promise.promise()).future());
+    kit.actor().open(Set.of(suppliers)).await();
+    assertThat(quotes).as("the tasks that run at once").containsOnlyKeys(suppliers);
+    return kit;
+  }
+
+  private static void assertClosesOnce(ActorKit<Tender> kit, Map<String, Long> prices) {
+    assertThat(kit.actor().prices().await()).isEqualTo(prices);
+    kit.actor().open(Set.of("initech")).await();
+    assertThat(kit.advance(Duration.ofHours(1)).actor().prices().await()).isEqualTo(prices);
+    assertThat(kit.sent()).containsExactly(ObjectCall.of("closed-tenders", "put", "42"));
+    assertThat(kit.failed()).isEmpty();
+    assertThat(kit.warnings()).isEmpty();
+  }
+
+  @Test
+  void aTenderClosesWhenEachSupplierHasAnsweredOrFailed() {
+    ActorKit<Tender> kit = tender("acme", "globex");
+    quotes.get("globex").complete(7L);
+    assertThat(kit.restart().actor().prices().await()).isNull();
+    quotes.get("acme").fail(new DoNotRetry("sold out"));
+    assertClosesOnce(kit, Map.of("globex", 7L));
+  }
+
+  @Test
+  void aTenderClosesAtItsDeadlineAndIgnoresALateAnswer() {
+    ActorKit<Tender> kit = tender("acme", "globex");
+    quotes.get("globex").complete(7L);
+    assertThat(kit.advance(Duration.ofSeconds(19)).actor().prices().await()).isNull();
+    kit.advance(Duration.ofSeconds(1));
+    quotes.get("acme").complete(1L);
+    assertClosesOnce(kit, Map.of("globex", 7L));
+  }
+
+  @Test
+  void aTenderWithoutSuppliersClosesAtOnce() {
+    assertClosesOnce(tender(), Map.of());
+  }
+
+  private void show(String text) {
+    shown.add(text);
+  }
+
+  @Test
+  void aClientSeesTheReplyWhileItIsWritten() throws InterruptedException {
+    Chat chat = objects.actor(Chat.class, "ann");
+    AnswerStream<Chat.Reply> replies = objects.follow(chat, Chat::reply);
+    chat.prompt("Why?").onSuccess(started -> replies.handler(reply -> {
+      show(reply.text()); // the whole text so far
+      if (reply.status() != Chat.Status.WRITING) {
+        replies.close();
+      }
+    }));
+
+    Promise<Void> closed = Promise.promise();
+    replies.endHandler(closed::complete).exceptionHandler(closed::fail);
+    String first = shown.take();
+    assertThat(first.isEmpty() ? shown.take() : first).isEqualTo("Why");
+    SECOND_WORD.complete(" not?");
+    closed.future().await();
+    assertThat(shown).isNotEmpty().containsOnly("Why not?");
+  }
+
+  /** A model that breaks off after its first word, in its first attempts. */
+  private static ActorKit<Chat> chatThatFails(int times) {
+    int[] left = {times};
+    ActorKit<Chat> kit = ActorKit.of(ChatActor.class, "ann");
+    return kit.stub(Assistant.class, new ModelAssistant(question -> Stream.of(question, "!").peek(part -> {
+      if (part.equals("!") && left[0]-- > 0) {
+        throw new IllegalStateException("the connection broke");
+      }
+    })::iterator));
+  }
+
+  @Test
+  void aSecondAttemptDoesNotRepeatTheText() {
+    ActorKit<Chat> kit = chatThatFails(1);
+    kit.actor().prompt("one").await();
+    assertThat(kit.actor().reply().await().status()).isEqualTo(Chat.Status.WRITING);
+    assertThat(kit.advance(Duration.ofSeconds(1)).actor().reply().await())
+        .isEqualTo(new Chat.Reply(Chat.Status.DONE, "one!"));
+  }
+
+  @Test
+  void aNewPromptReplacesTheAnswerThatIsUnderWay() {
+    ActorKit<Chat> kit = chatThatFails(1);
+    kit.actor().prompt("one").await();
+    kit.actor().prompt("two").await();
+    assertThat(kit.advance(Duration.ofHours(1)).actor().reply().await())
+        .isEqualTo(new Chat.Reply(Chat.Status.DONE, "two!"));
+  }
+
+  @Test
+  void aReplyFailsWithItsLastAttempt() {
+    ActorKit<Chat> kit = chatThatFails(3);
+    kit.actor().prompt("one").await();
+    assertThat(kit.advance(Duration.ofMinutes(1)).actor().reply().await().status()).isEqualTo(Chat.Status.FAILED);
+  }
+
+  @Test
+  void aClientApprovesAnExpense() {
+    Expense expense = objects.actor(Expense.class, "42");
+    Future<Expense.Status> status = expense.submit().compose(submitted -> expense.decide(true));
+
+    assertThat(status.await()).isEqualTo(Expense.Status.APPROVED);
+  }
+
+  private static ActorKit<Expense> submitted() {
+    ActorKit<Expense> kit = ActorKit.of(ExpenseActor.class, "42");
+    assertThat(kit.actor().decide(true).await()).isEqualTo(Expense.Status.NEW);
+    kit.actor().submit().await();
+    return kit.restart().advance(Duration.ofHours(71));
+  }
+
+  @Test
+  void theFirstDecisionStaysAndIsPaidOnce() {
+    ActorKit<Expense> kit = submitted();
+    kit.actor().decide(true).await();
+    assertThat(kit.reminders()).isEmpty();
+    assertThat(kit.advance(Duration.ofDays(1)).actor().decide(false).await()).isEqualTo(Expense.Status.APPROVED);
+    assertThat(kit.actor().decide(true).await()).isEqualTo(Expense.Status.APPROVED);
+    assertThat(kit.sent()).containsExactly(ObjectCall.of("payouts", "put", "42"));
+  }
+
+  @Test
+  void aRejectedExpenseIsNotPaid() {
+    ActorKit<Expense> kit = submitted();
+    assertThat(kit.actor().decide(false).await()).isEqualTo(Expense.Status.REJECTED);
+    assertThat(kit.sent()).isEmpty();
+  }
+
+  @Test
+  void aLateApprovalLearnsThatTheExpenseHasExpired() {
+    ActorKit<Expense> kit = submitted();
+    kit.actor().submit().await();
+    assertThat(kit.advance(Duration.ofHours(1)).actor().decide(true).await()).isEqualTo(Expense.Status.EXPIRED);
+    assertThat(kit.sent()).isEmpty();
+    assertThat(kit.failed()).isEmpty();
+  }
+
+  @Test
+  void aClientSavesADraft() {
+    Draft draft = objects.actor(Draft.class, "ann");
+    Future<String> text = draft.save("Dear Bob").compose(saved -> draft.text());
+
+    assertThat(text.await()).isEqualTo("Dear Bob");
+  }
+
+  @Test
+  void aDraftExpiresThirtyDaysAfterItsLastChangeHoweverOftenItIsRead() {
+    ActorKit<Draft> kit = ActorKit.of(DraftActor.class, "ann");
+    kit.actor().save("Dear").await();
+    kit.advance(Duration.ofDays(29)).actor().save("Dear Bob").await();
+    assertThat(kit.restart().advance(Duration.ofDays(29)).actor().text().await()).isEqualTo("Dear Bob");
+    assertThat(kit.advance(Duration.ofDays(1)).actor().text().await()).isEmpty();
+    assertThat(kit.isDeleted()).isTrue();
+  }
+
+  @Test
+  void aRecordBecomesAValueAndJsonAndComesBack() {
+    record Line(String sku, long unitCents) {}
+
+    Value value = JavaValues.toValue(new Line("tea", 350));
+    String json = ValueJson.toText(value); // {"sku":"tea","unit_cents":350}
+    Line line = JavaValues.toJava(ValueJson.fromText(json), Line.class);
+    Object plain = JavaValues.toJava(value); // a Map of a String and a Long
+    Line fromMap = JavaValues.toJava(JavaValues.toValue(plain), Line.class);
+
+    assertThat(json).isEqualTo("{\"sku\":\"tea\",\"unit_cents\":350}");
+    assertThat(plain).isEqualTo(Map.of("sku", "tea", "unit_cents", 350L));
+    assertThat(List.of(line, fromMap)).containsOnly(new Line("tea", 350));
+    assertThat(JavaValues.toJava(JavaValues.toValue(List.of(line)), Line[].class)).containsExactly(line);
+    assertThat(JavaValues.toJava(ValueJson.fromText("{\"unit_cents\":1,\"skew\":\"tea\"}"), Line.class))
+        .isEqualTo(new Line(null, 1));
+    assertThatThrownBy(() -> JavaValues.toJava(ValueJson.fromText("{\"unit_cents\":\"many\"}"), Line.class))
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("unit_cents");
+  }
+
+  @Test
+  void theResultOfACallByNameBecomesARecord() {
+    Future<Chat.Reply> reply = objects.call("chat/bob", "reply")
+        .map(result -> JavaValues.toJava(result, Chat.Reply.class));
+
+    assertThat(reply.await()).isEqualTo(new Chat.Reply(Chat.Status.IDLE, ""));
+  }
+}
