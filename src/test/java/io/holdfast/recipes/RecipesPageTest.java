@@ -184,14 +184,15 @@ class RecipesPageTest {
   @Test
   void aClientSeesTheReplyWhileItIsWritten() throws InterruptedException {
     Chat chat = objects.actor(Chat.class, "ann");
-    AnswerStream<Chat.Reply> replies = objects.follow(chat, Chat::reply);
-    chat.prompt("Why?").onSuccess(started -> replies.handler(reply -> {
+    AnswerStream<Chat.Reply> replies = objects.follow(chat, Chat::reply).exceptionHandler(Throwable::printStackTrace);
+    Future<Void> prompted = chat.prompt("Why?").onSuccess(started -> replies.handler(reply -> {
       show(reply.text()); // the whole text so far
       if (reply.status() != Chat.Status.WRITING) {
         replies.close();
       }
     }));
 
+    prompted.await();
     Promise<Void> closed = Promise.promise();
     replies.endHandler(closed::complete).exceptionHandler(closed::fail);
     String first = shown.take();
