@@ -19,7 +19,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: warning, reason: deadlock}
-            exp_annotations: {summary: "Something is stuck (deadlock): run 'holdfast top', or open the page"}
+            exp_annotations: {summary: "Something is stuck (deadlock): run 'holdfast top', or open the dashboard"}
       - alertname: HoldfastRefusesWrites
         eval_time: 1m
         exp_alerts: []

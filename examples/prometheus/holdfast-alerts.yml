@@ -21,7 +21,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Something is stuck ({{ $labels.reason }}): run 'holdfast top', or open the page"
+          summary: "Something is stuck ({{ $labels.reason }}): run 'holdfast top', or open the dashboard"
 
       - alert: HoldfastDiskFillsUp
         expr: predict_linear(holdfast_journal_disk_free_bytes[6h], 86400) < 0
@@ -105,4 +105,4 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests at the {{ $labels.entrance }} entrance; its log names the clients"
+          summary: "{{ $labels.instance }} refuses requests at the {{ $labels.entrance }} listener; its log names the clients"

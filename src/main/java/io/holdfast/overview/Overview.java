@@ -100,29 +100,18 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
    * @param waits how many calls wait because of it
    */
   public record Stuck(Reason reason, List<String> objects, List<String> clients, String text, long sinceMs, int waits) {
-    private static final String OF_DISK = "Disk of host ";
 
     /** A problem of a host's files. It has the reason of other failures, because released clients know no more. */
     @ApiStatus.Internal
     public static Stuck ofDisk(Node host, String problem) {
       return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(),
-          OF_DISK + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
+          "Disk of host " + (host.address().isEmpty() ? host.id() : host.address()) + ": " + problem, 0, 0);
     }
 
     /** A backup that is late. It has the same reason. */
     @ApiStatus.Internal
     public static Stuck ofBackup(BackupStatus backup) {
       return new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.text(), backup.lateMs(), 0);
-    }
-
-    @ApiStatus.Internal
-    public boolean concernsBackup() {
-      return objects.isEmpty() && text.startsWith(BackupStatus.BEGINNING);
-    }
-
-    @ApiStatus.Internal
-    public boolean concernsDisk() {
-      return objects.isEmpty() && (text.startsWith(OF_DISK) || text.startsWith("Idle actors and entries cannot"));
     }
 
     /** The text, after the name of the object if it does not have that itself. */
@@ -198,7 +187,8 @@ public record Overview(long time, String node, Rates rates, List<Stuck> stuck, L
   /**
    * From when on something counts as stuck.
    *
-   * @param deadlockMs clients have waited for each other for so long
+   * @param deadlockMs clients or actors have waited for each other for so long, or the running code has declined a
+   *     call, a message or a reminder for so long
    * @param silentMs nothing else has happened for so long, although somebody waits
    */
   public record Thresholds(long deadlockMs, long silentMs) {

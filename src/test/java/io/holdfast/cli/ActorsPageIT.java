@@ -14,15 +14,21 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.overview.Finding;
+import io.holdfast.overview.FindingSamples;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -102,7 +108,7 @@ class ActorsPageIT {
     browser.await(".actors .remark", "Longest wait");
     browser.await(".reasons", "A message of 'cart/42' waits for audit.put");
     assertThat(browser.texts(".which b")).containsExactly("Actors");
-    assertThat(browser.text(".reasons")).contains("not delivered");
+    assertThat(browser.text(".reasons")).contains("actors wait");
     assertThat(browser.text(".headline p")).containsPattern("[23] messages wait\\.");
     await(objects.drop("cart/42"));
     await(objects.drop("audit"));
@@ -115,6 +121,7 @@ class ActorsPageIT {
     await(objects.actor(Cart.class, "x".repeat(200)).tell("stock/tea", "<img src=x>\u202e", Value.of(1), 1));
     browser.awaitHeading("Messages or reminders of actors have failed");
     assertThat(browser.text(".headline p")).isEqualTo("Everything else moves.");
+    assertThat(browser.text(".since")).matches("\\d+ s ago\\s+actors failed");
     for (String part : List.of(".reasons", ".actors .remark")) {
       assertThat(browser.text(part)).contains("has called stock/tea.<img src=x>?");
     }
@@ -172,6 +179,15 @@ class ActorsPageIT {
     assertThat(browser.texts(".losses tbody td")).contains("dropped unread messages", "2");
     assertThat(browser.text(".losses .remark")).contains("'<img src=x>' is too far behind");
     browser.assertAccessible("a loss");
+  }
+
+  @Test
+  void theDashboardLabelsEveryKindOfFindingAsTopDoes() {
+    List<Stuck> all = FindingSamples.all().toList();
+    String json = Json.encode(all.stream().map(one -> Map.of("reason", one.reason().name().toLowerCase(Locale.ROOT),
+        "objects", one.objects(), "text", one.text())).toList());
+    assertThat(browser.run("return import('./reasons.js').then(({ findingOf }) => " + json
+        + ".map(one => findingOf(one).label))")).isEqualTo(all.stream().map(one -> Finding.of(one).label()).toList());
   }
 
   @Test

@@ -11,6 +11,8 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Client;
+import io.holdfast.overview.Column;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.InUse;
 import io.holdfast.overview.Loss;
 import io.holdfast.overview.Namesakes;
@@ -18,7 +20,6 @@ import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Held;
 import io.holdfast.overview.Overview.Queue;
-import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.VersionUse;
 import io.holdfast.overview.Who;
@@ -31,9 +32,7 @@ import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
@@ -60,7 +59,6 @@ public final class TopCommand implements CliCommand {
   /** A younger message is simply on its way. */
   private static final long NOTABLE_MS = 1_000;
   private static final int MOST_WAITING = 5;
-  private static final Pattern STOPPED = Pattern.compile("Partitions? \\d");
   private static final String HOME_AND_CLEAR = "\033[H\033[J";
 
   @Mixin
@@ -108,7 +106,7 @@ public final class TopCommand implements CliCommand {
       out.println("Nothing is stuck.");
     } else {
       for (Stuck one : overview.stuck()) { // sentences are not cut
-        out.println(label(one, overview) + ": " + TextTable.plain(one.sentence()));
+        out.println(Finding.of(one).heading(one.sinceMs()) + ": " + TextTable.plain(one.sentence()));
       }
     }
     if (!overview.held().isEmpty()) {
@@ -123,8 +121,8 @@ public final class TopCommand implements CliCommand {
     }
     if (!overview.queues().isEmpty()) {
       out.println();
-      TextTable queues = new TextTable("QUEUE", "STATE", "ITEMS", "IN/MIN", "OUT/MIN", "LEASED", "DEAD", "TAKERS",
-          "PUTTERS");
+      TextTable queues = new TextTable("QUEUE", "STATE", "ITEMS", "IN/MIN", "OUT/MIN", "LEASED", "DEAD LETTERS",
+          "TAKERS", "PUTTERS");
       for (Queue one : overview.queues()) {
         queues.add(InUse.label(one.name()), one.paused() ? "paused" : state(one.state()), one.items(),
             decimal(one.inPerMin()), decimal(one.outPerMin()), one.leased(), one.dead(), one.takers(), one.putters());
@@ -142,7 +140,7 @@ public final class TopCommand implements CliCommand {
   }
 
   private static void printLosses(PrintStream out, Overview overview) {
-    TextTable losses = new TextTable("LOST BY", "TYPE", "WHAT", "COUNT", "LAST");
+    TextTable losses = new TextTable(Column.OBJECT, "TYPE", Column.WHAT, Column.COUNT, "LAST");
     overview.losses().forEach(loss -> losses.add(InUse.label(loss.object()), loss.type(),
         loss.outcome().name().toLowerCase(Locale.ROOT) + " " + loss.what(), loss.count(),
         Ages.text(loss.agoMs()) + " ago"));
@@ -155,34 +153,9 @@ public final class TopCommand implements CliCommand {
     return stuck.objects().contains(loss.object()) && stuck.text().equals(loss.text());
   }
 
-  /** Actors, classes, losses and partitions come with the reasons of other things: old clients know no more. */
-  private static String label(Stuck stuck, Overview overview) {
-    String age = Ages.text(stuck.sinceMs());
-    Optional<Loss> loss = overview.losses().stream().filter(one -> tells(stuck, one)).findFirst();
-    if (stuck.concernsDisk()) {
-      return "DISK";
-    } else if (stuck.concernsBackup()) {
-      return "BACKUP LATE for " + age;
-    } else if (loss.isPresent()) {
-      return loss.get().outcome() + " " + age + " ago";
-    } else if (overview.actors().stream().flatMap(use -> use.stalls().stream())
-        .anyMatch(stall -> stuck.objects().contains(stall.actor()))) {
-      return "ACTOR HANGS for " + age;
-    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.NO_TAKER) {
-      return "ACTORS WAIT for " + age;
-    } else if (stuck.objects().isEmpty() && stuck.reason() == Reason.DEAD_LETTERS) {
-      return "ACTORS FAILED " + age + " ago";
-    } else if (stuck.reason() == Reason.REFUSES_WRITES && STOPPED.matcher(stuck.text()).lookingAt()) {
-      return "STOPPED for " + age;
-    } else if (stuck.reason() == Reason.REFUSES_WRITES
-        && overview.nodes().stream().noneMatch(node -> !node.ready() && stuck.text().endsWith(node.why()))) {
-      return "NO CLASS";
-    }
-    return stuck.reason().name().replace('_', ' ') + " for " + age;
-  }
-
   private static void printActors(PrintStream out, Overview overview) {
-    TextTable types = new TextTable("ACTOR TYPE", "ACTORS", "LOADED", "ON DISK", "WAITING", "LONGEST WAIT", "FAILED");
+    TextTable types = new TextTable(Column.ACTOR_TYPE, Column.ACTORS, Column.LOADED, Column.ON_DISK, Column.WAITING,
+        Column.LONGEST_WAIT, Column.FAILED);
     overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
         use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), failed(use)));
     types.print(out);
@@ -214,12 +187,12 @@ public final class TopCommand implements CliCommand {
   }
 
   private static void printTasks(PrintStream out, List<ActorUse> types) {
-    TextTable tasks = new TextTable("TASKS", "OF", "RUNNING", "WAITING", "RETRYING", "FAILED ATTEMPTS");
+    TextTable tasks = new TextTable("TASKS", Column.ACTOR_TYPE, "RUNNING", "WAITING", "RETRYING", "FAILED ATTEMPTS");
     types.forEach(type -> type.tasks().forEach(use -> tasks.add(use.name(), type.type(), use.running(), use.waiting(),
         use.retrying(), use.failedAttempts())));
     tasks.print(out);
     types.forEach(type -> type.tasks().forEach(use -> use.lastError().ifPresent(error ->
-        out.println(TextTable.plain(Ages.text(error.agoMs()) + " ago: " + error.text())))));
+        out.println(TextTable.plain("Latest failure, " + Ages.text(error.agoMs()) + " ago: " + error.text())))));
   }
 
   /** Those that are kept. A host of version 0.3 only counts them. */

@@ -150,7 +150,9 @@ public enum Setting {
   GRACE("graceMs", SettingKind.whole(0, 86_400_000, "ms"), 3_000L,
       "How long a host that is told to stop lets the running tasks of its actors finish. It serves meanwhile."),
   STUCK_DEADLOCK("stuck.deadlockMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.deadlockMs(),
-      "Clients that wait for each other for this long are reported as stuck, for example by 'holdfast top'."),
+      "A wait that cannot end by itself is reported as stuck after this long, for example by 'holdfast top': clients "
+          + "or actors wait for each other, all workers decline a call, or an actor's class declines a message or a "
+          + "reminder."),
   STUCK_SILENT("stuck.silentMs", SettingKind.whole(1, 86_400_000, "ms"), HostOptions.DEFAULT_STUCK.silentMs(),
       "Anything else is reported as stuck when nothing has happened for this long: others wait for a holder that makes "
           + "no calls, nobody takes from a queue, nobody comes to a barrier."),

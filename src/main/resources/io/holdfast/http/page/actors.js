@@ -1,5 +1,6 @@
 /** Actors by type. There may be millions, so no part of this is about a single one. */
 import { failedAddress } from './failed.js';
+import { COLUMNS } from './labels.js';
 import { html } from './preact.js';
 import { Name, plain } from './names.js';
 import { counted, duration, number } from './words.js';
@@ -15,7 +16,7 @@ function Tasks({ use: { name, running, waiting, retrying, failed_attempts: faile
     <tr class="remark tasks"><td colspan="6"><b>Tasks of <${Name} text=${name} />:</b> ${number(running)} running,
       ${' '}${number(waiting)} waiting, ${number(retrying)} retrying,${' '}
       <span class=${failed && retrying ? 'alarm' : ''}>${counted(failed, 'failed attempt', 'failed attempts')}</span>
-      ${error && html`<br />Last error, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
+      ${error && html`<br />Latest failure, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
 }
 
 function versionsOf(type, { version, downgraded, other_states: states, other_entries: entries }) {
@@ -39,7 +40,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
         <td class="number"><span class=${isLate ? 'alarm' : ''}>${number(waiting)}</span></td>
         <td class="number"><span class=${failed ? 'alarm' : ''}>${number(failed)}</span></td>
       </tr>
-      ${isLate && html`<${Note} label=${`Longest wait, ${duration(delay.ago_ms)}:`} event=${delay} />`}
+      ${isLate && html`<${Note} label=${`${COLUMNS.longest_wait}, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
       ${versions && html`<${Note} label="Versions:" event=${{ text: versionsOf(type, versions) }} />`}
       ${warnings.map(text => html`<${Note} key=${text} label="Warning:" event=${{ text }} />`)}
@@ -54,8 +55,8 @@ export function Actors({ overview: { actors } }) {
     <section class="actors">
       <header><h2>Actors</h2><span class="soft">by type, with their messages and tasks</span></header>
       <table>
-        <thead><tr><th>Type</th><th class="number">Actors</th><th class="number">Loaded</th>
-          <th class="number">On disk</th><th class="number">Waiting</th><th class="number">Failed</th></tr></thead>
+        <thead><tr><th>${COLUMNS.actor_type}</th>${[COLUMNS.actors, COLUMNS.loaded, COLUMNS.on_disk, COLUMNS.waiting,
+          COLUMNS.failed].map(title => html`<th class="number">${title}</th>`)}</tr></thead>
         ${actors.map(use => html`<${Type} key=${use.type} use=${use} />`)}
       </table>
     </section>`;

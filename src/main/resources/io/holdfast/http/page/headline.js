@@ -1,7 +1,7 @@
 /** The first line of the page: what is stuck, or that nothing is. */
 import { html } from './preact.js';
 import { shownName } from './names.js';
-import { reasonOf } from './reasons.js';
+import { findingOf } from './reasons.js';
 import { Trend } from './trend.js';
 import { counted, duration, figure, listed } from './words.js';
 
@@ -12,11 +12,11 @@ const GAUGES = [
 ];
 const SLOTS = 60;
 
-function oneThing({ reason, objects, clients }, names) {
+function oneThing({ kind, objects, clients }, names) {
   const what = listed.format(objects.map(shownName));
   const who = listed.format(clients.map(client => names.get(client) ?? client));
   const [are, hold] = clients.length === 1 ? ['is', 'holds'] : ['are', 'hold'];
-  switch (reason) {
+  switch (kind) {
     case 'deadlock': return `${who || what} ${are} in a deadlock`;
     case 'perhaps_deadlock': return `${who} may be in a deadlock`;
     case 'silent_holder': return who ? `${who} ${hold} ${what} and ${are} silent` : `Nobody releases ${what}`;
@@ -25,14 +25,14 @@ function oneThing({ reason, objects, clients }, names) {
     case 'dead_letters': return `${what} has new dead letters`;
     case 'dropped': return `${what} has dropped something`;
     case 'failed': return `Something has failed in ${what}`;
-    case 'missing_party': return `Somebody is missing at ${what}`;
-    case 'refuses_writes': return 'The host refuses to write';
-    case 'partitions_stopped': return 'A part of the cluster is stopped';
+    case 'missing_party': return `A party is missing at ${what}`;
+    case 'refuses_writes': return 'A host refuses writes';
+    case 'stopped': return 'A part of the cluster is stopped';
     case 'actor_hangs': return `${what} hangs`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
     case 'disk': return 'The disk of a host needs attention';
-    case 'backup': return 'A backup is late';
+    case 'backup_late': return 'A backup is late';
     case 'no_class': return 'The host lacks the right class for some objects';
     default: return '1 thing is stuck';
   }
@@ -49,16 +49,15 @@ function title(stuck, names) {
 function behind(stuck, { held, rates }) {
   if (stuck.length) {
     const sum = some => some.reduce((all, one) => all + one.waits, 0);
-    const messages = sum(stuck.filter(({ reason }) => reason === 'actors_wait'));
+    const messages = sum(stuck.filter(({ kind }) => kind === 'actors_wait'));
     const callers = sum(stuck) - messages;
-    const timed = stuck.filter(({ reason }) =>
-      !['disk', 'no_class', 'actors_failed', 'dropped', 'failed'].includes(reason));
+    const timed = stuck.filter(({ age }) => age === 'for');
     const began = duration(Math.max(0, ...timed.map(({ since_ms }) => since_ms)));
     return [
       callers && `${counted(callers, 'caller waits', 'callers wait')} because of this.`,
       messages && `${counted(messages, 'message waits', 'messages wait')}.`,
       timed.length && `${stuck.length === 1 ? 'It' : 'The first'} began ${began} ago.`,
-      !stuck.some(({ reason }) => reason === 'refuses_writes') && 'Everything else moves.',
+      !stuck.some(({ kind }) => kind === 'refuses_writes') && 'Everything else moves.',
     ].filter(Boolean).join(' ');
   }
   const waits = held.flatMap(({ who }) => who.waiting.map(({ waited_ms }) => waited_ms));
@@ -67,7 +66,7 @@ function behind(stuck, { held, rates }) {
 }
 
 export function Headline({ overview, names, past }) {
-  const stuck = overview.stuck.map(one => ({ ...one, reason: reasonOf(one, overview) }));
+  const stuck = overview.stuck.map(one => ({ ...one, ...findingOf(one) }));
   return html`
     <div class="headline">
       <div>

@@ -69,7 +69,8 @@ export function Held({ overview }) {
       <header>
         <h2>Held now, and who waits</h2>
         <ul class="legend soft" aria-hidden="true">
-          <li class="held">held</li><li class="busy">others wait</li><li class="stuck">stuck</li><li>earlier holds</li>
+          <li class="held">held</li><li class="busy">busy: others wait</li><li class="stuck">stuck</li>
+          <li>earlier holds</li>
         </ul>
       </header>
       ${overview.held.map(({ name, type, state, past, who }) => html`

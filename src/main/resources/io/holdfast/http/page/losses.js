@@ -1,4 +1,5 @@
 /** What objects have dropped, or have failed to do by themselves, in the last day. */
+import { COLUMNS } from './labels.js';
 import { html } from './preact.js';
 import { ObjectName, objectAddress, plain } from './names.js';
 import { duration, number } from './words.js';
@@ -22,7 +23,8 @@ export function Losses({ overview: { losses } }) {
     <section class="losses">
       <header><h2>Dropped and failed</h2><span class="soft">in the last day, the latest first</span></header>
       <table>
-        <thead><tr><th>Object</th><th>What</th><th class="number">Count</th></tr></thead>
+        <thead><tr><th>${COLUMNS.object}</th><th>${COLUMNS.what}</th>
+          <th class="number">${COLUMNS.count}</th></tr></thead>
         ${losses.map(loss => html`<${Loss} key=${[loss.object, loss.outcome, loss.what].join()} loss=${loss} />`)}
       </table>
     </section>`;

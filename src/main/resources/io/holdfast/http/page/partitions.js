@@ -72,7 +72,7 @@ function Table({ status: { hosts, available, summary, partitioning } }) {
   return html`
     <p class=${available ? 'line' : 'line alarm'}><bdi>${plain(summary)}</bdi></p>
     <table>
-      <thead><tr><th>No.</th><th>Leader</th><th class="number">Copies</th><th class="number">Objects</th>
+      <thead><tr><th>Partition</th><th>Leader</th><th class="number">Copies</th><th class="number">Objects</th>
         <th class="number">Size</th><th class="number">Behind</th></tr></thead>
       <tbody>${shown.map(one => html`<${Partition} key=${one.partition} one=${one} nameOf=${nameOf} />`)}</tbody>
     </table>

@@ -36,7 +36,7 @@ function inShort(queue) {
     return `${counted(takers, 'caller waits', 'callers wait')} for items`;
   }
   if (!in_per_min && !out_per_min) {
-    return leased ? `${number(leased)} leased` : 'quiet';
+    return leased ? `${number(leased)} leased` : state;
   }
   return leased ? `${flow}, ${number(leased)} leased` : flow;
 }

@@ -3,42 +3,17 @@ import { Act, Missing } from './act.js';
 import { abort, endSession } from './actions.js';
 import { html } from './preact.js';
 import { Name, ObjectName, Sentence, calledOr, objectAddress } from './names.js';
-import { reasonOf } from './reasons.js';
+import { findingOf } from './reasons.js';
 import { duration } from './words.js';
 
-const LABELS = {
-  deadlock: 'deadlock',
-  perhaps_deadlock: 'perhaps a deadlock',
-  silent_holder: 'silent holder',
-  no_taker: 'nobody takes',
-  full: 'full',
-  dead_letters: 'dead letters',
-  missing_party: 'somebody is missing',
-  refuses_writes: 'no writes',
-  actor_hangs: 'hangs',
-  actors_wait: 'not delivered',
-  actors_failed: 'since it failed',
-  disk: 'disk',
-  backup: 'late',
-  no_class: 'no class',
-  partitions_stopped: 'stopped',
-  dropped: 'since it dropped',
-  failed: 'since it failed',
-};
-/** What stands in the place of objects, if there are none to name. */
-const SUBJECTS = {
-  actors_wait: 'Actors', actors_failed: 'Actors', no_class: 'Classes', refuses_writes: 'Host',
-  partitions_stopped: 'Partitions', disk: 'Host', backup: 'Backup',
-};
-const UNTIMED = new Set(['no_class', 'disk']);
 const HOLDERS = new Set(['deadlock', 'perhaps_deadlock', 'silent_holder']);
 const MOST = 4; // buttons in one row
 
-function remedies({ objects, clients }, reason, overview, names, me) {
-  if (reason === 'actor_hangs' || reason === 'deadlock' && !clients.length) {
+function remedies({ objects, clients }, kind, overview, names, me) {
+  if (kind === 'actor_hangs' || kind === 'deadlock' && !clients.length) {
     return [abort(objects[0])];
   }
-  return HOLDERS.has(reason) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];
+  return HOLDERS.has(kind) ? clients.slice(0, MOST).map(client => endSession(client, overview, names, me)) : [];
 }
 
 /** Where to look for the processes that are to blame. */
@@ -49,19 +24,27 @@ function Addresses({ clients }) {
     ${' '}<bdi>${address}</bdi>`)}</p>`;
 }
 
+/** @param {{finding: {label: string, age: string}, ms: number}} _ */
+function Since({ finding: { label, age }, ms }) {
+  return html`
+    <div class="since">${age !== 'none' && html`<b>${duration(ms)}${age === 'ago' && ' ago'}</b>`}
+      <span class="soft">${label}</span></div>`;
+}
+
 export function Stuck({ overview, names, me }) {
   if (!overview.stuck.length) {
     return null;
   }
-  const reasons = overview.stuck.map(trouble => reasonOf(trouble, overview));
-  const actions = overview.stuck.map((trouble, at) => remedies(trouble, reasons[at], overview, names, me));
+  const findings = overview.stuck.map(findingOf);
+  const actions = overview.stuck.map((trouble, at) => remedies(trouble, findings[at].kind, overview, names, me));
   return html`
     <section aria-label="What is stuck, and why">
       <ul class="reasons">${overview.stuck.map((trouble, at) => html`
-        <li class="stuck" key=${reasons[at] + (trouble.reason === 'dead_letters' ? at : trouble.objects.join() || at)}>
+        <li class="stuck"
+            key=${findings[at].kind + (trouble.reason === 'dead_letters' ? at : trouble.objects.join() || at)}>
           <div class="which">${trouble.objects.map(name => html`
             <a href=${objectAddress(name)}><${ObjectName} name=${name} /></a>`)}
-            ${SUBJECTS[reasons[at]] && html`<b>${SUBJECTS[reasons[at]]}</b>`}
+            ${findings[at].subject && html`<b>${findings[at].subject}</b>`}
           </div>
           <div class="why">
             <p><${Sentence} text=${trouble.text} clients=${trouble.clients.map(client => names.get(client))}
@@ -69,8 +52,7 @@ export function Stuck({ overview, names, me }) {
             <${Addresses} clients=${overview.clients.filter(({ client }) => trouble.clients.includes(client))} />
             ${actions[at].map(action => html`<${Act} action=${action} />`)}
           </div>
-          <div class="since">${!UNTIMED.has(reasons[at]) && html`<b>${duration(trouble.since_ms)}</b>`}
-            <span class="soft">${LABELS[reasons[at]]}</span></div>
+          <${Since} finding=${findings[at]} ms=${trouble.since_ms} />
         </li>`)}
       </ul>
       <${Missing} actions=${actions.flat()} />

@@ -21,6 +21,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.BackupStatus;
 import io.holdfast.overview.HostErasure;
+import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
@@ -585,7 +586,8 @@ class ArchiveTest {
     assertThat(await(operations.overview()).stuck()).isEmpty();
     await(operations.backupReport("s3://b/shop", MINUTE, Optional.of(10 * MINUTE), List.of(1L), List.of(), ""));
     await(operations.backupReport("s3://b/shop", MINUTE, Optional.empty(), List.of(), List.of(), "it is full"));
-    assertThat(await(operations.overview()).stuck()).singleElement().matches(Overview.Stuck::concernsBackup)
+    assertThat(await(operations.overview()).stuck()).singleElement()
+        .matches(one -> Finding.of(one) == Finding.BACKUP_LATE)
         .extracting(Overview.Stuck::text).asString().contains("s3://b/shop", "10 min old", "it is full");
     MeterRegistry metrics = new SimpleMeterRegistry();
     host.host().metrics().bindTo(metrics);

@@ -1,0 +1,24 @@
+package io.holdfast.overview;
+
+import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The columns that both {@code holdfast top} and the dashboard show. The dashboard reads them from {@code labels.js},
+ * as it reads each {@link Finding}.
+ */
+@ApiStatus.Internal
+public enum Column {
+  OBJECT, WHAT, COUNT, ACTOR_TYPE, ACTORS, LOADED, ON_DISK, WAITING, LONGEST_WAIT, FAILED;
+
+  /** As the dashboard shows it: {@code On disk}. */
+  String title() {
+    return name().charAt(0) + toString().substring(1).toLowerCase(Locale.ROOT);
+  }
+
+  /** As a terminal shows it: {@code ON DISK}. */
+  @Override
+  public String toString() {
+    return name().replace('_', ' ');
+  }
+}

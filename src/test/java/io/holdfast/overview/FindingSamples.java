@@ -1,0 +1,56 @@
+package io.holdfast.overview;
+
+import io.holdfast.overview.Overview.Node;
+import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Findings as hosts send them. The texts that are written out here are also those of release 0.4. */
+public final class FindingSamples {
+  private FindingSamples() {
+  }
+
+  /** The samples of every kind, and every reason with a text that no host sends today. */
+  public static Stream<Stuck> all() {
+    return Stream.concat(Arrays.stream(Finding.values()).flatMap(FindingSamples::of), Arrays.stream(Reason.values())
+        .flatMap(reason -> Stream.of(stuck(reason, "Something new."), stuck(reason, "Something new.", "jobs"))));
+  }
+
+  /** A new kind does not compile without a sample. */
+  static Stream<Stuck> of(Finding kind) {
+    return switch (kind) {
+      case DEADLOCK -> Stream.of(stuck(Reason.DEADLOCK, "Deadlock. a holds x and waits for y.", "x", "y"),
+          stuck(Reason.DEADLOCK, "Deadlock. till/1 waits in compare for till/2.", "till/1", "till/2"));
+      case PERHAPS_DEADLOCK -> Stream.of(stuck(Reason.PERHAPS_DEADLOCK, "Perhaps a deadlock. a holds x.", "x", "y"));
+      case ACTOR_HANGS -> Stream.of(stuck(Reason.SILENT_HOLDER, "Its operation add has not finished.", "cart/42"));
+      case SILENT_HOLDER -> Stream.of(stuck(Reason.SILENT_HOLDER, "web-1 holds it without a lease.", "stock"));
+      case NO_TAKER -> Stream.of(stuck(Reason.NO_TAKER, "Nobody has taken an item for 60 s.", "jobs"));
+      case ACTORS_WAIT -> Stream.of(stuck(Reason.NO_TAKER, "A message of 'cart/42' waits for audit.put"));
+      case FULL -> Stream.of(stuck(Reason.FULL, "It is full, and 1 waits to put.", "jobs"));
+      case MISSING_PARTY -> Stream.of(stuck(Reason.MISSING_PARTY, "1 of 2 are there.", "start"));
+      case DROPPED -> Stream.of(loss(Loss.Outcome.DROPPED));
+      case FAILED -> Stream.of(loss(Loss.Outcome.FAILED));
+      case DEAD_LETTERS -> Stream.of(stuck(Reason.DEAD_LETTERS, "1 new dead letter, the last one from Failed 2.", "q"));
+      case DISK -> Stream.of(Stuck.ofDisk(new Node("n", "", true, 0, 0, true, ""), "A damaged file was replaced."),
+          stuck(Reason.REFUSES_WRITES, "Idle actors and entries cannot be written to disk"),
+          stuck(Reason.REFUSES_WRITES, "idle actors and entries cannot be read from disk"));
+      case BACKUP_LATE -> Stream.of(Stuck.ofBackup(new BackupStatus("/backups", Optional.empty(), 1, 2, "", 3)));
+      case ACTORS_FAILED -> Stream.of(stuck(Reason.DEAD_LETTERS, "A message or a reminder of an actor has failed: x"));
+      case STOPPED -> Stream.of(stuck(Reason.REFUSES_WRITES, "Partition 3 has no leader now"),
+          stuck(Reason.REFUSES_WRITES, "Partitions 0-3 have no quorum"));
+      case REFUSES_WRITES -> Stream.of(stuck(Reason.REFUSES_WRITES, "Host n refuses calls that write: it is full"));
+      case NO_CLASS -> Stream.of(stuck(Reason.REFUSES_WRITES, "The 2 actors of the type stock are unavailable"));
+    };
+  }
+
+  private static Stuck loss(Loss.Outcome outcome) {
+    return stuck(Reason.DEAD_LETTERS, new Loss("plans", "schedule", outcome, "runs", 1, 0, "Why.").text(), "plans");
+  }
+
+  private static Stuck stuck(Reason reason, String text, String... objects) {
+    return new Stuck(reason, List.of(objects), List.of(), text, 0, 0);
+  }
+}
