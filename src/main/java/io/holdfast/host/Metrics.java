@@ -118,7 +118,7 @@ public final class Metrics {
 
   /**
    * Shows these metrics in another registry, too: that of an application, or one for Prometheus. Their names begin with
-   * {@code holdfast.}; docs/http.md lists them.
+   * {@code holdfast.}; docs/reference/metrics.md lists them.
    */
   public void bindTo(MeterRegistry other) {
     registry.config().onMeterAdded(meter -> show(meter, other));

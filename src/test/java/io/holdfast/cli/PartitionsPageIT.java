@@ -109,7 +109,7 @@ class PartitionsPageIT {
     assertThat(ofBoth).filteredOn(line -> line.matches("holdfast_quota_used.*\"objects\".*")).singleElement().asString()
         .endsWith(" 1.0");
     assertThat(ofBoth).filteredOn(line -> line.startsWith("holdfast_journal_write_seconds_count")).hasSize(2);
-    assertThat(Files.readString(Path.of("docs/http.md"))).contains(ofBoth.stream()
+    assertThat(Files.readString(Path.of("docs/reference/metrics.md"))).contains(ofBoth.stream()
         .filter(line -> line.matches("holdfast_(partition|cluster).*")).map(line -> "`" + line.split("[{ ]")[0] + "`")
         .toList());
   }

@@ -54,7 +54,7 @@ class ActorMetricsTest extends HttpHost {
         "holdfast_actor_tasks{state=\"waiting\",task=\"payments\",type=\"cart\"} 5.0",
         "holdfast_actor_tasks{state=\"retrying\",task=\"payments\",type=\"cart\"} 6.0",
         "holdfast_actor_task_attempts_failed_total{task=\"payments\",type=\"cart\"} 9.0");
-    assertThat(Files.readString(Path.of("docs/http.md")))
+    assertThat(Files.readString(Path.of("docs/reference/metrics.md")))
         .contains(series.stream().map(line -> "`" + line.split("\\{")[0] + "`").toList());
   }
 

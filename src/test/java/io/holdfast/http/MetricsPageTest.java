@@ -60,7 +60,7 @@ class MetricsPageTest extends HttpHost {
   void theGuideListsThemAll() throws IOException {
     make("latch", "counted");
     program().post("/api/objects/counted/count_down", "[\"one\"]");
-    String guide = Files.readString(Path.of("docs/http.md"));
+    String guide = Files.readString(Path.of("docs/reference/metrics.md"));
     assertThat(stranger().get("/metrics").body().toString().lines().filter(line -> line.startsWith("# TYPE holdfast_"))
         .map(line -> line.split(" ")[2])).isNotEmpty().allSatisfy(name -> assertThat(guide).contains("`" + name + "`"));
   }
