@@ -264,8 +264,7 @@ public final class RecordShape implements Conversion {
       } else {
         Value value = part instanceof Value known ? known : conversions[i].toValue(part);
         weight += value instanceof IntValue ? SCALAR_WEIGHT
-            : value instanceof StringValue text ? SCALAR_WEIGHT + text.value().length()
-            : Weight.of(List.of(value), enough);
+            : value instanceof StringValue text ? SCALAR_WEIGHT + text.value().length() : Weight.of(value, enough);
       }
     }
     return weight;

@@ -3,7 +3,6 @@ package io.holdfast.value;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,42 +29,63 @@ public final class Weight {
       return Math.min(SCALAR + text.value().length(), enough);
     }
     long kept = kept(value);
-    return kept != UNKNOWN ? Math.min(kept, enough) : of(List.of(value), enough);
+    return kept != UNKNOWN ? Math.min(kept, enough) : new Scale(enough, 0).add(value);
   }
 
   /** Returns the weight of all values together, but at most {@code enough}: it stops counting there. */
   public static long of(Collection<Value> values, long enough) {
-    return of(values, enough, 0);
+    Scale scale = new Scale(enough, 0);
+    for (Value each : values) {
+      if (scale.add(each) >= enough) {
+        return enough;
+      }
+    }
+    return scale.weight;
   }
 
   /** About the heap that the value takes if it shares nothing with others. */
   @ApiStatus.Internal
   public static long inHeap(Value value) {
     return value instanceof StringValue || value instanceof IntValue || value instanceof BytesValue
-        ? AROUND_VALUE + own(value) : of(List.of(value), Integer.MAX_VALUE, AROUND_VALUE);
+        ? AROUND_VALUE + own(value) : new Scale(Integer.MAX_VALUE, AROUND_VALUE).add(value);
   }
 
-  private static long of(Collection<Value> values, long enough, long aroundEach) {
-    Deque<Value> unseen = new ArrayDeque<>();
-    Consumer<Value> push = unseen::push;
-    long weight = 0;
-    for (Value each : values) {
-      unseen.push(each);
-      while (!unseen.isEmpty() && weight < enough) {
-        Value next = unseen.pop();
+  /** Adds up values without recursion, because they may be nested deeper than the stack allows. */
+  private static final class Scale implements Consumer<Value> {
+    private final long enough;
+    private final long aroundEach;
+    private Deque<Value> unopened; // null until a part may have parts of its own
+    private long weight;
+
+    Scale(long enough, long aroundEach) {
+      this.enough = enough;
+      this.aroundEach = aroundEach;
+    }
+
+    /** Returns the weight so far, but at most enough. */
+    long add(Value value) {
+      for (Value next = value; next != null && weight < enough; next = unopened == null ? null : unopened.poll()) {
         long kept = aroundEach == 0 ? kept(next) : UNKNOWN;
         if (kept != UNKNOWN) {
           weight += kept;
         } else {
           weight += aroundEach + own(next);
-          References.parts(next, push);
+          References.parts(next, this);
         }
       }
-      if (weight >= enough) {
-        return enough;
+      return Math.min(weight, enough);
+    }
+
+    /** Takes a part of the value that is being opened. */
+    @Override
+    public void accept(Value part) {
+      if (part instanceof StringValue || part instanceof IntValue) {
+        weight += aroundEach + own(part);
+      } else {
+        unopened = unopened == null ? new ArrayDeque<>(4) : unopened;
+        unopened.push(part);
       }
     }
-    return weight;
   }
 
   /** Returns the weight that a part of a state has kept since it was encoded. */

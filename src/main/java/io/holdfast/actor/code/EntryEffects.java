@@ -337,6 +337,9 @@ public final class EntryEffects {
           + "had no effect; return the Future that compose() or map() makes of the read");
     }
     Future<?> known = Future.succeededFuture();
+    if (drafts.isEmpty()) {
+      return known;
+    }
     for (EntryDraft draft : drafts.values()) {
       if (draft.form != null && !draft.form.values().isImmutable()) {
         draft.slots().stream().filter(slot -> slot.given != null).forEach(slot -> keepChangeInPlace(draft, slot));
@@ -377,6 +380,9 @@ public final class EntryEffects {
 
   /** After {@link #settle}, on the actor's loop. */
   public synchronized List<ActorFact> facts() {
+    if (drafts.isEmpty()) {
+      return List.of();
+    }
     List<ActorFact> facts = new ArrayList<>();
     Set<String> names = new HashSet<>(isDeleted ? Set.of() : home.data().entries().keySet());
     drafts.values().forEach(draft -> {

@@ -1,5 +1,6 @@
 package io.holdfast.actor.outbox;
 
+import io.holdfast.actor.outbox.OutboxOwner.Delivery;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +160,28 @@ public final class MessageRelay {
       return messages.element().number;
     }
 
+    List<Message> upTo(long number) {
+      List<Message> earlier = new ArrayList<>(1);
+      for (Message message : messages) {
+        if (message.number > number) {
+          break;
+        }
+        earlier.add(message);
+      }
+      return earlier;
+    }
+
+    /** Lets the first messages be tried again. A refusal is not asked for twice. */
+    void forgetAttempts(int count) {
+      Iterator<Message> each = messages.iterator();
+      for (int i = 0; i < count && each.hasNext(); i++) {
+        Message message = each.next();
+        if (message.attempt != null && (message.attempt.failure() == null || !message.attempt.isFinal())) {
+          message.attempt = null;
+        }
+      }
+    }
+
     Doors<Lane>.Door firstDoor() {
       return target.doors.of(messages.element().call().op());
     }
@@ -186,7 +210,21 @@ public final class MessageRelay {
     }
   }
 
+  /** Most rounds have one message, for which a stream would cost more than the work. */
   private record Round(Lane lane, List<Attempt> attempts) {
+    Future<?> answers() {
+      return attempts.size() == 1 ? attempts.get(0).answer()
+          : Future.join(attempts.stream().map(Attempt::answer).toList());
+    }
+
+    /** Those before the first attempt that has to be repeated. */
+    List<Delivery> deliveries() {
+      List<Delivery> deliveries = new ArrayList<>(attempts.size());
+      for (int i = 0; i < attempts.size() && attempts.get(i).isFinal(); i++) {
+        deliveries.add(attempts.get(i).delivery());
+      }
+      return deliveries;
+    }
   }
 
   private final Outboxes outboxes;
@@ -317,11 +355,13 @@ public final class MessageRelay {
       rounds = outboxes.isOpen() && !target.isPausing ? nextRounds(target) : List.of();
     }
     for (Round round : rounds) {
-      round.attempts.stream().filter(attempt -> !attempt.answer().isComplete())
-          .forEach(attempt -> outboxes.host.deliver(attempt, attempt.before != null));
-      Future.join(round.attempts.stream().map(Attempt::answer).toList()).onComplete(answered -> outboxes.store(
-          round.lane.sender, () -> round.attempts.stream().takeWhile(Attempt::isFinal).map(Attempt::delivery).toList(),
-          delivered -> end(round, delivered)));
+      for (Attempt attempt : round.attempts) {
+        if (!attempt.answer().isComplete()) {
+          outboxes.host.deliver(attempt, attempt.before != null);
+        }
+      }
+      round.answers().onComplete(answered ->
+          outboxes.store(round.lane.sender, round::deliveries, delivered -> end(round, delivered)));
     }
   }
 
@@ -361,10 +401,8 @@ public final class MessageRelay {
       if (!lane.messages.isEmpty()) { // else its sender was dropped
         lane.round = delivered == round.attempts.size() ? Math.min(2 * lane.round, LONGEST_ROUND) : delivered + 1;
         long last = delivered == 0 ? 0 : round.attempts.get(delivered - 1).message.number();
-        remove(lane, lane.messages.stream().takeWhile(one -> one.number <= last).toList()); // some may be discarded
-        lane.messages.stream().limit(round.attempts.size()).filter(message -> message.attempt != null
-            && (message.attempt.failure() == null || !message.attempt.isFinal())) // a refusal is not asked for twice
-            .forEach(message -> message.attempt = null);
+        remove(lane, lane.upTo(last)); // some may be discarded
+        lane.forgetAttempts(round.attempts.size());
         offer(lane);
         if (delivered > 0) {
           noteDelivered(round.attempts.get(0));
