@@ -27,7 +27,8 @@ public final class LargeStates {
   private static final int IN_FLIGHT = 64;
   private static final String ROWS = "NUMBER:0,NUMBER:500,RECORD:500,ALL:500,READ:0,READ:500,"
       + "RECORD:10,RECORD:50,RECORD:150,RECORD:5000,ENTRY:500";
-  private static final String WARM_UP = "NUMBER:0,ENTRY:50,READ:50,ALL:50,RECORD:500";
+  /** It ends with the first row, which must not pay for compiling the others, or for a checkpoint of their log. */
+  private static final String WARM_UP = "NUMBER:0,ENTRY:50,READ:50,ALL:50,RECORD:500,NUMBER:0,NUMBER:0";
   private static final ObjectMapper JACKSON = new ObjectMapper();
 
   private final List<KeeperProcess> hosts = new ArrayList<>();
