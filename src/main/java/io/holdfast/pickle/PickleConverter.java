@@ -17,6 +17,7 @@ import io.holdfast.value.ForeignValue;
 import io.holdfast.value.Hashing;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.PythonLiteral;
+import io.holdfast.value.RecordEntries;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
@@ -52,6 +53,9 @@ final class PickleConverter {
   private static final int KEPT_OF_MESSAGE = 2;
   /** How many bytes of text count as one item. */
   private static final int BYTES_OF_ITEM = 8;
+  /** A dict with more or longer keys gets a hash table, because {@link RecordEntries} compare a key with each name. */
+  private static final int MOST_NAMES = 16;
+  private static final int LONGEST_NAME = 64;
 
   /** The object cannot be a tree of values. */
   private static final class NoTree extends RuntimeException {
@@ -73,6 +77,7 @@ final class PickleConverter {
   private long spent;
   private long looks;
   private long kept;
+  private Value[] latestNames = {};
 
   /** @param messageBytes the size of the pickle; everything that it contains only once is always allowed */
   PickleConverter(ProxyTable proxies, PickleLimits limits, Seal seal, int messageBytes) {
@@ -175,7 +180,7 @@ final class PickleConverter {
     if (node instanceof Container container) {
       return switch (container.kind) {
         case LIST -> new ListValue(all(node, container.parts, depth));
-        case DICT -> new DictValue(entries(node, container.parts, depth));
+        case DICT -> dict(node, container.parts, depth);
         case SET -> new SetValue(members(node, container.parts, depth), false);
         case FROZENSET -> new SetValue(members(node, container.parts, depth), true);
       };
@@ -196,6 +201,44 @@ final class PickleConverter {
       values.add(inside(owner, part, depth, 1));
     }
     return values;
+  }
+
+  /** Most dicts are records, and the records of a list have the same names. */
+  private DictValue dict(Node owner, List<Object> keysAndValues, int depth) {
+    Value[] names = namesOfRecord(keysAndValues);
+    if (names == null) {
+      return new DictValue(entries(owner, keysAndValues, depth));
+    }
+    Value[] parts = new Value[names.length];
+    for (int i = 0; i < names.length; i++) {
+      inside(owner, names[i], depth, 1);
+      parts[i] = inside(owner, keysAndValues.get(2 * i + 1), depth, 1);
+    }
+    return RecordEntries.dict(names, parts);
+  }
+
+  /** Returns null unless the keys are a few distinct texts. */
+  private Value[] namesOfRecord(List<Object> keysAndValues) {
+    int size = keysAndValues.size() / 2;
+    boolean areLatest = size == latestNames.length;
+    for (int i = 0; areLatest && i < size; i++) {
+      areLatest = keysAndValues.get(2 * i) == latestNames[i]; // Python sends a name once, and then refers to it
+    }
+    if (areLatest) {
+      return latestNames;
+    } else if (size > MOST_NAMES) {
+      return null;
+    }
+    Value[] names = new Value[size];
+    for (int i = 0; i < size; i++) {
+      if (!(keysAndValues.get(2 * i) instanceof StringValue name) || name.value().length() > LONGEST_NAME
+          || Arrays.asList(names).subList(0, i).contains(name)) {
+        return null;
+      }
+      names[i] = name;
+    }
+    latestNames = names;
+    return names;
   }
 
   private Map<Value, Value> entries(Node owner, List<Object> keysAndValues, int depth) {

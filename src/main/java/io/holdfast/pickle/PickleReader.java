@@ -196,14 +196,16 @@ final class PickleReader {
 
   private void add(InstanceStep step, int count) {
     requireStacked(count);
-    List<Object> parts = Arrays.asList(stack).subList(top - count, top);
     Object target = stackedBelow(count);
     if (target instanceof Container container && container.kind.fills == step) {
-      container.parts.addAll(parts);
+      container.parts.ensureCapacity(container.parts.size() + count);
+      for (int i = top - count; i < top; i++) {
+        container.parts.add(stack[i]);
+      }
     } else if (!(target instanceof Instance instance)) {
       throw new MalformedPickle("cannot " + step.tag + " to an object of this kind");
     } else if (count > 0) {
-      instance.steps.add(new Done(step, new ArrayList<>(parts)));
+      instance.steps.add(new Done(step, new ArrayList<>(Arrays.asList(stack).subList(top - count, top))));
     }
     drop(count);
   }

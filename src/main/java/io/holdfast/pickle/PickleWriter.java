@@ -14,6 +14,8 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.PythonInstance;
 import io.holdfast.value.PythonLiteral;
+import io.holdfast.value.RecordEntries;
+import io.holdfast.value.RecordItems;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Repr;
 import io.holdfast.value.SetValue;
@@ -46,6 +48,7 @@ public final class PickleWriter {
   private Sealing sealing; // null until a foreign value is met
   private int depth;
   private int keys; // how many dict keys and set members are open around what is written
+  private boolean remembersNames; // while a list of a state is written, whose records share their names
 
   /** For values of pickles that this process has read: see {@link Seal#ofThisProcess}. */
   public PickleWriter(ProxyTable proxies, PickleLimits limits) {
@@ -191,7 +194,10 @@ public final class PickleWriter {
     if (value instanceof ListValue list) {
       out.opcode(Opcode.EMPTY_LIST);
       out.memoize(value);
+      boolean before = remembersNames;
+      remembersNames |= list.items() instanceof RecordItems;
       items(list.items(), Opcode.APPENDS);
+      remembersNames = before;
     } else if (value instanceof TupleValue tuple) {
       tuple(tuple);
     } else if (value instanceof DictValue dict) {
@@ -223,6 +229,14 @@ public final class PickleWriter {
     keys--;
   }
 
+  /** Python then makes and hashes each name once, and not for each record. */
+  private void name(StringValue name) {
+    if (!out.repeated(name)) {
+      out.text(name.value());
+      out.memoize(name);
+    }
+  }
+
   private void tuple(TupleValue tuple) {
     int count = tuple.items().size();
     if (count == 0) {
@@ -249,8 +263,13 @@ public final class PickleWriter {
     out.memoize(dict);
     if (!dict.entries().isEmpty()) {
       out.opcode(Opcode.MARK);
+      boolean isRecord = remembersNames && dict.entries() instanceof RecordEntries;
       dict.entries().forEach((key, value) -> {
-        key(key);
+        if (isRecord && key instanceof StringValue name) {
+          name(name);
+        } else {
+          key(key);
+        }
         value(value);
       });
       out.opcode(Opcode.SETITEMS);

@@ -16,8 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class RecordEntries extends AbstractMap<Value, Value> {
-  private final Value[] names;
-  private final Value[] parts;
+  final Value[] names;
+  final Value[] parts;
   private final Object reader; // null unless there is a record
   private final Object record;
   /** Null until a state with this record is encoded. It needs no lock: a thread that misses it encodes again. */

@@ -7,7 +7,8 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The items of a list in the state of an actor, each of which remembers its record. The records are also side by side
  * in an array, and the list knows where its items are in the JSON of the state. So it is copied, compared, encoded and
- * weighed without a visit to any item, which would mostly miss the processor's cache.
+ * weighed without a visit to any item, which would mostly miss the processor's cache. The list of an
+ * {@link UntypedState} has no records, and only knows where its items are.
  */
 @ApiStatus.Internal
 public final class RecordItems extends AbstractList<Value> implements RandomAccess {
@@ -31,7 +32,7 @@ public final class RecordItems extends AbstractList<Value> implements RandomAcce
 
   private final Value[] items;
   private final Object reader;
-  private final Object[] records;
+  private final Object[] records; // null in an untyped state
   /** Null if no item is known to be encoded. It needs no lock, because whichever a thread sees is true. */
   Shared shared;
 

@@ -50,19 +50,34 @@ public final class StateJson {
   }
 
   /** Returns true only if the two have the same JSON. Unlike {@code equals}, it sees order, and tells 1 from 1.0. */
-  private static boolean isSurelySame(Value one, Value other) {
+  static boolean isSurelySame(Value one, Value other) {
     if (one == other) {
       return true;
     } else if (one.getClass() != other.getClass()) {
       return false;
     } else if (one instanceof DictValue dict) {
-      return areSurelySame(dict.entries(), ((DictValue) other).entries());
+      Map<Value, Value> others = ((DictValue) other).entries();
+      return dict.entries() instanceof RecordEntries own && others instanceof RecordEntries its
+          ? areSurelySame(own.names, its.names) && areSurelySame(own.parts, its.parts)
+          : areSurelySame(dict.entries(), others);
     } else if (one instanceof ListValue list) {
       return areSurelySame(list.items(), ((ListValue) other).items());
     } else if (one instanceof FloatValue number) {
       return Double.compare(number.value(), ((FloatValue) other).value()) == 0;
     }
     return (one instanceof StringValue || one instanceof IntValue) && one.equals(other);
+  }
+
+  private static boolean areSurelySame(Value[] one, Value[] other) {
+    if (one.length != other.length) {
+      return false;
+    }
+    for (int i = 0; i < one.length; i++) {
+      if (!isSurelySame(one[i], other[i])) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean areSurelySame(Map<Value, Value> one, Map<Value, Value> other) {

@@ -62,7 +62,9 @@ import io.holdfast.types.pool.ActorTurn.VersionsOfTurn;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.NoneValue;
+import io.holdfast.value.StateJson;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.UntypedState;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
@@ -91,6 +93,10 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private static final String OWN_ERROR = "holdfast.";
   /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
   private static final String LACKS_READER = "code that can read";
+  /** A state is encoded as deep as in a task, so that a worker can get what is stored. */
+  private static final int DEPTH_IN_TASK = 3;
+  /** An attribute counts for at most so many bytes more than it has in the JSON of the state; see {@link #sizeOf}. */
+  private static final long AROUND_ATTRIBUTE = 7;
   private static final Backoff POOL_BACKOFF = new Backoff(20, 1_000);
 
   private final ActorSite home;
@@ -484,6 +490,22 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     if (version < 1 || !state.entries().keySet().stream().allMatch(StringValue.class::isInstance)) {
       throw new BadArguments("a state has a version of 1 or more, and names as keys; correct the worker");
     }
+    DictValue earlier = home.data().state() == null ? null : home.data().state().state();
+    DictValue next = UntypedState.after(earlier, state);
+    long bytes;
+    try {
+      bytes = StateJson.encode(next, DEPTH_IN_TASK, earlier).length;
+    } catch (RuntimeException e) {
+      requireAttributesFit(state); // names the attribute
+      throw e;
+    }
+    if (bytes + AROUND_ATTRIBUTE * state.entries().size() > StateModel.MOST_BYTES) {
+      requireAttributesFit(state);
+    }
+    return new StateSet(version, next);
+  }
+
+  private void requireAttributesFit(DictValue state) {
     long bytes = 0;
     long most = 0;
     Value largest = null;
@@ -498,11 +520,10 @@ final class WorkerTurn implements ActorCode.CodeTurn {
           + "attribute " + largest + ", and the limit is " + StateModel.MOST_BYTES + "; keep less in one actor. The "
           + "call had no effect");
     }
-    return new StateSet(version, state);
   }
 
   private int sizeOf(Value name, Value part) {
-    try { // nested as deep as in a task, so that a worker can get what is stored
+    try {
       return ValueJson.toBytes(Value.list(Value.list(Value.list(Value.list(name, part))))).length;
     } catch (RuntimeException e) {
       throw new Failed("TypeError", "the attribute " + name + " of '" + home.name() + "' cannot be stored: "
