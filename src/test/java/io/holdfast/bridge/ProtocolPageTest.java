@@ -134,9 +134,9 @@ class ProtocolPageTest extends BridgeHost {
         .contains("| time to authenticate | " + limits.handshakeMs / 1000 + " s |")
         .contains(String.format(java.util.Locale.ROOT, "waiting ones included | %,d |", limits.callsInFlight))
         .contains("| answers owed to a connection | " + (limits.owedBytes >> 20) + " MiB |")
-        .contains(String.format(java.util.Locale.ROOT, "objects watched | %,d each |", limits.registrations))
+        .contains(String.format(java.util.Locale.ROOT, "watched objects | %,d each |", limits.registrations))
         .contains(String.format(java.util.Locale.ROOT, "latest %,d facts", new ObjectLimits().getHistoryFacts()))
         .contains("larger than " + (new ObjectLimits().getStateBytes() >> 20) + " MiB")
-        .contains("| time without taking any of what is owed | " + limits.stallMs / 1000 + " s |");
+        .contains("of the answers that it is owed | " + limits.stallMs / 1000 + " s |");
   }
 }
