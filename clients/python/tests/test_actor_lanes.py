@@ -15,6 +15,8 @@ steps: dict[str, Callable[[Any], Any]] = {}  # by the key of an actor
 
 
 class Runner(Actor, type="runner"):
+    notes: holdfast.Entries[int, int]
+
     def quick(self) -> Any:
         return steps.get(self.key, lambda _: None)(self)
 
@@ -40,6 +42,9 @@ class Pool:
             return self.sends.append((args[0], names))
         if op == "actor_asks":
             return {"code": "", "result": len(self.takes)}
+        if op == "actor_entries":
+            entry = {"key": 1, "version": 1, "value": len(self.takes)}
+            return {"code": "", "result": {"entries": [entry], "next": None}}
         if any(each.get("result") == "too large" for each in args[0]):
             raise holdfast.TooLarge("it is")
         if args[0]:
@@ -56,7 +61,8 @@ class Pool:
 
 
 def turn_of(key: int, method: str = "quick", **more: Any) -> dict[str, Any]:
-    return dict(type="runner", key=str(key), method=method, version=0, state={}, reminders={}, now_ms=0, **more)
+    return dict(type="runner", key=str(key), method=method, version=0, state={}, reminders={}, now_ms=0,
+                entries={"notes": {"size": 1, "version": 1, "text_keys": False}}, **more)
 
 
 def in_batch(*methods: str) -> Pool:
@@ -100,6 +106,18 @@ class LaneTest(unittest.TestCase):
         self.work(pool := in_batch("quick", "quick", "quick"))
         self.assertEqual([{1: None, 3: UNSTARTED}, {2: 1}], pool.takes)
 
+    def test_a_method_that_reads_an_entry_stays_in_its_batch(self) -> None:
+        steps["2"] = lambda a: a.notes[1]
+        with mock.patch.object(lanes, "PATIENCE_S", LATEST_S), mock.patch.object(lanes, "_PATIENCE_FOR_TURN_S", 60):
+            self.work(pool := in_batch("quick", "quick", "quick"))
+        self.assertEqual([{1: None, 2: 0, 3: None}], pool.takes)
+
+    def test_a_method_that_is_late_frees_the_others_before_it_reads(self) -> None:
+        steps["2"] = lambda a: a.notes[1]
+        with mock.patch.object(lanes, "_PATIENCE_FOR_TURN_S", -1):
+            self.work(pool := in_batch("quick", "quick", "quick"))
+        self.assertEqual([{1: None, 3: UNSTARTED}, {2: 1}], pool.takes)
+
     def test_a_refused_message_fails_only_its_call(self) -> None:
         steps.update({"1": lambda a: a.send("a").put(1), "2": lambda a: a.send("forbidden").put(1)})
         self.work(pool := in_batch("quick", "quick", "quick"))
@@ -138,6 +156,16 @@ class PaceTest(unittest.TestCase):
             pace.took(turn, 0)
         pace.may_wait(turn)
         self.assertEqual((False, 1), (pace.is_quick(turn), pace.batch_size()))
+
+    def test_slower_reads_get_more_threads_with_smaller_batches(self) -> None:
+        pace, turn = crews.Pace(), turn_of(1, takes_batches=True)
+
+        def after_reads_of(seconds: float) -> tuple[int, int]:
+            for _ in range(1_000):
+                pace.took(turn, 0)
+                pace.waited_for_entries(seconds)
+            return pace.batch_threads(), pace.batch_size()
+        self.assertEqual([(2, 32), (8, 8), (32, 2), (2, 32)], list(map(after_reads_of, (0.000_1, 0.002, 1, 0))))
 
     def test_it_knows_only_so_many_methods(self) -> None:
         pace = crews.Pace()

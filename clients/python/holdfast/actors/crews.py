@@ -2,7 +2,8 @@
 
 A method that may wait gets a thread to itself, while another thread takes the next call. For a quick method, switching
 threads and asking the host would cost more than the call. So while all methods are quick, two threads take them in
-batches, and the others rest."""
+batches, and the others rest. If quick methods read entries, as many more threads run as it takes to fill the time in
+which they wait for the host."""
 import contextlib
 import math
 import secrets
@@ -16,6 +17,8 @@ MOST_TURNS = 32  # of one batch
 QUICK_S = 0.000_3  # a quick method takes at most so long on average
 IDLE_S = 20.0  # a thread that has had no call for so long ends, if another one waits, too
 _BATCH_THREADS = 2  # one runs its batch while the other waits for the host
+_MOST_BATCH_THREADS = 32
+_READS_AVERAGED = 64  # turns
 _LEAST_CREDIT_S, _FIRST_CREDIT_S, _MOST_CREDIT_S = -0.005, -0.002, 0.02
 _MOST_METHODS = 10_000  # that have a credit
 
@@ -27,6 +30,7 @@ class Pace:
     def __init__(self) -> None:
         self._credits: Dict[Tuple[str, str], float] = {}
         self._streak = 0  # of quick turns
+        self._reads_s = 0.0  # for how long a turn waits for entries, as a moving average
 
     def is_quick(self, turn: Dict[str, Any]) -> bool:
         """Never with a host of version 0.4, which would give out a call that may kill workers in a batch."""
@@ -45,8 +49,16 @@ class Pace:
         if self.is_quick(turn):
             self.took(turn, math.inf)
 
+    def waited_for_entries(self, seconds: float) -> None:
+        """Call this for each turn, also if it has read nothing."""
+        self._reads_s += (seconds - self._reads_s) / _READS_AVERAGED
+
+    def batch_threads(self) -> int:
+        return min(_MOST_BATCH_THREADS, _BATCH_THREADS + int(self._reads_s / QUICK_S))
+
     def batch_size(self) -> int:
-        return min(MOST_TURNS, 1 + self._streak // 4)
+        """More threads take smaller batches, so that few calls wait behind the reads of others."""
+        return min(MOST_TURNS * _BATCH_THREADS // self.batch_threads(), 1 + self._streak // 4)
 
 
 class Crew:
@@ -81,7 +93,7 @@ class Crew:
     def runs_batch(self) -> None:
         """Its thread is not busy, but should not be the only one that takes calls."""
         with self._lock:
-            self._keep_free(_BATCH_THREADS)
+            self._keep_free(self.pace.batch_threads())
 
     def _free(self) -> int:
         return self.threads - self._busy - self._resting
@@ -102,7 +114,7 @@ class Crew:
 
     def has_too_many(self) -> bool:
         """Then a thread should hand in its answers, and call `rests`."""
-        return self._is_over_limit() or self._free() > _BATCH_THREADS and self.pace.batch_size() > 1
+        return self._is_over_limit() or self._free() > self.pace.batch_threads() and self.pace.batch_size() > 1
 
     def _is_over_limit(self) -> bool:
         """Threads are started beyond it while others ask."""

@@ -1,7 +1,8 @@
 """What one thread of a worker does: it takes calls of actors, runs them in turn, and hands in their answers.
 
 Only quick methods share a lane. Before a method that may wait, and when a quick one turns out to wait, the lane steps
-aside: it hands in the answers that it has, and gives back the calls that it has not begun, for other lanes to take."""
+aside: it hands in the answers that it has, and gives back the calls that it has not begun, for other lanes to take.
+A read of entries is no such wait, because the host answers it without any worker."""
 import collections
 import contextlib
 import math
@@ -13,6 +14,7 @@ from .crews import IDLE_S, Crew
 from .links import REFUSALS, Link, is_trouble, worker
 
 Answer = Dict[str, Any]
+NoteTrouble = Callable[[Exception], None]  # is told that the link has failed, because the method may catch the error
 OF_NEXT_ANSWERS = 0  # in place of a call's id in actor_sends
 PATIENCE_S = 0.02  # for a quick method; the watchdog looks as often
 _PATIENCE_FOR_TURN_S = 0.25  # which includes the conversion of a large state
@@ -37,7 +39,7 @@ class Lane:
         self._done: Dict[int, Done] = {}
         self._turn: Dict[str, Any] = {}  # the latest that has begun
         self._is_busy = False
-        self._held_since = self._entered = self._code_s = 0.0
+        self._held_since = self._entered = self._code_s = self._reads_s = 0.0
         self._turn_due = self._code_due = math.inf  # when the watchdog has the lane step aside
 
     def __enter__(self) -> None:
@@ -70,7 +72,7 @@ class Lane:
         if self._done and time.perf_counter() - self._held_since > _LONGEST_HOLD_S:
             self._take(0)
         task = self._waiting.popleft()
-        self._turn, self._code_s = task["turn"], 0.0
+        self._turn, self._code_s, self._reads_s = task["turn"], 0.0, 0.0
         try:
             if self.crew.pace.is_quick(self._turn):
                 self._turn_due = time.perf_counter() + _PATIENCE_FOR_TURN_S
@@ -84,29 +86,49 @@ class Lane:
                 if self._is_busy:
                     self._is_busy = False
                     self.crew.count(-1)
-        self.crew.pace.took(self._turn, self._code_s)
+        reads_s = min(self._reads_s, PATIENCE_S)  # what goes beyond that counts against the method
+        self.crew.pace.took(self._turn, max(0.0, self._code_s - reads_s))
+        self.crew.pace.waited_for_entries(reads_s)
         self._done[task["id"]] = done
 
-    def call(self, op: str, task_id: int, argument: Any, asks: bool, note_trouble: Callable[[Exception], None]) -> Any:
-        """Calls the pool for the method that runs. @param asks: whether the answer may need another lane"""
+    def ask(self, task_id: int, question: Dict[str, Any], needs_lane: bool, note_trouble: NoteTrouble) -> Any:
+        """For the method that runs. @param needs_lane: whether the answer may need another lane"""
         with self._lock:
-            self._code_s = math.inf
-            try:
-                self._step_aside()
-            except Exception as error:
-                note_trouble(error)
-                raise
-            if asks:
+            self._prepare_to_wait(note_trouble)
+            if needs_lane:
                 self.crew.count(0, 1)
             try:
-                return self.link.call(op, self.crew.id, task_id, argument)
-            except Exception as error:
-                if is_trouble(error):
-                    note_trouble(error)
-                raise
+                return self._call("actor_asks", task_id, question, note_trouble)
             finally:
-                if asks:
+                if needs_lane:
                     self.crew.count(0, -1)
+
+    def read_entries(self, task_id: int, wanted: Dict[str, Any], note_trouble: NoteTrouble) -> Any:
+        """For the method that runs. The watchdog cannot use the link during a read, so this checks the time."""
+        with self._lock:
+            if self._is_late():
+                self._prepare_to_wait(note_trouble)
+            began = time.perf_counter()
+            try:
+                return self._call("actor_entries", task_id, wanted, note_trouble)
+            finally:
+                self._reads_s += time.perf_counter() - began
+
+    def _prepare_to_wait(self, note_trouble: NoteTrouble) -> None:
+        self._code_s = math.inf
+        try:
+            self._step_aside()
+        except Exception as error:
+            note_trouble(error)
+            raise
+
+    def _call(self, op: str, task_id: int, argument: Any, note_trouble: NoteTrouble) -> Any:
+        try:
+            return self.link.call(op, self.crew.id, task_id, argument)
+        except Exception as error:
+            if is_trouble(error):
+                note_trouble(error)
+            raise
 
     def schemas(self, type_name: str) -> Any:
         with self._lock:
@@ -115,11 +137,14 @@ class Lane:
     def runs_quick_method(self) -> bool:
         return self._turn_due != math.inf
 
+    def _is_late(self) -> bool:
+        return self.runs_quick_method() and time.perf_counter() > min(self._turn_due, self._code_due)
+
     def step_aside_if_late(self) -> None:
         """For the watchdog, which must not wait for a method that asks."""
         if self._lock.acquire(blocking=False):
             try:
-                if self.runs_quick_method() and time.perf_counter() > min(self._turn_due, self._code_due):
+                if self._is_late():
                     self._step_aside()
             except Exception:  # the lane fails at its next use of the link, and the host gives its calls to others
                 self.link.close()

@@ -81,6 +81,8 @@ class ListenerLink:
         self._link, self._classes = worker.Link(host), classes
 
     def call(self, op: str, *args: Any) -> Any:
+        if op == "actor_entries":  # it is frequent, and its plain data needs no special pickler
+            return self._link.send(pickle.dumps((worker.WORKERS, op, args, {})))
         return self._link.take(*args) if op == "take" else self._link.ask(worker.WORKERS, op, *args)
 
     def arguments(self, task: Dict[str, Any]) -> Tuple[Sequence[Any], Dict[str, Any]]:

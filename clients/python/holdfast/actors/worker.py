@@ -1,7 +1,10 @@
 """A worker that runs the methods of actors. It keeps nothing from one call to the next."""
+from __future__ import annotations  # or each call would evaluate those of its inner functions
+
 import asyncio
 import contextlib
 import functools
+import gc
 import os
 import threading
 import time
@@ -169,14 +172,14 @@ class ActorWorker:
         unread: List[Exception] = []  # likewise, of reads of entries
         is_over = False
 
-        def call(op: str, argument: Any, asks: bool = False) -> Any:
-            return lane.call(op, task["id"], argument, asks, troubles.append)
+        def describe(name: str) -> Any:
+            return lane.ask(task["id"], Message(name, "describe", [])._asdict(), False, troubles.append)
 
         def ask(question: Message) -> Any:
             with in_use:
                 if is_over:
                     raise RuntimeError("the call of this actor has ended; ask before the method returns")
-                reply = call("actor_asks", question._asdict(), asks=True)
+                reply = lane.ask(task["id"], question._asdict(), True, troubles.append)
             if reply["code"]:
                 raise actor_turns.error_of_question(reply)
             return reply["result"]
@@ -186,7 +189,7 @@ class ActorWorker:
                 if is_over:
                     raise RuntimeError("the call of this actor has ended; read entries before the method returns")
                 try:
-                    reply = call("actor_entries", wanted)
+                    reply = lane.read_entries(task["id"], wanted, troubles.append)
                     if not reply["code"]:
                         return reply["result"]
                     why = reply["message"]
@@ -225,7 +228,7 @@ class ActorWorker:
                 self._require_plans_run(turn, outcome.effects["plans"])
             answer = dict(link.result(outcome.result), effects=outcome.effects)
             if outcome.messages:
-                messages = [message._asdict() for message in self._for_their_types(outcome, call)]
+                messages = [message._asdict() for message in self._for_their_types(outcome, describe)]
             if warnings := self._warnings_due(kind):
                 answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
@@ -257,14 +260,14 @@ class ActorWorker:
             raise RuntimeError("%s.%s had no effect: the task '%s' was defined after the worker had begun; define or "
                                "import it before, at the top of a module" % (turn["type"], turn["method"], name))
 
-    def _for_their_types(self, outcome: actor_turns.Outcome, call: Callable[[str, Any], Any]) -> Iterator[Message]:
+    def _for_their_types(self, outcome: actor_turns.Outcome, describe: Callable[[str], Any]) -> Iterator[Message]:
         """The messages. This asks the host, so it is not done in the method, which may run on the event loop."""
         replies: Dict[str, Dict[str, Any]] = {}
 
         def type_of(name: str) -> Optional[str]:
             if name not in replies and name not in self._own_objects:
                 with contextlib.suppress(Denied):  # then its user has to name the type
-                    replies[name] = call("actor_asks", Message(name, "describe", [])._asdict())
+                    replies[name] = describe(name)
             reply = replies.get(name, {})
             if reply.get("code") == NoSuchObject.__name__:
                 raise NoSuchObject(name)
@@ -314,7 +317,13 @@ def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optiona
     classes = classes_of(module)
     settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
     connect = functools.partial(BridgeLink, settings) if user else functools.partial(ListenerLink, host)
-    return ActorWorker(connect, name, classes) if classes else None
+    if not classes:
+        return None
+    made = ActorWorker(connect, name, classes)
+    # The records of large states set off full collections, which would go through all imported code each time.
+    gc.collect()
+    gc.freeze()
+    return made
 
 
 class InProgram:
