@@ -18,6 +18,7 @@ from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
 from .entries import Entries as Entries
 from .formerly import Formerly as Formerly
+from .forms import PLAIN
 from .names import Yielding, keywords_of
 from .rules import Rules, rules_of
 from .sends import by_signature, call_of
@@ -461,7 +462,8 @@ class Recorder:
         of_proxy = (call_of(self._proxy, op, args, named) if self._proxy
                     else by_signature(self._name, op, args, named) if self._is_by_name and method is None else None)
         op, given = of_proxy or (op, self._in_one_way(op, method if self._kind else None, args, named))
-        given = copy.deepcopy(given)
+        if type(given) is not list or not PLAIN.issuperset(map(type, given)):
+            given = copy.deepcopy(given)
         if self._waits and self._kind and method is not None:
             method.require_readable(*split(given), self._kind)
         return self._take(Message(self._name, op, given), method)

@@ -91,6 +91,13 @@ class Method:
         """Whether code of the program, such as a __post_init__, checks or changes an argument that comes as data."""
         return has_rules_within(self.parameters, self._more, self._more_named)
 
+    @functools.cached_property
+    def _plain_hints(self) -> Tuple[Any, ...]:
+        """For each position, the type that needs neither a check nor a conversion there; None if there is none."""
+        fields = [self.parameters.fields[name] for name in self.positional]
+        return tuple(each.hint if isinstance(each.hint, type) and each.hint in PLAIN and not each.constraints else None
+                     for each in fields)
+
     @property
     def needs_args_key(self) -> bool:
         """Whether a continuation must have ARGS, by which `received` knows that the actor itself has made the call."""
@@ -218,6 +225,9 @@ class Method:
             list(node.get("properties", ()))[:len(names)] == names for node in reader.others_at(self._place))
 
     def _read(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader, is_own: bool) -> Arguments:
+        if not named and (not args or not self._is_wrapped and tuple(map(type, args)) == self._plain_hints[:len(args)]):
+            return list(args), {}
+
         def read(data: Any, name: Optional[str], step: str, hint: Any) -> Any:
             field = self.parameters.fields[name] if name else None
             if data is UNKNOWN or field and type(data) is field.hint and field.hint in PLAIN and not field.constraints:

@@ -19,6 +19,7 @@ from .values import Writer
 
 LONGEST_KEY, LARGEST_VALUE, DEEPEST_JSON = 1_024, 1 << 20, 64
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers
+_JSON = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), check_circular=False)
 _IMMUTABLE = (enum.Enum, decimal.Decimal, uuid.UUID, datetime.date, datetime.time, datetime.timedelta)
 
 
@@ -74,7 +75,7 @@ class EntryForm(NamedTuple):
         if data is None:
             return of_key
         tagged = _tagged(data)
-        size = len(json.dumps(tagged, ensure_ascii=False, separators=(",", ":")).encode(errors="backslashreplace"))
+        size = len(_JSON.encode(tagged).encode(errors="backslashreplace"))
         if size > LARGEST_VALUE:
             raise TooLarge("%s has %d bytes as JSON, and the limit is %d; divide it among several entries"
                            % (self.entry(key), size, LARGEST_VALUE))
