@@ -1,6 +1,7 @@
 """Converting whole columns gives what converting each value gives, for random annotations and values."""
 import collections
 import contextlib
+import copy
 import dataclasses
 import datetime
 import decimal
@@ -12,7 +13,8 @@ from typing import Any, Callable, Generic, Literal, NamedTuple, Optional, Sequen
 from unittest import mock
 
 from holdfast import Actor, ActorKit, reads
-from holdfast.actors import values
+from holdfast.actors import originals, turns, values
+from holdfast.actors.originals import LEAST_RECORDS
 from holdfast.actors.own_data import load_own
 from holdfast.actors.state_forms import exact
 from holdfast.actors.unset import every_unset
@@ -164,8 +166,69 @@ class ColumnsCase(unittest.TestCase):
                     self.assertTrue(not loaded[1] or before == written(loaded[0], hint, left_out), where)
         self.assertEqual({"refused", "other", "verbatim", "own"}, seen.keys())
 
+    def compare_calls(self, line: Any, nested: Any) -> None:
+        """A call stores the same, whether or not it keeps the data of unchanged records.
+
+        @param line: a class with the fields `count: int` and `price: Decimal`; @param nested: one with `tags: list`"""
+        class Other(line):
+            pass
+
+        def made(count: int, kind: Any = line) -> Any:
+            return kind(count=count, price=decimal.Decimal(count))
+
+        class Till(Actor, type="till"):
+            lines: list[line] = []
+            by_key: dict[int, line] = {}
+            tagged: list[nested] = []
+
+            def change(self, number: int) -> None:
+                changes[number](self)
+
+        changes: list[Callable[[Any], Any]] = [
+            lambda a: None, lambda a: a.lines.reverse(), lambda a: a.lines.pop(0), lambda a: a.lines.pop(),
+            lambda a: a.lines.clear(), lambda a: a.lines.append(made(1)), lambda a: a.lines.append(a.lines[0]),
+            lambda a: a.lines.insert(2, None), lambda a: a.lines.append({"count": 1}),
+            lambda a: a.lines.__setitem__(1, made(1)), lambda a: a.lines.append(made(1, Other)),
+            lambda a: setattr(a, "lines", tuple(a.lines)), lambda a: setattr(a, "lines", a.lines[:]),
+            lambda a: setattr(a, "lines", list(a.by_key.values())),
+            *(lambda a, new=new: setattr(a.lines[1], "count", new) for new in (1, True, 1.0, 7, object())),
+            lambda a: setattr(a.lines[1], "price", decimal.Decimal("1.0")),
+            lambda a: vars(a.lines[1]).update(stray=1), lambda a: vars(a.lines[1]).pop("count"),
+            lambda a: object.__setattr__(a.lines[1], "__class__", Other),
+            lambda a: object.__setattr__(a.lines[1], "__dict__", vars(made(7))),
+            lambda a: getattr(a.lines[1], "model_fields_set", set()).clear(),
+            lambda a: setattr(a.by_key[1], "count", 7), lambda a: a.by_key.pop(1),
+            lambda a: a.by_key.update({1: a.by_key.pop(1)}), lambda a: a.by_key.update({made: made(1)}),
+            lambda a: a.by_key.update({99: a.by_key.pop(LEAST_RECORDS - 1)}), lambda a: a.tagged[1].tags.append(1)]
+        lines = list(map(made, range(LEAST_RECORDS)))
+        state = {"lines": Writer().write(lines, list[line]), "tagged": [{"tags": []} for _ in lines],
+                 "by_key": Writer().write(dict(enumerate(lines)), dict[int, line])}
+
+        def stored(number: int) -> Any:
+            turn = dict(key="1", method="change", version=1, state=copy.deepcopy(state), reminders={}, now_ms=0)
+            try:
+                effects = turns.run(Till, turn, [number], {}, self.fail, self.fail, self.fail).effects
+            except (TypeError, AttributeError) as error:
+                return str(error)
+            self.assertEqual(exact(state), exact(turn["state"]))
+            records = [each for each in effects["state"]["lines"] if each] if effects else []
+            self.assertEqual(len(records), len(set(map(id, records))))
+            return effects and exact(effects["state"])
+
+        for number in range(len(changes)):
+            with mock.patch.object(originals, "LEAST_RECORDS", 1 << 30):
+                expected = stored(number)
+            self.assertEqual(expected, stored(number), "change %d" % number)
+        with mock.patch.object(Writer, "write", autospec=True, side_effect=Writer.write) as write:
+            self.assertIsNone(stored(0))
+        self.assertEqual([list[nested]], [each.args[2] for each in write.call_args_list[:1]])
+
 
 class ColumnsTest(ColumnsCase):
+    def test_unchanged_dataclasses_keep_their_data(self) -> None:
+        self.compare_calls(dataclasses.make_dataclass("Line", [("count", int, 0), ("price", decimal.Decimal, None)]),
+                           dataclasses.make_dataclass("Tagged", [("tags", list[int])]))
+
     def test_dataclasses_and_collections_come_out_the_same(self) -> None:
         self.compare(Chance(SEED), 400)
 

@@ -365,3 +365,7 @@ class NotStrictArgumentsTest(StrictArgumentsTest):
 class ColumnsOfModelsTest(ColumnsCase):
     def test_models_come_out_the_same_by_columns(self) -> None:
         self.compare(ChanceOfModels(SEED), 150)
+
+    def test_unchanged_models_keep_their_data(self) -> None:
+        self.compare_calls(create_model("Line", count=(int, 0), price=(Decimal, ...)),
+                           create_model("Tagged", tags=(list[int], ...)))

@@ -193,6 +193,14 @@ def _opener(kind: Any) -> Optional[Callable[[Any], Dict[Any, Any]]]:
         kind, (list, tuple, deque)) else None
 
 
+def are_just_their_fields(values: Column) -> bool:
+    """Whether these values of one class are models with every field set, and without private or extra attributes."""
+    kind: Any = type(values[0])
+    return (_opener(kind) is vars and not kind.__private_attributes__ and kind.model_config.get("extra") != "allow"
+            and vars(values[0]).keys() == (names := set(kind.model_fields))
+            and all(map(names.issubset, map(_FIELDS_SET, values))))
+
+
 def _are_all_set(values: Column) -> bool:
     """Whether no model in these values, however deep, has an unset field. It looks at one level at a time."""
     for depth in range(_DEEPEST):

@@ -3,6 +3,7 @@ import marshal
 from typing import Any, Dict, Optional
 
 from . import forms_0_3
+from .originals import Originals
 from .reading import Misfit, Reader, ReadState
 from .rules import rules_of
 from .unset import left_out_by
@@ -37,20 +38,28 @@ def state_of(actor: Any) -> Dict[str, Any]:
     return written(type(actor), values_of(actor))
 
 
-def written(kind: Any, values: Dict[str, Any], known: Optional[Dict[str, Any]] = None) -> Dict[str, Any]:
+def written(kind: Any, values: Dict[str, Any], known: Optional[Dict[str, Any]] = None,
+            originals: Optional[Dict[str, Originals]] = None) -> Dict[str, Any]:
     """A copy, as data. @raises TypeError: names the attribute that cannot be stored
 
-    @param known: the data of those attributes that need not be written"""
+    @param known: the data of those attributes that need not be written
+    @param originals: of those attributes whose unchanged records need not be written"""
+    if known is not None and len(known) == len(values):
+        return {name: known[name] for name in values}
     rules = rules_of(kind)
     write = forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out_by(rules)).write
-    return rules.apply(_written, kind, values, write, known or {})
+    return rules.apply(_written, kind, values, write, known or {}, originals or {})
 
 
-def _written(kind: Any, values: Dict[str, Any], write: Any, known: Dict[str, Any]) -> Dict[str, Any]:
+def _written(kind: Any, values: Dict[str, Any], write: Any, known: Dict[str, Any],
+             originals: Dict[str, Originals]) -> Dict[str, Any]:
     state = {}
     for name, hint in attributes(kind).items():
         try:
-            state[name] = known[name] if name in known else write(values[name], hint)
+            if name in originals:
+                state[name] = originals[name].written(values[name], hint, write)
+            else:
+                state[name] = known[name] if name in known else write(values[name], hint)
         except TypeError as error:
             raise TypeError("the attribute '%s' of %s cannot be stored: %s. The call had no effect"
                             % (name, kind.__name__, error)) from None

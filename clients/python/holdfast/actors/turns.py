@@ -1,9 +1,11 @@
 """Runs one method of an actor: from a state and a call to a result and effects. Workers and the test kit share it."""
 import contextlib
 import inspect
+import itertools
+import operator
 import threading
 from typing import Any, Callable, ContextManager, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set
-from typing import Type, TypeVar
+from typing import Tuple, Type, TypeVar
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
@@ -16,6 +18,7 @@ from .entry_pages import Fetch
 from .formerly import former_names, successors
 from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
 from .late import Remains
+from .originals import originals_of
 from .own_errors import error_in as error_in
 from .own_errors import error_of_question as error_of_question
 from .places import OtherSchemas, section
@@ -31,7 +34,8 @@ from .version_marks import check_marks
 T = TypeVar("T")
 REFUSED = "$refused"  # the method by which the host tells an actor of a refusal
 MEND = "$mend"  # the one by which it has a mended state checked
-# No such state has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not reach it.
+# No state with so much new data has 1 MiB or less as JSON. The host checks that limit, but a far larger state would not
+# reach it.
 _MOST_BYTES = 4 << 20
 _UNTIMED = contextlib.nullcontext()
 
@@ -148,6 +152,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     given = None if turn["version"] else members_of(actor)
     is_current = turn["version"] == kind._version
     before = load(actor, turn["version"], turn["state"], reader, may_share=is_current)
+    originals = originals_of(actor, turn["state"], before) if is_current else None
     unknown = unknown_in(kind, before)
     stored = turn.get("entries") or {}
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
@@ -198,7 +203,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
     try:
-        after = written(kind, remains.values)
+        after = written(kind, remains.values, originals=originals)
     except TypeError:
         if is_current:  # another worker gets the call if this class cannot even write what it has read
             load(object.__new__(kind), kind._version, turn["state"], reader)
@@ -310,12 +315,29 @@ def _made_anew(kind: Type[Actor]) -> Set[str]:
 
 def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -> Dict[str, Any]:
     """The components that differ from those before."""
-    compared = {name: exact(each) for name, each in state.items()}
-    if sum(map(len, compared.values())) > _MOST_BYTES:
-        largest = max(state, key=lambda name: len(compared[name]))
+    changed, size = {}, 0
+    for name, each in state.items():
+        if name in before and each is before[name]:
+            continue
+        new, old = _without_shared(each, before.get(name))
+        compared = exact(new)
+        size += len(compared)
+        if name not in before or compared != exact(old):
+            changed[name] = each
+    if size > _MOST_BYTES:
+        largest = max(state, key=lambda name: len(exact(state[name])))
         raise TooLarge("the state of %s has more than 1 MiB, the limit, most of it in the attribute '%s'; keep less in "
                        "one actor. The call had no effect" % (kind.__name__, largest))
-    return {name: each for name, each in state.items() if name not in before or compared[name] != exact(before[name])}
+    return changed
+
+
+def _without_shared(one: Any, other: Any) -> Tuple[Any, Any]:
+    """Two lists without the items that are the very same object at the same position. Other data stays whole."""
+    if type(one) is not list or type(other) is not list:
+        return one, other
+    differs = list(map(operator.is_not, one, other))
+    return ([*itertools.compress(one, differs), *one[len(differs):]],
+            [*itertools.compress(other, differs), *other[len(differs):]])
 
 
 def _summary(thing: Any) -> str:
