@@ -5,8 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The classes of {@code examples/java-actors}, and the code of {@code docs/actors.md}. */
+/** The classes of {@code examples/java-actors}, and the code of the guides to actors and plain classes. */
 public final class ShopExample {
   public static final Path DIRECTORY = Path.of("examples/java-actors");
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
@@ -48,16 +49,17 @@ public final class ShopExample {
   }
 
   static List<String> blocks() throws IOException {
-    return blocks("docs/actors.md");
+    return Stream.concat(blocks("docs/actors.md").stream(), blocks("docs/plain-classes.md").stream()).toList();
   }
 
   static List<String> blocks(String page) throws IOException {
     return BLOCK.matcher(Files.readString(Path.of(page))).results().map(block -> block.group(1)).toList();
   }
 
-  /** The first piece of code in the guide that has this text. */
+  /** The first piece of code in the guides that has this text. */
   public static String block(String text) throws IOException {
     return blocks().stream().filter(block -> block.contains(text)).findFirst()
-        .orElseThrow(() -> new AssertionError("docs/actors.md has no code with " + text));
+        .orElseThrow(() -> new AssertionError("docs/actors.md and docs/plain-classes.md have no code with "
+            + text));
   }
 }
