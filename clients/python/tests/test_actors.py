@@ -28,6 +28,13 @@ account.actor.deposit(5)
 account.migrate(to=1)
 print(order.state.fees, account.restart(First).state.balance, account.restart(Account).actor.deposit(2))
 """
+ORDERS_ON_A_HOST = """
+with holdfast.Manager() as m:
+    for key, seats in ("1", [1, 2, 3]), ("2", [1, 2]):
+        m.actor(Order, key).place("gig", seats)
+        ended = m.until(Order, key, lambda order: order.note, timeout=60)
+        print(ended.status, ended.note == "DoNotRetry: declined")
+"""
 WITH_ASYNCIO = '''
 import asyncio, holdfast
 
@@ -180,6 +187,13 @@ class KitTest(unittest.TestCase):
         self.assertRaisesRegex(RuntimeError, "ActorKit", Box().plan)
 
 
+def examples_of(page: str) -> tuple[str, list[str]]:
+    """The Python code of a guide as one program, and the lines that its comments say it prints."""
+    text = GUIDE.with_name(page).read_text(encoding="utf-8")
+    program = "\n".join(re.findall(r"^```python\n(.*?)^```", text, re.M | re.S))
+    return program, re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
+
+
 @starts_hosts
 class PrivateHostTest(unittest.TestCase):
     def assert_prints(self, lines: list[str], program: str) -> None:
@@ -188,10 +202,25 @@ class PrivateHostTest(unittest.TestCase):
         self.assertEqual((0, lines), (ended.returncode, ended.stdout.splitlines()), ended.stderr)
 
     def test_the_programs_of_the_guide(self) -> None:
-        program = "\n".join(re.findall(r"^```python\n(.*?)^```", GUIDE.read_text(encoding="utf-8"), re.M | re.S))
-        expected = re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
+        program, expected = examples_of("python-actors.md")
         self.assertGreater(len(expected), 10)
         self.assert_prints(expected, program)
+
+    def test_the_order_of_the_guide_to_requests_and_tasks(self) -> None:
+        program, expected = examples_of("requests-and-tasks.md")
+        self.assertEqual(2, len(expected))
+        self.assert_prints([*expected, "cancelled True", "confirmed False"], program + ORDERS_ON_A_HOST)
+
+    def test_the_room_of_the_guide_to_entries(self) -> None:
+        program, expected = examples_of("entries.md")
+        self.assertEqual(2, len(expected))
+        self.assert_prints(expected, program)
+
+    def test_the_programs_of_the_guide_to_states(self) -> None:
+        program, expected = examples_of("states.md")
+        self.assertGreater(len(expected), 8)
+        # The guide's consumer runs for ever, so the test ends it after its first job.
+        self.assert_prints(expected, program.replace("in changes.consume()", "in [next(changes.consume())]"))
 
     def test_the_classes_of_the_guide_to_deployments(self) -> None:
         page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")

@@ -102,15 +102,28 @@ class ActorsPageTest {
     for (Path source : TicketsExample.sources()) {
       example.append(Files.readString(source));
     }
-    assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(3).allMatch(example.toString()::contains);
+    assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(4).allMatch(example.toString()::contains);
     TicketsExample.compile(classes);
     assertTestsPass(5, "tickets.OrderTest");
   }
 
   @Test
   void theGuideToEntriesShowsTheRoomThatHostsAreTestedWith() throws Exception {
-    assertThat(ShopExample.blocks("docs/entries.md")).singleElement()
+    List<String> blocks = ShopExample.blocks("docs/entries.md");
+    assertThat(blocks).hasSize(2).first()
         .matches(Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"))::contains);
+    ShopExample.compile(classes, "RoomTest", """
+        import io.holdfast.cluster.Room;
+        import io.holdfast.cluster.Room.Post;
+        import io.holdfast.cluster.RoomActor;
+        class RoomTest {
+          @Test
+          void theKitHasTheEntries() {
+            %s
+          }
+        }
+        """.formatted(blocks.get(1)));
+    assertTestsPass(1, "shop.RoomTest");
   }
 
   private void assertTestsPass(int count, String... names) throws Exception {
