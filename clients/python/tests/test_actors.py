@@ -220,7 +220,8 @@ class PrivateHostTest(unittest.TestCase):
         program, expected = examples_of("states.md")
         self.assertGreater(len(expected), 8)
         # The guide's consumer runs for ever, so the test ends it after its first job.
-        self.assert_prints(expected, program.replace("in changes.consume()", "in [next(changes.consume())]"))
+        bounded = program.replace("changes.consume()", "itertools.islice(changes.consume(), 1)")
+        self.assert_prints(expected, "import itertools\n" + bounded)
 
     def test_the_classes_of_the_guide_to_deployments(self) -> None:
         page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")
