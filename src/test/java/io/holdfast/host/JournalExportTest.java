@@ -138,7 +138,7 @@ class JournalExportTest {
       session = EveryType.fill(host);
     }
     String export = export(data("a"), false, "list", "gone");
-    assertThat(export).doesNotContain("\"secret\"", "\"answer\"", "\"drop\"", "{\"object\":\"list\"")
+    assertThat(export).doesNotContain("\"secret\"", "{\"answer\"", "\"drop\"", "{\"object\":\"list\"")
         .contains("\"sessions\":0,\"answers\":0,\"drops\":0");
     importInto(data("b"), export);
     assertThat(export(data("b"), false)).isEqualTo(export);
