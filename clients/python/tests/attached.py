@@ -8,7 +8,7 @@ import tempfile
 import threading
 from typing import Any, Iterator
 
-from .host import PACKAGES
+from .host import PACKAGES, PYTHONPATH
 from .programs import LATEST_S
 
 
@@ -35,7 +35,7 @@ def attached(host: Any, shop: str, *options: str) -> Iterator[Attached]:
         pathlib.Path(directory, "shop.py").write_text(shop)
         command = [sys.executable, os.path.join(PACKAGES, "holdfast", "worker.py"), "shop", "--at", host.python,
                    "--grace", "1", *options]
-        environment = dict(os.environ, PYTHONPATH=PACKAGES, HOLDFAST_AUTHKEY=host.key.decode())
+        environment = dict(os.environ, PYTHONPATH=PYTHONPATH, HOLDFAST_AUTHKEY=host.key.decode())
         with subprocess.Popen(command, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, env=environment, text=True) as process:
             limit = threading.Timer(LATEST_S, process.kill)

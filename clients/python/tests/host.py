@@ -3,6 +3,7 @@ import os
 import unittest
 
 PACKAGES = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))  # for programs that tests start
+PYTHONPATH = os.pathsep.join(filter(None, (PACKAGES, os.environ.get("HOLDFAST_TEST_PACKAGES"))))  # of such programs
 HOST = os.environ.get("HOLDFAST_TEST_HOST", "127.0.0.1:7870")
 LOSSY = os.environ.get("HOLDFAST_TEST_LOSSY")  # the same host behind a network that breaks connections
 KEY = os.environ.get("HOLDFAST_TEST_KEY", "").encode()

@@ -54,5 +54,6 @@ class ContextTest(unittest.TestCase):
             trace = {"traceparent": "00-%s-b7ad6b7169203331-01" % TRACE}
             self.assertEqual(TRACE[1:], self.in_a_worker(method, trace_id, trace=trace))
             self.assertEqual(("0", "0"), (trace_id(), self.in_a_worker(method, trace_id)))
-        with tasks.attempting(dict(type="probe", key="1", method="charge", task=dict(id="", number=1), trace=trace)):
+        turn = dict(type="probe", key="1", method="charge", task=dict(id="", number=1), trace=trace)
+        with tasks.attempting(turn, tasks.Channel(self.fail)):
             self.assertEqual(TRACE[1:], trace_id())

@@ -167,10 +167,12 @@ class KeptAnswersIT {
     assertThat(await(client.actor(Till.class, "forget-me").total(), "the total")).isZero();
     await(client.close(), "the end of the session");
     run("erase", "--at", bridge);
+    host.signal("STOP"); // or its next checkpoint renames files while they are read
     for (Path file : filesOf(host)) {
       assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).as("%s", file)
           .matches(text -> !text.contains("a-secret-") && !text.contains("forget-me"));
     }
+    host.signal("CONT");
     client = await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
     repeatAll();
     host.stop();
