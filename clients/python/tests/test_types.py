@@ -133,6 +133,8 @@ async def use(m: Shop, plain: holdfast.Manager) -> int:
 # What the examples of a guide take for granted.
 GIVEN = {
     "python-entrance": "import typing\njobs: typing.Any\n",
+    "recipes": "import holdfast, typing\nm = holdfast.Manager()\nwrite_file: typing.Callable[[str], str]\n"
+               "fetch_price: typing.Callable[[str], int]\nmodel: typing.Any\nshow: typing.Any\n",
     "tracing": "import holdfast, typing\njobs = holdfast.Manager().Queue()\n"
                "tracer: typing.Any\npropagate: typing.Any\npaint: typing.Any\n",
     "workers": "from multiprocessing.managers import SyncManager\nimport typing\nkey: bytes\nstaff: typing.Any\n",
@@ -168,7 +170,7 @@ class TypesTest(unittest.TestCase):
         self.assertEqual(0, said.returncode, said.stdout)
 
     def test_annotations_and_the_examples_of_all_guides(self):
-        guides = [ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md"))]
+        guides = [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
         self.check(ANNOTATED, *(program for guide in guides for program in programs_of(guide)))
 
     def test_with_the_plugin_asyncio_awaits_each_call_of_an_actor(self):

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,10 +19,14 @@ import org.junit.jupiter.api.Test;
 class PageLinksTest {
   private static final Path README = Path.of("README.md");
   private static final Path MANUAL = Path.of("docs");
+  private static final Path INDEX = MANUAL.resolve("README.md");
   private static final List<Path> ROOTS = List.of(MANUAL, Path.of("examples"), Path.of("clients"), Path.of("bench"),
       Path.of("src/test/released"));
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
+  /** A page, with a heading in quotes before or after it. */
+  private static final Pattern NAMED_PAGE =
+      Pattern.compile("(?:'([^'\\n]+)' in )?\\b(docs/[a-z/-]+\\.md)(?:, ['\"]([A-Z][^'\"\\n]+)['\"])?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");
 
   private static List<Path> pages() throws IOException {
@@ -81,9 +86,40 @@ class PageLinksTest {
   }
 
   @Test
-  void theReadmeLeadsToEveryPageOfTheManual() throws IOException {
-    try (Stream<Path> files = Files.list(MANUAL)) {
-      assertThat(links(README)).containsAll(files.map(Path::toString).filter(file -> file.endsWith(".md")).toList());
+  void theReadmeLeadsToTheIndexWhichLeadsToEveryPageOfTheManual() throws IOException {
+    assertThat(links(README)).contains(INDEX.toString());
+    assertThat(links(INDEX).stream().map(link -> MANUAL.resolve(link.replaceAll("#.*", "")).normalize()))
+        .containsAll(pages().stream().filter(page -> page.startsWith(MANUAL) && !page.equals(INDEX)
+            && !page.startsWith(MANUAL.resolve("adr"))).toList());
+  }
+
+  @Test
+  void thePagesAndHeadingsThatMessagesAndCommentsNameExist() throws IOException {
+    List<String> broken = new ArrayList<>();
+    int headings = 0;
+    for (Path file : sources()) {
+      for (MatchResult named : NAMED_PAGE.matcher(Files.readString(file)).results().toList()) {
+        Path page = Path.of(named.group(2));
+        String heading = named.group(1) != null ? named.group(1) : named.group(3);
+        headings += heading == null ? 0 : 1;
+        if (!Files.exists(page) || heading != null
+            && HEADING.matcher(withoutPrograms(page)).results().noneMatch(found -> found.group(1).equals(heading))) {
+          broken.add(file + ": " + named.group());
+        }
+      }
     }
+    assertThat(broken).isEmpty();
+    assertThat(headings).as("headings").isGreaterThan(3);
+  }
+
+  private static List<Path> sources() throws IOException {
+    List<Path> sources = new ArrayList<>();
+    for (String root : List.of("src/main", "clients/python/holdfast", "clients/node/lib", "conf", "examples")) {
+      try (Stream<Path> files = Files.walk(Path.of(root))) {
+        files.filter(file -> file.toString().matches(".*\\.(java|py|m?js|ya?ml|service)")
+            && !file.toString().contains("node_modules")).forEach(sources::add);
+      }
+    }
+    return sources;
   }
 }
