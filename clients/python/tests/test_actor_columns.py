@@ -229,6 +229,34 @@ class ColumnsTest(ColumnsCase):
         self.compare_calls(dataclasses.make_dataclass("Line", [("count", int, 0), ("price", decimal.Decimal, None)]),
                            dataclasses.make_dataclass("Tagged", [("tags", list[int])]))
 
+    def test_records_that_a_setter_has_moved_while_the_state_was_loaded_get_their_own_data(self) -> None:
+        score = dataclasses.make_dataclass("Score", [("points", int)])
+
+        class Board(Actor, type="board"):
+            scores: list[score] = []
+            top: int
+
+            @property
+            def top(self) -> int:
+                return self._top
+
+            @top.setter
+            def top(self, count: Any) -> None:
+                self._top = 10 if isinstance(count, property) else count  # the property is its own default
+                self.scores.sort(key=lambda each: -each.points)
+                del self.scores[self._top:]
+
+            def reward_best(self) -> None:
+                for each in self.scores[:1]:
+                    each.points += 100
+
+        for top, expected in (4, [103, 2, 1, 0]), (2, [103, 2]), (0, []):
+            with self.subTest(top=top), mock.patch.object(originals, "LEAST_RECORDS", 4):
+                state = {"scores": [{"points": each} for each in range(4)], "top": top}
+                turn = dict(key="1", method="reward_best", version=1, state=state, reminders={}, now_ms=0)
+                effects = turns.run(Board, turn, [], {}, self.fail, self.fail, self.fail).effects
+                self.assertEqual(expected, [each["points"] for each in effects["state"]["scores"]])
+
     def test_dataclasses_and_collections_come_out_the_same(self) -> None:
         self.compare(Chance(SEED), 400)
 

@@ -7,6 +7,7 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import inspect
 import itertools
 import operator
 import typing
@@ -16,7 +17,7 @@ from typing import Any, Dict, List, Optional
 from .columns import Column, types_in
 from .forms import PLAIN, Convert
 from .models import are_just_their_fields
-from .values import attributes
+from .values import attributes, cached
 
 LEAST_RECORDS = 8  # fewer are faster to write again
 _IMMUTABLE = PLAIN | {decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, datetime.time, datetime.timedelta}
@@ -80,6 +81,8 @@ class Originals:
 
 def originals_of(actor: Any, stored: Dict[str, Any], loaded: Dict[str, Any]) -> Dict[str, Originals]:
     """By attribute. @param loaded: has the very components of `stored` that the actor would write as they are"""
+    if _may_change_while_loaded(type(actor)):
+        return {}
     found = {}
     for name, data in loaded.items():
         if type(data) in (list, dict) and len(data) >= LEAST_RECORDS and data is stored.get(name) and (
@@ -88,6 +91,13 @@ def originals_of(actor: Any, stored: Dict[str, Any], loaded: Dict[str, Any]) -> 
             if originals.can_tell_changes():
                 found[name] = originals
     return found
+
+
+@cached
+def _may_change_while_loaded(kind: Any) -> bool:
+    """A property of the state may sort or edit another attribute, whose records then no longer match their data."""
+    return kind.__getattribute__ is not object.__getattribute__ or any(
+        inspect.isdatadescriptor(inspect.getattr_static(kind, name, None)) for name in attributes(kind))
 
 
 def _items(collection: Any) -> Column:
