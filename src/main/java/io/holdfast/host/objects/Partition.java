@@ -218,6 +218,9 @@ public final class Partition implements Replica {
       objects.accounts().follow(index);
       services.unfit().forget(name -> objects.partitionOf(name) == index);
       ledgers.discard(ledger);
+      if (index == 0) {
+        actors.schemas().follow();
+      }
     }
     close();
     prepareTerm();

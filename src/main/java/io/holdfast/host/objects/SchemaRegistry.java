@@ -41,6 +41,8 @@ public final class SchemaRegistry {
   private static final Logger log = LoggerFactory.getLogger(SchemaRegistry.class);
   /** The levels of nesting that messages and exports may add to a schema. */
   private static final int LEVELS_AROUND = 8;
+  private static final String NO_TERM = "the host is starting, or its cluster is changing its leader; try again in a "
+      + "moment";
   private static final long LONGEST_WAIT_MS = 2_000;
 
   private record NewSchema(String name, Value schema) {
@@ -65,7 +67,7 @@ public final class SchemaRegistry {
   private final Map<String, TypeSchemas> committed = new ConcurrentSkipListMap<>();
   private final AtomicInteger exchanges = new AtomicInteger(); // without an answer so far
   private final AtomicBoolean hasNews = new AtomicBoolean(); // a schema was noted after the latest exchange began
-  private volatile LedLog led; // null until this host leads partition 0
+  private volatile LedLog led; // null unless this host leads partition 0
   private boolean hasWarned; // on the core's thread
 
   SchemaRegistry(ActorClasses classes, Directory directory, Scheduler clock) {
@@ -191,21 +193,31 @@ public final class SchemaRegistry {
     led = new LedLog(ofTerm, records, budget);
   }
 
+  /** The term has ended. Its journal refers to its objects, which must not stay in the heap. Thread-safe. */
+  void follow() {
+    led = null;
+  }
+
   private Future<List<TypeSchemas>> answer(ExchangeSchemas asked) {
-    List<Future<?>> stored = refusal() != null ? List.of()
-        : asked.unstored.stream().<Future<?>>map(own -> change(own.name, before -> with(before, own.schema))).toList();
+    LedLog term = led;
+    List<Future<?>> stored = refusalOf(term) != null ? List.of() : asked.unstored.stream()
+        .<Future<?>>map(own -> change(term, own.name, before -> with(before, own.schema, term.budget))).toList();
     return clock.atMost(LONGEST_WAIT_MS, Future.join(stored)).map(done -> committed.values().stream().filter(type ->
         !(asked.revisions.get(type.name()) instanceof IntValue known) || known.value() < type.revision()).toList());
   }
 
   /** Returns why no record can be stored now, or null. */
   String refusal() {
-    return led == null ? "the host is starting; try again in a moment" : led.journal.protocol() < TypeSchemas.PROTOCOL
-        ? "some hosts of the cluster have an earlier version of Holdfast; 'holdfast cluster status' lists them"
-        : led.journal.refusal();
+    return refusalOf(led);
   }
 
-  private TypeSchemas with(TypeSchemas before, Value schema) {
+  private static String refusalOf(LedLog term) {
+    return term == null ? NO_TERM : term.journal.protocol() < TypeSchemas.PROTOCOL
+        ? "some hosts of the cluster have an earlier version of Holdfast; 'holdfast cluster status' lists them"
+        : term.journal.refusal();
+  }
+
+  private TypeSchemas with(TypeSchemas before, Value schema, SchemaBudget budget) {
     String text = ValueJson.toText(schema); // in which the order of parameters counts
     if (before.schemas().stream().map(ValueJson::toText).anyMatch(text::equals)) {
       return before;
@@ -216,7 +228,7 @@ public final class SchemaRegistry {
     for (; schemas.size() >= fewest; schemas.remove(0)) {
       TypeSchemas next = new TypeSchemas(before.name(), before.revision() + 1, List.copyOf(schemas),
           before.storedVersion());
-      if (led.budget.fits(next)) {
+      if (budget.fits(next)) {
         return next;
       }
     }
@@ -232,6 +244,10 @@ public final class SchemaRegistry {
   /** Stores the changed record, and completes when the other hosts have it. */
   Future<?> change(String name, UnaryOperator<TypeSchemas> change) {
     LedLog term = led;
+    return term == null ? Future.failedFuture(new HoldfastException.Unavailable(NO_TERM)) : change(term, name, change);
+  }
+
+  private Future<?> change(LedLog term, String name, UnaryOperator<TypeSchemas> change) {
     // In a cluster without a log, a new leader has only the records that it has heard of.
     TypeSchemas before = term.records.getOrDefault(name, committed(name)).orLater(committed(name));
     TypeSchemas next = change.apply(before);
