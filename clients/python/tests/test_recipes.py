@@ -1,4 +1,4 @@
-"""Runs the Python of docs/recipes.md. Its clients call the host under test, and kits play what takes time."""
+"""Runs the Python of docs/recipes.md. Its clients call a host, and kits play what takes time."""
 import pathlib
 import re
 import sys
@@ -13,7 +13,7 @@ from unittest import mock
 import holdfast
 from holdfast import ActorKit, Message
 
-from .host import HOST, KEY
+from .host import starts_hosts
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "recipes.md"
 BLOCKS = re.findall(r"^```python\n(.*?)^```", PAGE.read_text(encoding="utf-8"), re.M | re.S)
@@ -29,12 +29,15 @@ def own_code(name: str, function: Any) -> Any:
     return mock.patch.object(page, name, function, create=True)
 
 
+@starts_hosts
 class ClientsTest(unittest.TestCase):
     m: holdfast.Manager
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.m = holdfast.Manager(HOST, KEY)
+        private = holdfast.Manager()  # the host that other tests share has no pool for workers
+        cls.addClassCleanup(private.shutdown)
+        cls.m = holdfast.Manager(private._host.bridge, private._host.key)
         cls.addClassCleanup(cls.m.shutdown)
         cls.m.run_actors(page.Export, page.Tender, page.Chat, page.Expense, page.Draft)
 
