@@ -86,6 +86,12 @@ public final class SnapshotFile {
 
     /** Adds a fact to the current object. */
     public void fact(byte[] encoded) throws IOException {
+      if (encoded.length >= ENTRY_BYTES) { // the heap may have no room for a copy
+        endFacts();
+        flush();
+        writeEntry(Entry.ofFact(term, head, incarnation, encoded));
+        return;
+      }
       facts.add(encoded);
       factsBytes += encoded.length;
       if (factsBytes >= FACTS_BYTES) {
@@ -115,8 +121,14 @@ public final class SnapshotFile {
       if (entry != null) {
         byte[] bytes = Entry.end(entry);
         entry = null;
-        write(ByteBuffer.allocate(4).putInt(bytes.length).flip());
-        write(ByteBuffer.wrap(bytes));
+        writeEntry(List.of(bytes));
+      }
+    }
+
+    private void writeEntry(List<byte[]> pieces) throws IOException {
+      write(ByteBuffer.allocate(4).putInt(pieces.stream().mapToInt(piece -> piece.length).sum()).flip());
+      for (byte[] piece : pieces) {
+        write(ByteBuffer.wrap(piece));
       }
     }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.value.Value;
@@ -14,6 +16,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,25 @@ class LargeFactsTest {
   void aRecordOfTheJournalTakesTwoCopies() throws Exception {
     TurnRecord turn = new TurnRecord("large", 1, 1, List.of(text), codec, List.of(), List.of());
     assertThat(copies(() -> RecordCodec.encode(turn))).isLessThan(2.5);
+  }
+
+  @Test
+  void aSnapshotTakesNoCopyAndKeepsTheOrder() throws Exception {
+    List<byte[]> facts = List.of(new byte[] {1}, codec.encode(text), codec.encode(text), new byte[] {2});
+    Path file = directory.resolve("snapshot");
+    assertThat(copies(() -> {
+      try (SnapshotFile.Output out = new SnapshotFile.Output(file, 1, new LogHead(1, 1))) {
+        for (byte[] fact : facts) {
+          out.fact(fact);
+        }
+        out.finish();
+      }
+      return null;
+    })).isLessThan(0.5);
+
+    List<byte[]> read = new ArrayList<>();
+    SnapshotFile.read(file, header -> { }, record -> read.addAll(((KeptFacts) record).facts()), bytes -> { });
+    assertThat(read).map(Arrays::hashCode).isEqualTo(facts.stream().map(Arrays::hashCode).toList());
   }
 
   @Test
