@@ -137,7 +137,6 @@ GIVEN = {
                "fetch_price: typing.Callable[[str], int]\nmodel: typing.Any\nshow: typing.Any\n",
     "tracing": "import holdfast, typing\njobs = holdfast.Manager().Queue()\n"
                "tracer: typing.Any\npropagate: typing.Any\npaint: typing.Any\n",
-    "workers": "from multiprocessing.managers import SyncManager\nimport typing\nkey: bytes\nstaff: typing.Any\n",
 }
 # The types of the standard library do not know the methods that register() adds to one of its managers.
 STOCK = '# mypy: disable-error-code="attr-defined"\n'
