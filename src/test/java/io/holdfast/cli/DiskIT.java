@@ -8,7 +8,9 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Filler;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.SmallDisk;
 import io.holdfast.server.settings.Endpoint;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.types.SharedDict;
@@ -171,13 +173,7 @@ class DiskIT {
         HoldfastProcess host = serve(disk.path().resolve("data"))) {
       String address = host.awaitBridge();
       await(connect(address).put("key", "value", Optional.empty()));
-      try (var ballast = Files.newOutputStream(disk.path().resolve("ballast"))) {
-        while (true) {
-          ballast.write(new byte[1 << 16]);
-        }
-      } catch (java.io.IOException full) {
-        assertThat(disk.path().toFile().getUsableSpace()).isZero();
-      }
+      Filler.fill(disk.path());
       SharedDict<String, String> dict = connect(address);
       Throwable refused = null;
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);

@@ -1,8 +1,7 @@
 package io.holdfast.durability;
 
+import io.holdfast.kit.Filler;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 public final class SmallDisks implements AutoCloseable {
   /** More than twice what a journal keeps free, since a host refuses changes before that is used up. */
   private static final int MEGABYTES = 160;
-  private static final String FILLER = "filler";
   private static final long COMMAND_S = 20;
-  private static final String REPLACE_BY_COPY = "rm -f \"$1/filler\" && cp -a \"$1\" \"$2\"; umount -l \"$1\" "
+  private static final String REPLACE_BY_COPY = "rm -f \"$3\" && cp -a \"$1\" \"$2\"; umount -l \"$1\" "
       + "&& rmdir \"$1\" && mv \"$2\" \"$1\"";
 
   private final List<Path> disks;
@@ -51,23 +49,15 @@ public final class SmallDisks implements AutoCloseable {
   }
 
   /** To the last byte. Does nothing if the directory is no disk. */
-  public void fill(Path disk) {
+  public void fill(Path disk) throws IOException {
     if (disks.contains(disk)) {
-      try (OutputStream out = Files.newOutputStream(disk.resolve(FILLER))) {
-        while (true) {
-          out.write(new byte[1 << 12]);
-        }
-      } catch (IOException full) {
-        if (disk.toFile().getUsableSpace() > 0) {
-          throw new UncheckedIOException("the disk is not full", full);
-        }
-      }
+      Filler.fill(disk);
     }
   }
 
   public void heal() throws IOException {
     for (Path disk : disks) {
-      Files.deleteIfExists(disk.resolve(FILLER));
+      Files.deleteIfExists(Filler.on(disk));
     }
   }
 
@@ -75,7 +65,7 @@ public final class SmallDisks implements AutoCloseable {
   @Override
   public void close() {
     for (Path disk : disks) {
-      if (!run("sh", "-c", REPLACE_BY_COPY, "sh", disk.toString(), disk + ".copy")) {
+      if (!run("sh", "-c", REPLACE_BY_COPY, "sh", disk.toString(), disk + ".copy", Filler.on(disk).toString())) {
         throw new IllegalStateException(disk + " is still mounted");
       }
     }

@@ -23,13 +23,13 @@ import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.kit.BitFlips;
+import io.holdfast.kit.Filler;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import io.vertx.core.Future;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -141,19 +141,6 @@ class ClusterJournalTest {
   private static boolean run(String... command) throws Exception {
     return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start()
         .waitFor() == 0;
-  }
-
-  /** To the last byte. */
-  private static Path fill(Path disk) throws IOException {
-    Path filler = disk.resolve("filler");
-    try (OutputStream out = Files.newOutputStream(filler)) {
-      while (true) {
-        out.write(new byte[4096]);
-      }
-    } catch (IOException full) {
-      assertThat(disk.toFile().getUsableSpace()).isZero();
-    }
-    return filler;
   }
 
   @AfterEach
@@ -289,7 +276,7 @@ class ClusterJournalTest {
     }
     say(1);
     awaitCopy(small);
-    Path filler = fill(small.disk);
+    Path filler = Filler.fill(small.disk);
     say(MANY);
     await("the problem", () -> small.journal.problem().filter(why -> why.contains("failed")).isPresent());
     assertThat(small.diary()).hasSizeLessThan((int) said);
@@ -312,7 +299,7 @@ class ClusterJournalTest {
     try (Stream<Path> files = Files.walk(small.disk)) { // Ratis deletes it when the process ends
       Files.delete(files.filter(file -> file.endsWith("in_use.lock")).findFirst().orElseThrow());
     }
-    fill(small.disk);
+    Filler.fill(small.disk);
     assertThatThrownBy(() -> new Voter(small.disk)).cause().cause().isInstanceOf(BadJournal.class)
         .hasMessageContaining("No space left").hasMessageContaining("start the host again");
   }
@@ -326,7 +313,7 @@ class ClusterJournalTest {
     await(away.journal.close(), "the end of a voter");
     say(MANY);
     Path some = Files.write(away.disk.resolve("some"), new byte[300_000]); // enough to start, but not to catch up
-    Path filler = fill(away.disk);
+    Path filler = Filler.fill(away.disk);
     Files.delete(some);
     Voter back = new Voter(away.disk);
     await("the problem", () -> back.journal.problem().filter(why -> why.contains("failed")).isPresent());
@@ -373,7 +360,7 @@ class ClusterJournalTest {
   @Test
   void anOwnerWhoseDiskIsFullAnswersReadsAndHandsOver() throws Exception {
     Voter small = ownerWithSmallDisk();
-    Path filler = fill(small.disk);
+    Path filler = Filler.fill(small.disk);
     await("the problem", () -> small.journal.problem().equals(Optional.of("its disk is full")));
     Journal owner = small.journal.current();
     Future<Void> waiting = owner.append(Records.said("ann", 1, said + 1, "no room"), Runnable::run);
@@ -410,7 +397,7 @@ class ClusterJournalTest {
   void anOwnerWhoseDiskFailsIsReplaced() throws Exception {
     Voter small = ownerWithSmallDisk();
     small.believedRoom = Long.MAX_VALUE;
-    Path filler = fill(small.disk);
+    Path filler = Filler.fill(small.disk);
     Future<Void> lost = small.journal.current().append(Records.said("ann", 1, said + 1, "w".repeat(500_000)),
         Runnable::run);
     await("another owner", () -> voters.stream().anyMatch(voter -> voter != small && voter.owns()));

@@ -1,4 +1,4 @@
-package io.holdfast.cli;
+package io.holdfast.kit;
 
 import static io.holdfast.kit.Skips.assumeMachine;
 
@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A disk of a few megabytes in memory, mounted while a test runs; who may not mount one skips the test. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private final Path at;
 
   private SmallDisk(Path at) {
     this.at = at;
   }
 
-  static SmallDisk mount(Path at, int megabytes) throws Exception {
+  public static SmallDisk mount(Path at, int megabytes) throws Exception {
     Files.createDirectories(at);
     assumeMachine(run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", at.toString()),
         "nothing can be mounted here: it takes Linux and root");
     return new SmallDisk(at);
   }
 
-  Path path() {
+  public Path path() {
     return at;
   }
 
-  void makeReadOnly() throws Exception {
+  public void makeReadOnly() throws Exception {
     if (!run("mount", "-o", "remount,ro", at.toString())) {
       throw new AssertionError("the small disk could not be made read-only");
     }
