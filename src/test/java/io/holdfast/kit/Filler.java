@@ -41,7 +41,8 @@ public final class Filler {
         if (free == 0) {
           return on(disk);
         } else if (attempt == MOST_ATTEMPTS) {
-          throw new IOException(disk + " has " + free + " bytes free, but refuses writes: " + refused, refused);
+          throw new IOException(disk + " has " + free + " bytes free, but refuses writes: " + refused
+              + ". Check that it is mounted for writing", refused);
         }
       }
     }

@@ -86,12 +86,6 @@ public final class SnapshotFile {
 
     /** Adds a fact to the current object. */
     public void fact(byte[] encoded) throws IOException {
-      if (encoded.length >= ENTRY_BYTES) { // the heap may have no room for a copy
-        endFacts();
-        flush();
-        writeEntry(Entry.ofFact(term, head, incarnation, encoded));
-        return;
-      }
       facts.add(encoded);
       factsBytes += encoded.length;
       if (factsBytes >= FACTS_BYTES) {
@@ -121,14 +115,8 @@ public final class SnapshotFile {
       if (entry != null) {
         byte[] bytes = Entry.end(entry);
         entry = null;
-        writeEntry(List.of(bytes));
-      }
-    }
-
-    private void writeEntry(List<byte[]> pieces) throws IOException {
-      write(ByteBuffer.allocate(4).putInt(pieces.stream().mapToInt(piece -> piece.length).sum()).flip());
-      for (byte[] piece : pieces) {
-        write(ByteBuffer.wrap(piece));
+        write(ByteBuffer.allocate(4).putInt(bytes.length).flip());
+        write(ByteBuffer.wrap(bytes));
       }
     }
 

@@ -64,17 +64,6 @@ public final class Entry {
     return entry.word(checksum(entry.array(), 0, entry.length())).toBytes();
   }
 
-  /** An entry with one fact of a snapshot, in pieces that are written in order. The fact is one of them, not a copy. */
-  public static List<byte[]> ofFact(long term, LogHead head, long incarnation, byte[] fact) {
-    RecordOutput record = RecordCodec.beforeFacts(incarnation, 1).number(fact.length);
-    byte[] before = begin(record.length(), term, head).number((long) record.length() + fact.length)
-        .raw(record.array(), 0, record.length()).toBytes();
-    CRC32C sum = new CRC32C();
-    sum.update(before);
-    sum.update(fact);
-    return List.of(before, fact, new RecordOutput(CHECKSUM_BYTES).word((int) sum.getValue()).toBytes());
-  }
-
   private static int checksum(byte[] bytes, int from, int count) {
     CRC32C sum = new CRC32C();
     sum.update(bytes, from, count);

@@ -152,14 +152,9 @@ public final class RecordCodec {
   }
 
   public static byte[] encode(KeptFacts more) {
-    RecordOutput out = beforeFacts(more.incarnation(), more.facts().size());
+    RecordOutput out = new RecordOutput(1024).octet(KEPT_FACTS).number(more.incarnation()).number(more.facts().size());
     more.facts().forEach(out::bytes);
     return out.toBytes();
-  }
-
-  /** The beginning of an encoded {@link KeptFacts}. The facts follow, each after its length. */
-  static RecordOutput beforeFacts(long incarnation, int count) {
-    return new RecordOutput(1024).octet(KEPT_FACTS).number(incarnation).number(count);
   }
 
   static byte[] encode(KeptDrop drop) {
