@@ -4,7 +4,6 @@ import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.RecordCodec;
-import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
@@ -56,7 +55,7 @@ public final class SnapshotFile {
     private final FileChannel channel;
     private final long term;
     private final LogHead head;
-    private RecordOutput entry;
+    private Entry.Pieces entry;
     private long written;
     private long forced;
     private long incarnation; // of the object that is being written
@@ -69,19 +68,19 @@ public final class SnapshotFile {
       this.term = term;
       this.head = head;
       write(ByteBuffer.wrap(MAGIC));
-      entry = Entry.begin(ENTRY_BYTES, term, head); // even without objects, because the entry contains the head
+      entry = new Entry.Pieces(ENTRY_BYTES, term, head); // even without objects, because the entry contains the head
     }
 
     /** Adds a session, or a call that dropped an object. */
     public void add(StoredRecord record) throws IOException {
-      record(RecordCodec.encodeStored(record));
+      record(List.of(RecordCodec.encodeStored(record)));
     }
 
     /** Begins an object. Its facts follow. */
     public void object(Kept object) throws IOException {
       endFacts();
       incarnation = object.incarnation();
-      record(RecordCodec.encode(object));
+      record(List.of(RecordCodec.encode(object)));
     }
 
     /** Adds a fact to the current object. */
@@ -95,17 +94,17 @@ public final class SnapshotFile {
 
     private void endFacts() throws IOException {
       if (!facts.isEmpty()) {
-        record(RecordCodec.encode(new KeptFacts(incarnation, facts)));
+        record(RecordCodec.pieces(new KeptFacts(incarnation, facts)));
         facts.clear();
         factsBytes = 0;
       }
     }
 
-    private void record(byte[] record) throws IOException {
+    private void record(List<byte[]> pieces) throws IOException {
       if (entry == null) {
-        entry = Entry.begin(ENTRY_BYTES, term, head);
+        entry = new Entry.Pieces(ENTRY_BYTES, term, head);
       }
-      Entry.record(entry, record);
+      entry.record(pieces);
       if (entry.length() >= ENTRY_BYTES) {
         flush();
       }
@@ -113,10 +112,12 @@ public final class SnapshotFile {
 
     private void flush() throws IOException {
       if (entry != null) {
-        byte[] bytes = Entry.end(entry);
+        List<byte[]> pieces = entry.end();
+        write(ByteBuffer.allocate(4).putInt(entry.length()).flip());
         entry = null;
-        write(ByteBuffer.allocate(4).putInt(bytes.length).flip());
-        write(ByteBuffer.wrap(bytes));
+        for (byte[] piece : pieces) {
+          write(ByteBuffer.wrap(piece));
+        }
       }
     }
 

@@ -64,6 +64,60 @@ public final class Entry {
     return entry.word(checksum(entry.array(), 0, entry.length())).toBytes();
   }
 
+  /** Builds an entry without copying the long pieces of its records, since the heap may have no room for a copy. */
+  public static final class Pieces {
+    /** Shorter pieces are joined, so that they need no write of their own. */
+    private static final int LONG_BYTES = 32 << 10;
+
+    private final List<byte[]> pieces = new ArrayList<>();
+    private int piecesBytes;
+    private RecordOutput tail; // what follows those pieces
+
+    public Pieces(int expected, long term, LogHead head) {
+      tail = begin(expected, term, head);
+    }
+
+    /** Adds one record, which consists of these pieces. */
+    public void record(List<byte[]> record) {
+      long bytes = 0;
+      for (byte[] piece : record) {
+        bytes += piece.length;
+      }
+      tail.number(bytes);
+      for (byte[] piece : record) {
+        if (piece.length < LONG_BYTES) {
+          tail.raw(piece, 0, piece.length);
+        } else {
+          endTail();
+          add(piece);
+        }
+      }
+    }
+
+    private void endTail() {
+      add(tail.toBytes());
+      tail = new RecordOutput(32);
+    }
+
+    private void add(byte[] piece) {
+      piecesBytes = Math.addExact(piecesBytes, piece.length);
+      pieces.add(piece);
+    }
+
+    public int length() {
+      return piecesBytes + tail.length();
+    }
+
+    /** Adds the checksum, and returns all pieces in the order in which they are written. */
+    public List<byte[]> end() {
+      endTail();
+      CRC32C sum = new CRC32C();
+      pieces.forEach(sum::update);
+      add(new RecordOutput(CHECKSUM_BYTES).word((int) sum.getValue()).toBytes());
+      return pieces;
+    }
+  }
+
   private static int checksum(byte[] bytes, int from, int count) {
     CRC32C sum = new CRC32C();
     sum.update(bytes, from, count);

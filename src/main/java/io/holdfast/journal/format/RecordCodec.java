@@ -152,9 +152,20 @@ public final class RecordCodec {
   }
 
   public static byte[] encode(KeptFacts more) {
-    RecordOutput out = new RecordOutput(1024).octet(KEPT_FACTS).number(more.incarnation()).number(more.facts().size());
-    more.facts().forEach(out::bytes);
+    RecordOutput out = new RecordOutput(1024);
+    pieces(more).forEach(piece -> out.raw(piece, 0, piece.length));
     return out.toBytes();
+  }
+
+  /** The bytes of the record in order. Its facts are among them, and are not copied. */
+  public static List<byte[]> pieces(KeptFacts more) {
+    List<byte[]> pieces = new ArrayList<>(1 + 2 * more.facts().size());
+    pieces.add(new RecordOutput(32).octet(KEPT_FACTS).number(more.incarnation()).number(more.facts().size()).toBytes());
+    for (byte[] fact : more.facts()) {
+      pieces.add(RecordOutput.ofNumber(fact.length));
+      pieces.add(fact);
+    }
+    return pieces;
   }
 
   static byte[] encode(KeptDrop drop) {

@@ -47,6 +47,10 @@ public final class RecordOutput {
     return this;
   }
 
+  static byte[] ofNumber(long value) {
+    return new RecordOutput(10).number(value).toBytes();
+  }
+
   RecordOutput raw(byte[] source, int offset, int count) {
     reserve(count);
     System.arraycopy(source, offset, bytes, length, count);

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.JournalRecord.Made;
+import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.journal.write.DiskRoom;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +78,24 @@ class LargeFactsTest {
     List<byte[]> read = new ArrayList<>();
     SnapshotFile.read(file, header -> { }, record -> read.addAll(((KeptFacts) record).facts()), bytes -> { });
     assertThat(read).map(Arrays::hashCode).isEqualTo(facts.stream().map(Arrays::hashCode).toList());
+  }
+
+  @Test
+  void aSnapshotCopiesAnAnswerOnlyToEncodeIt() throws Exception {
+    Kept object = new Kept(new Made("large", 1, "queue", Value.dict(Map.of())), 1,
+        List.of(new Progress("ann", 0, null)), List.of(1L), List.of(new Answer("ann", 1, text.item(), null)));
+    Path file = directory.resolve("snapshot");
+    assertThat(copies(() -> {
+      try (SnapshotFile.Output out = new SnapshotFile.Output(file, 1, new LogHead(1, 1))) {
+        out.object(object);
+        out.finish();
+      }
+      return null;
+    })).isLessThan(2.5);
+
+    List<Answer> read = new ArrayList<>();
+    SnapshotFile.read(file, header -> { }, record -> read.addAll(((Kept) record).answers()), bytes -> { });
+    assertThat(read).isEqualTo(object.answers());
   }
 
   @Test
