@@ -15,8 +15,12 @@ from .programs import LATEST_S
 class Attached:
     """The command with its output. Its module is `shop`."""
 
-    def __init__(self, process: Any, directory: pathlib.Path) -> None:
-        self.process, self.directory = process, directory
+    def __init__(self, process: Any, directory: pathlib.Path, processes: int) -> None:
+        self.process, self.directory, self.processes = process, directory, processes
+
+    def until_ready(self) -> str:
+        """What it says until all of its processes have attached, which they do in any order."""
+        return "".join(self.until("READY") for _ in range(self.processes))
 
     def until(self, text: str) -> str:
         """What it says, up to this text."""
@@ -30,7 +34,9 @@ class Attached:
 
 @contextlib.contextmanager
 def attached(host: Any, shop: str, *options: str) -> Iterator[Attached]:
-    """@param host: a private one"""
+    """@param host: a private one
+    @param options: with --dev or --processes. For N, the command starts N processes for objects and N for functions"""
+    processes = 1 if "--dev" in options else 2 * int(options[options.index("--processes") + 1])
     with tempfile.TemporaryDirectory() as directory:
         pathlib.Path(directory, "shop.py").write_text(shop)
         command = [sys.executable, os.path.join(PACKAGES, "holdfast", "worker.py"), "shop", "--at", host.python,
@@ -41,7 +47,7 @@ def attached(host: Any, shop: str, *options: str) -> Iterator[Attached]:
             limit = threading.Timer(LATEST_S, process.kill)
             limit.start()
             try:
-                yield Attached(process, pathlib.Path(directory))
+                yield Attached(process, pathlib.Path(directory), processes)
             finally:
                 limit.cancel()
                 process.terminate()

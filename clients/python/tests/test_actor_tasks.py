@@ -167,8 +167,7 @@ class HostedTasksTest(BuyerCase):
     def test_the_task_of_a_worker_that_dies_runs_again_as_the_same_attempt(self) -> None:
         results = self.m.named(self.key).Queue()
         with attached(self.host, SHOP, "--processes", "1") as command:
-            command.until("READY")
-            command.until("READY")
+            command.until_ready()
             self.m.actor("crashing_shop", 1).begin(self.key)
             self.assertEqual(1, results.get(timeout=LATEST_S))
             self.assertTrue(os.path.exists(command.directory / self.key))

@@ -47,7 +47,7 @@ class DevTest(unittest.TestCase):
     def test_one_process_debugs_logs_and_reloads(self) -> None:
         basket, pool = self.m.actor("basket", 1), self.m.find("workers")
         with attached(self.host, "", "--processes", "1") as usual:
-            usual.until("READY")
+            usual.until_ready()
             with self.m.Pool(1) as tasks:
                 self.assertIsNone(tasks.apply(breakpoint))
             usual.until("use --dev")
@@ -58,7 +58,7 @@ class DevTest(unittest.TestCase):
             (worker.directory / "shop.py").touch()
             self.assertIn("SyntaxError", worker.until("when you save a file"))
             prices.write_text("TEA = 2")
-            worker.until("READY")
+            worker.until_ready()
             self.assertEqual([(2, pool.call("pid"))] * 2, [basket.add(), (2, self.m.Till().pid())])
             worker.until("INFO shop [basket/1 add]: total 2")
 
@@ -71,16 +71,16 @@ class DevTest(unittest.TestCase):
                 worker.until("42")
                 self.assertEqual(result, answer.result())
             worker.until("prices.py has changed")
-            worker.until("READY")
+            worker.until_ready()
             self.assertEqual(9, basket.add()[0])
 
     def test_a_worker_that_offers_nothing_says_so_once(self) -> None:
         for options in ("--processes", "2"), ("--dev",):
             with attached(self.host, "from os import getpid", *options) as worker:
-                said = "".join(worker.until("READY") for _ in range(1 if "--dev" in options else 4))
+                said = worker.until_ready()
                 self.assertEqual(1, said.count("'shop' offers no actors, classes or functions"), said)
         for shop in "def tea(): pass", "import holdfast\nclass Cup(holdfast.Actor, type='cup'): pass":
             with attached(self.host, shop, "--processes", "1") as worker:
-                self.assertNotIn("offers no", worker.until("READY") + worker.until("READY"))
+                self.assertNotIn("offers no", worker.until_ready())
         with attached(self.host, "__path__ = __import__('json').__path__", "--processes", "1") as package:
             package.until("import the modules of your actors in the __init__.py of the package. It has shop.decoder, ")

@@ -156,7 +156,7 @@ class WorkerTest(unittest.TestCase):
             savings.book(0, MANY, 3)
             savings.book(MANY, 1, NO_UPGRADE)
             with attached(m._host, second, "--processes", "1") as worker:
-                worker.until("READY")
+                worker.until_ready()
                 while m.host.begin_migration("savings") != 2:
                     pass
                 self.assertRaisesRegex(TypeError, "an odd amount", migrate, None)

@@ -299,12 +299,10 @@ class StrictVersionsTest(DeployingCase):
         old = MODEL + "\n    sku: str\n"
         new = old + "    cents: int = 0\n"
         with holdfast.Manager() as private, attached(private._host, self.source(old, BOOK), "--processes", "1") as one:
-            one.until("READY")
-            one.until("READY")
+            one.until_ready()
             with attached(private._host, self.source(new, BOOK), "--processes", "1") as other, holdfast.Manager(
                     private._host.bridge, private._host.key) as m:
-                other.until("READY")
-                other.until("READY")
+                other.until_ready()
                 module = self.load(new, BOOK)
                 book = m.actor(module.Book, 1)
                 for is_new in True, False:  # both workers take the calls that leave the field at its default

@@ -78,8 +78,7 @@ class TaskWorkersTest(unittest.TestCase):
 
     def start(self, *options: str) -> Attached:
         command = self.launch(*options)
-        for _ in range(1 if "--dev" in options else 2):
-            command.until("READY")
+        command.until_ready()
         return command
 
     def until(self, look: Callable[[], Any]) -> Any:

@@ -105,8 +105,7 @@ class OfTheCommandTest(InEachWorker, unittest.TestCase):
         cls.host = private._host
         cls.m = stack.enter_context(holdfast.Manager(cls.host.bridge, cls.host.key))
         worker = stack.enter_context(attached(cls.host, "", "--processes", "1"))
-        worker.until("READY")
-        worker.until("READY")
+        worker.until_ready()
 
     def test_nor_does_a_map_of_the_standard_library(self) -> None:
         host, _, port = self.host.python.rpartition(":")
