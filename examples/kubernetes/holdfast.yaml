@@ -113,7 +113,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: holdfast
-          image: holdfast:0.5.0
+          image: holdfast:0.6.0
           args:
             - serve
             - --config=/etc/holdfast-settings/holdfast.json
@@ -217,7 +217,7 @@ spec:
         fsGroup: 1000
       containers:
         - name: backup
-          image: holdfast:0.5.0
+          image: holdfast:0.6.0
           args:
             - backup
             - run
