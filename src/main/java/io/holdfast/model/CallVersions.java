@@ -55,8 +55,8 @@ public final class CallVersions {
     if (needsNoReading(given, written)) {
       return given;
     }
-    SchemaReader reader = new SchemaReader(hasWaited ? ReadFor.WAITING_CALL : ReadFor.CALL, strictness,
-        SchemaReader.among(known, this::parametersIn));
+    ReadFor purpose = !hasWaited ? ReadFor.CALL : given == stored ? ReadFor.UNNAMED_CALL : ReadFor.WAITING_CALL;
+    SchemaReader reader = new SchemaReader(purpose, strictness, SchemaReader.among(known, this::parametersIn));
     if (written != null && !strictness.isStrict() && isOfAnotherInterface(written, reader, known)) {
       strictness.warn("The arguments of a message to " + operation.name() + " were matched by position, because no "
           + "version of the class has had their names. Give the parameters the same names in the sender's interface");

@@ -105,6 +105,20 @@ public final class ClassSchema {
             .containsAll(SchemaParser.dict(document.get("$defs")).entries().entrySet());
   }
 
+  /**
+   * Whether a field that a stored value lacks may be in it under another name: the field has former names, or this
+   * class has lost a field since a known schema of the value's version. Otherwise the field counts as merely added.
+   *
+   * @param place selects the state or some entries
+   */
+  public boolean mayHaveMoved(Schema.Property missing, long storedVersion, List<ClassSchema> known,
+      Function<ClassSchema, Schema> place) {
+    return !missing.formerly().isEmpty() || known.stream()
+        .filter(each -> each.version() == storedVersion && !each.isOutline())
+        .flatMap(each -> SchemaComparison.forClass(place.apply(each), place.apply(this)).stream())
+        .anyMatch(each -> each.kind() == SchemaComparison.DifferenceKind.UNKNOWN_FIELD);
+  }
+
   /** The version of the state and the entries. */
   public long version() {
     return document.get("version") instanceof IntValue version ? version.value() : 1;

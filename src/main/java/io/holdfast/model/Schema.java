@@ -108,6 +108,11 @@ public final class Schema {
     return properties == null ? null : properties.getOrDefault(name, byOtherName.get(name));
   }
 
+  boolean isAlias(Value name) {
+    Property property = property(name);
+    return property != null && !name.equals(property.name) && !name.equals(property.plainName());
+  }
+
   public boolean isSet() {
     return isSet;
   }

@@ -37,6 +37,8 @@ public final class SchemaReader {
     STORAGE,
     /** The arguments of a message, a reminder, a task or a continuation. */
     WAITING_CALL,
+    /** The same without {@link ParameterNames}, as version 0.4 stored them. No schema may describe their writer. */
+    UNNAMED_CALL,
     /** The arguments of a client's call. */
     CALL,
     /** A state or an entry that a client looks at. */
@@ -59,8 +61,12 @@ public final class SchemaReader {
     }
   }
 
-  /** The way from the top of the value. {@code key} is null for the keys of a map. */
-  private record Trail(Trail outer, Value container, Value key, boolean isField) {
+  /** The way from the top. {@code key} is null for the keys of a map, {@code record} in any collection. */
+  private record Trail(Trail outer, Value container, Value key, Schema record) {
+    /** Whether it leads through a bean or an alias. Version 0.4 let the records there lose components. */
+    boolean wasUnchecked() {
+      return record != null && (record.isBean || record.isAlias(key)) || outer != null && outer.wasUnchecked();
+    }
   }
 
   private final ReadFor purpose;
@@ -110,8 +116,8 @@ public final class SchemaReader {
         : others(at).formerConstants(value).filter(schema.storedConstants::contains).findFirst().orElse(value);
   }
 
-  private Value part(Value value, Schema schema, Trail outer, Value container, Value key, boolean isField) {
-    return schema == null || schema.isLeaf() ? value : read(value, schema, new Trail(outer, container, key, isField));
+  private Value part(Value value, Schema schema, Trail outer, Value container, Value key, Schema record) {
+    return schema == null || schema.isLeaf() ? value : read(value, schema, new Trail(outer, container, key, record));
   }
 
   private OtherVersions others(Trail at) {
@@ -138,7 +144,7 @@ public final class SchemaReader {
     boolean differs = false;
     for (int i = 0; i < items.size(); i++) {
       Value index = Value.of(i);
-      Value read = part(items.get(i), schema.part(index), at, container, index, false);
+      Value read = part(items.get(i), schema.part(index), at, container, index, null);
       differs |= items.set(i, read) != read;
     }
     return !differs ? container : SortedParts.carry(container, container instanceof SetValue set
@@ -153,8 +159,8 @@ public final class SchemaReader {
     Map<Value, Value> entries = new LinkedHashMap<>();
     boolean differs = false;
     for (Map.Entry<Value, Value> entry : map.entries().entrySet()) {
-      Value key = part(entry.getKey(), schema.keys, at, map, null, false);
-      Value item = part(entry.getValue(), schema.values, at, map, entry.getKey(), false);
+      Value key = part(entry.getKey(), schema.keys, at, map, null, null);
+      Value item = part(entry.getValue(), schema.values, at, map, entry.getKey(), null);
       differs |= key != entry.getKey() || item != entry.getValue();
       if (entries.put(key, item) != null && !purpose.refusesNothing()) {
         throw new IllegalArgumentException("two keys of a map" + where(at) + " would become the same; raise the "
@@ -194,7 +200,7 @@ public final class SchemaReader {
         || others(at).of(stored).formerNames(storedName).anyMatch(tag::equals))) {
       return tag;
     }
-    return part(value, property.schema(), at, stored, storedName, true);
+    return part(value, property.schema(), at, stored, storedName, record);
   }
 
   /** In a set, and as the key of a map, a record is the tuple of its components. */
@@ -284,10 +290,10 @@ public final class SchemaReader {
         return;
       }
       Property required = missing.stream().filter(Property::isRequired).findFirst().orElse(null);
-      boolean isLost = !schema.isBean
-          && (isStored() || !purpose.onlyLooks() && unknown.stream().anyMatch(others::haveAdded));
+      boolean isLost = !schema.isBean && (isStored() ? at == null || !at.wasUnchecked() || isWriterKnown()
+          : !purpose.onlyLooks() && unknown.stream().anyMatch(others::haveAdded));
       if (successor != null) {
-        decline(isLost || required != null && (purpose == ReadFor.WAITING_CALL || purpose == ReadFor.TYPED_READ),
+        decline(isLost || required != null && isSurelyRenamed(),
             hasUnknown() + ", and the value lacks " + successor.name() + ". " + IF_RENAMED + otherwise());
       } else if (!unknown.isEmpty() && !purpose.onlyLooks() && (purpose != ReadFor.STATE || at != null)) {
         decline(isLost, hasUnknown() + ", which would be lost. " + IF_RENAMED + otherwise());
@@ -295,6 +301,20 @@ public final class SchemaReader {
         decline(false, "the value lacks the component " + required.name() + where(at) + ", which has no default. "
             + "Make it an Optional, or mark it @Default" + otherwise());
       }
+    }
+
+    /** If not, the class may have changed before any schema was remembered, and has run like this ever since. */
+    private boolean isWriterKnown() {
+      return unknown.stream().anyMatch(others::have);
+    }
+
+    private boolean isSurelyRenamed() {
+      return switch (purpose) {
+        case WAITING_CALL -> true;
+        case UNNAMED_CALL -> isWriterKnown();
+        case TYPED_READ -> isWriterKnown() && others.have(successor.name()); // a client may have fields of its own
+        default -> false;
+      };
     }
 
     private String hasUnknown() {
@@ -321,7 +341,7 @@ public final class SchemaReader {
   private static String where(Trail at) {
     Deque<String> names = new ArrayDeque<>();
     for (Trail step = at; step != null; step = step.outer) {
-      names.addFirst(step.isField ? SchemaParser.text(step.key) : "*");
+      names.addFirst(step.record != null ? SchemaParser.text(step.key) : "*");
     }
     return at == null ? "" : " in '" + String.join(".", names) + "'";
   }

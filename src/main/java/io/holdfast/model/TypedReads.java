@@ -78,7 +78,9 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     } else if (ofClass != null && version < running.version() && !asksForOldForm(stored, own, ofClass)) {
       String why = "its class has version " + running.version() + ", and has not upgraded it yet";
       if (stored instanceof DictValue dict && own.positional.stream().filter(each -> !each.mayBeOmitted())
-          .anyMatch(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)) {
+          .filter(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)
+          .map(each -> ofClass.properties().getOrDefault(each.name(), each))
+          .anyMatch(missing -> running.mayHaveMoved(missing, version, known, place))) {
         throw new IllegalArgumentException(why);
       }
       strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why

@@ -114,6 +114,25 @@ class SecondVersionTest {
     }
   }
 
+  @StateVersion(2)
+  static class Express extends Holding<Express.State> {
+    record State(Long bestBid, Optional<Boolean> express) { }
+
+    Express() {
+      super(new State(0L, Optional.empty()));
+    }
+
+    @Override
+    protected State upgrade(long version, Map<String, Object> parts) {
+      return new State((Long) parts.get("best_bid"), Optional.of(false));
+    }
+  }
+
+  @Strict
+  interface StrictConsumer {
+    record State(Long funds) { }
+  }
+
   SecondVersionTest() {
     set("old", new First.State(5L));
   }
@@ -185,16 +204,27 @@ class SecondVersionTest {
 
   @Test
   void whatOnlyTheUpgradeKnowsIsNeitherSearchedNorReadAsNull() {
-    record Change(String key, long number, Upgraded.State state) { }
+    record Change(String key, long number, StrictConsumer.State state) { }
     deploy(Upgraded.class);
     assertThat(sales.done(get("old"))).isEqualTo(DictValue.of("funds", 5));
     assertThat(sales.page("", 10, "funds>0").cause()).hasMessageContaining("holdfast migrate sale/");
     assertThat(keys("best_bid>0")).containsExactly("old");
     assertThat(read("old", First.State.class)).isEqualTo(new First.State(5L));
-    assertThatThrownBy(ActorState.of(sales.read("old"), Upgraded.State.class)::state)
+    assertThatThrownBy(() -> read("old", Upgraded.State.class)).hasMessageContaining("has not upgraded it");
+    assertThatThrownBy(ActorState.of(sales.read("old"), StrictConsumer.State.class)::state)
         .hasMessageContaining("holdfast migrate sale/");
     assertThatThrownBy(() -> JavaValues.toJava(JavaValues.toValue(sales.read("old")), Change.class))
         .hasMessageContaining("holdfast migrate");
+  }
+
+  @Test
+  void aFieldThatARaisedVersionHasOnlyAddedIsNullInOlderStates() {
+    deploy(Express.class);
+    set("new", new Express.State(1L, Optional.of(true)));
+    assertThat(keys("express=true")).containsExactly("new");
+    assertThat(keys("express=null")).containsExactly("old");
+    assertThat(sales.classes.find("sale").warnings().list()).singleElement().asString().contains("migrate sale/");
+    assertThat(read("old", Express.State.class)).isEqualTo(new Express.State(5L, Optional.empty()));
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.holdfast.model.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,6 +175,46 @@ class TypedConditionsTest {
     assertThatThrownBy(() -> found(condition, true)).hasMessageContaining("exactly the text");
     assertThat(found(condition, false)).isEmpty();
     assertThat(warnings.list()).hasSize(1);
+  }
+
+  /** The schemas are those that Python writes. An empty cell is a state without the field. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      "type":"string","format":"date-time" | "2026-06-02T10:00:00" | "2026-05-31T10:00:00" | ["at", ">=", "2026-06"]
+      "type":"string","format":"date-time" | "2026-06-02T10:00:00" | "2026-05-31T10:00:00" | "at>=2026-06"
+      "type":"string","format":"date-time" | "2026-06-02T10:00:00" | "2025-05-31T10:00:00" | "at>=2026"
+      "type":"string","format":"date-time" | "2026-06-02T10:00:00" | null                  | ["at", ">", ""]
+      "type":"string","format":"date"      | "2026-06-30"          | "2026-07-01"          | ["at", "<=", "2026-06-31"]
+      "type":"string","format":"time"      | "09:30:00"            | null                  | ["at", "<", "24:00"]
+      "format":"year-month"                | "2026-06"             | "2025-06"             | ["at", ">=", "2026"]
+      "enum":["b","d"],"x-names":["B","D"] | "d"                   | "b"                   | ["at", ">", "c"]
+      "enum":["b","d"],"x-names":["B","D"] |                       | "b"                   | "at=null"
+      "type":"string"                      | "x"                   |                       | "at=x"
+      """)
+  void onlyAStrictClassRefusesATextBoundOrAVaryingDefault(String field, String hit, String miss, String where) {
+    assertThat(holds(field, where, false, hit, miss)).containsExactly(true, false);
+    assertThat(holds(field, where, false)).isEmpty();
+    assertThatThrownBy(() -> holds(field, where, true, hit, miss)).isInstanceOf(BadArguments.class);
+  }
+
+  private List<Boolean> holds(String field, String where, boolean isStrict, String... stored) {
+    ClassSchema schema = ClassSchema.parse(ValueJson.fromText("""
+        {"strict": %s, "operations": {}, "state": {"properties": {"at": {%s}}}}""".formatted(isStrict, field)));
+    StateCondition condition = StateCondition.of(List.of(ValueJson.fromText(where)),
+        new ClassView("visit", schema, List.of(schema), warnings)).get(0);
+    List<Boolean> found = Stream.of(stored).map(at -> condition.holdsFor(
+        new StateSet(1, at == null ? DictValue.of() : DictValue.of("at", ValueJson.fromText(at))))).toList();
+    condition.requireSensible(Set.of());
+    return found;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"payment.type, cheque", "month, never", "due, ''", "retries, many"})
+  void aProgramMayLookForAValueThatTheTypeDoesNotHave(String path, String value) {
+    assertThat(found(List.of(path, "=", value), false)).isEmpty();
+    assertThat(found(List.of(path, "!=", value), false)).isEqualTo("ab");
+    assertThat(warnings.list()).hasSize(1);
+    assertThatThrownBy(() -> found(List.of(path, "=", value), true)).isInstanceOf(BadArguments.class);
   }
 
   @Test

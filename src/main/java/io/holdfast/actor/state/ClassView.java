@@ -4,12 +4,15 @@ import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ClassSchema;
+import io.holdfast.model.Schema.Property;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SchemaReader.ReadFor;
 import io.holdfast.model.Strictness;
 import io.holdfast.model.Warnings;
 import io.holdfast.value.DictValue;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Gives a search the parts of stored states as their class would see them. Serves one page, on one thread. */
@@ -18,10 +21,16 @@ public final class ClassView {
   /** Without a class, all is compared as it is stored. */
   public static final ClassView NONE = new ClassView("", null, List.of(), new Warnings());
 
+  /** A field that states of this version lack. */
+  private record Gap(Property field, long version) {
+  }
+
   final ClassSchema schema; // null without a class
   private final String type;
   private final Warnings warnings;
   private final SchemaReader reader;
+  private final List<ClassSchema> known;
+  private final Map<Gap, Boolean> moved = new HashMap<>(); // so that schemas are not compared for each state
   private StateSet last;
   private DictValue lastRead;
 
@@ -29,6 +38,7 @@ public final class ClassView {
   public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
     this.type = type;
     this.schema = schema;
+    this.known = known;
     this.warnings = warnings;
     reader = new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
   }
@@ -37,11 +47,8 @@ public final class ClassView {
   List<StatePart> parts(StatePath path, StateSet stored) {
     List<StatePart> found = path.allIn(stored.state(), schema.state());
     if (stored.version() != schema.version()) {
-      String why = "some states have version " + stored.version() + ", and their class has version " + schema.version();
-      if (schema.isStrict() || found.stream().anyMatch(part -> part.missing() != null)) {
-        throw needsMigration(path, why);
-      }
-      warn(why + ". Run 'holdfast migrate " + type + "/'", "refuses such a search");
+      refuseOrWarn(path, found, stored.version(),
+          "some states have version " + stored.version() + ", and their class has version " + schema.version());
       return found;
     } else if (found.size() == 1 && found.get(0).value() != null
         && found.get(0).schema().isFinal(found.get(0).value())) {
@@ -53,7 +60,8 @@ public final class ClassView {
     List<StatePart> read = path.allIn(lastRead, schema.state());
     for (StatePart part : read) {
       if (part.missing() != null && (schema.isStrict() || !part.missing().isRequired())) { // else the class reads null
-        throw needsMigration(path, "some states lack it, and no fixed default applies to them");
+        refuseOrWarn(path, List.of(part), stored.version(),
+            "some states lack " + part.missing().name() + ", and no fixed default applies to them");
       }
     }
     return read;
@@ -69,8 +77,14 @@ public final class ClassView {
     }
   }
 
-  private BadArguments needsMigration(StatePath path, String why) {
-    return new BadArguments("the search cannot tell what '" + path + "' is: " + why + ". Run 'holdfast migrate " + type
-        + "/', or write ? behind the name to compare what is stored");
+  /** If this returns, the parts are compared as they are stored, and a missing one is null. */
+  private void refuseOrWarn(StatePath path, List<StatePart> parts, long version, String why) {
+    String advice = why + ". Run 'holdfast migrate " + type + "/'";
+    if (schema.isStrict() || parts.stream().anyMatch(part -> part.missing() != null && moved.computeIfAbsent(
+        new Gap(part.missing(), version), gap -> schema.mayHaveMoved(gap.field, version, known, ClassSchema::state)))) {
+      throw new BadArguments("the search cannot tell what '" + path + "' is: " + advice
+          + ", or write ? behind the name to compare what is stored");
+    }
+    warn(advice, "refuses such a search");
   }
 }

@@ -34,6 +34,7 @@ final class ComparedValue {
   /** As in JSON, so that {@code 007} is text. */
   private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,99})(\\.\\d{1,100})?([eE][-+]?\\d{1,3})?");
   private static final Pattern DIGITS = Pattern.compile("-?\\d{1,18}");
+  private static final Pattern YEAR_OR_MONTH = Pattern.compile("\\d{4}(-\\d\\d)?");
 
   /** How a part compares with the value. {@code order} is null if the two have none. */
   record Outcome(boolean isEqual, Integer order) {
@@ -134,9 +135,26 @@ final class ComparedValue {
       return new Reading(beginning.value(), null);
     } else if (read == null && kind == ScalarKind.TEXT && !isStrict && !isCollection()) {
       return new Reading(null, null); // the text may hold numbers or times
+    } else if (read == null && isTextBound(schema)) {
+      return new Reading(null, null);
     }
     return read == null ? new Reading(null, misfit(kind, schema))
         : new Reading(key(read, kind, schema), null);
+  }
+
+  /** Whether it bounds the text of such parts, as {@code 2026-06} does for times that are stored as text. */
+  private boolean isTextBound(Schema schema) {
+    ScalarKind kind = ScalarKind.of(schema);
+    if (isStrict || !isByOrder || kind == null || !(value instanceof StringValue text)) {
+      return false;
+    }
+    boolean isMeant = word == null && (text.value().isEmpty() || Character.isDigit(text.value().charAt(0)));
+    return switch (kind) {
+      case MOMENT, ZONED, LOCAL, DATE, TIME, MONTH ->
+          !schema.isForeign() && (isMeant || YEAR_OR_MONTH.matcher(text.value()).matches());
+      case CONSTANT -> word == null;
+      default -> false;
+    };
   }
 
   private String misfit(ScalarKind kind, Schema schema) {
@@ -228,9 +246,9 @@ final class ComparedValue {
   }
 
   /** Whether the part is a number or a time as text, and an order by this word would be that of its letters. */
-  boolean isTextByMistake(Value part) {
+  boolean isTextByMistake(Value part, Schema schema) {
     return word != null && isByOrder && number == null && time == null && part instanceof StringValue
-        && (numberIn(part) != null || keyOf(ScalarKind.MOMENT, part) != null);
+        && !isTextBound(schema) && (numberIn(part) != null || keyOf(ScalarKind.MOMENT, part) != null);
   }
 
   @Override

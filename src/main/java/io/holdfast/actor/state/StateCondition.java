@@ -178,7 +178,7 @@ public final class StateCondition {
           "compares text as text");
     }
     boolean isCompared = outcome != null && (outcome.order() != null || !isByOrder())
-        && (outcome == declared || !value.isTextByMistake(part.value()));
+        && (outcome == declared || !value.isTextByMistake(part.value(), part.schema()));
     misfitWasCompared |= isCompared && declared == null && outcome.order() != null
         && (kind == null || kind.read(part.value(), part.schema()) == null) && isByOrder();
     wasCompared |= isCompared;
@@ -208,7 +208,10 @@ public final class StateCondition {
     }
     // States of an earlier version may have other types and constants.
     String misfit = mayBeUnknown || wasEqual || misfitWasCompared ? null : value.misfit(ofPart);
-    if (misfit != null) {
+    if (misfit != null && !view.isStrict() && value.word == null && !isByOrder()
+        && value.value instanceof StringValue) { // such as a constant that the class has lost
+      view.warn("it has looked for a text that is no value of the declared type", "refuses such a search");
+    } else if (misfit != null) {
       throw new BadArguments(misfit + ". To compare what is stored whatever its type, write ? behind the name");
     } else if (isByOrder() && value.value == Value.none()) {
       throw new BadArguments("null is neither less nor greater than anything; write " + path + "=null or " + path
