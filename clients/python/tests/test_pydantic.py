@@ -6,12 +6,13 @@ import unittest
 import uuid
 from datetime import datetime
 from decimal import Decimal
-from typing import Generic, Literal, TypeVar, Union
+from typing import Any, Generic, Literal, TypeVar, Union
 from unittest import mock
 from zoneinfo import ZoneInfo
 
 import holdfast
-from holdfast.actors.calls import method_of
+from holdfast.actors import turns
+from holdfast.actors.calls import Mismatch, method_of
 from holdfast.actors.pickles import opened
 from holdfast.actors.values import from_call
 from holdfast.values import Opener
@@ -20,6 +21,7 @@ from .attached import attached
 from .deployments import DeployingCase
 from .holders import HolderCase, holder
 from .host import starts_hosts
+from .programs import LATEST_S
 from .seeds import SEED
 from .test_actor_arguments import PLACES, REFUSED, TYPES, ArgumentsCase, Case, cases
 from .test_actor_columns import ChanceOfModels, ColumnsCase
@@ -132,6 +134,33 @@ class Book(holdfast.Actor, type="book", strict=STRICT):
     def shown(self, number: int) -> str:
         return repr(self.lines[number])
 """
+PAYMENT = """
+    id: int
+    error: Optional[str] = None
+
+@holdfast.task
+def charge() -> %s:
+    return %s
+
+class Till(holdfast.Actor, type="deployed", strict=STRICT, changes_to="changes"):
+    seen: str = ""
+    def pay(self): self.task(charge, then=self.paid)()
+    def paid(self, result: %s): self.seen = repr(result)
+"""
+AROUND_LINE = """
+    sku: str
+    %s
+
+class Box(BaseModel):
+    line: Line
+
+@dataclass
+class Bag:
+    line: Line
+
+class Shop(holdfast.Actor, type="deployed", strict=STRICT):
+    def take(self, given: %s): return given
+"""
 PATCHES = """
 import uuid
 from pydantic import BaseModel, Field
@@ -204,6 +233,53 @@ class StrictVersionsTest(DeployingCase):
                 stored = [each.model_dump(exclude_unset=True) for each in (kit.state.latest, kit.state.all[1])]
                 self.assertEqual([given if self.strict else module.Patch(**given).model_dump()] * 2, stored)
                 self.assertEqual(self.strict, not any("unset fields of Patch" in each for each in kit.warnings()))
+
+    def test_a_continuation_without_the_model_gets_every_field_unless_the_class_is_strict(self) -> None:
+        for hint, returned, made in (("Any", "Line", "%s"), ("dict[str, Any]", "dict[str, Line]", "{'a': %s}"),
+                                     ("list", "list[Line]", "[%s]"), ("object", "Optional[Line]", "%s")):
+            module = self.load(MODEL + PAYMENT % (returned, made % "Line(id=1)", hint))
+            kit = holdfast.ActorKit(module.Till, 1)
+            kit.stub(module.charge, module.charge)
+            kit.actor.pay()
+            with self.subTest(hint):
+                self.assertEqual(made % ({"id": 1} if self.strict else {"id": 1, "error": None}),
+                                 kit.advance(0).state.seen)
+
+    @starts_hosts
+    def test_a_host_says_which_continuation_takes_a_result(self) -> None:
+        module = self.load(MODEL + PAYMENT % ("Line", "Line(id=1)", "Any"))
+        with holdfast.Manager() as m:
+            changes = m.named("changes").Queue()
+            m.actor(module.Till, 1).pay()
+            self.assertEqual(self.strict, "error" not in changes.get(timeout=LATEST_S)["state"]["seen"])
+
+    def test_a_pickle_may_have_a_field_that_was_removed_before_schemas_were_stored(self) -> None:
+        for hint, made in (("Line", "%s"), ("list[Line]", "[%s]"), ("Union[Line, Box]", "%s"),
+                           ("Box", "Box(line=%s)"), ("Bag", "Bag(line=%s)")):
+            for gained, shown in ("", "Line(sku='a')"), ("count: int = 1", "Line(sku='a', count=1)"):
+                old = self.load(MODEL + AROUND_LINE % ("coupon: str", hint))
+                stored = pickle.dumps(eval(made % "Line(sku='a', coupon='x')", vars(old)))
+                new = self.load(MODEL + AROUND_LINE % (gained, hint))
+
+                def take(data: bytes, new: Any = new, **more: Any) -> Any:
+                    turn = dict(type="deployed", key="1", method="take", version=0, state={}, reminders={}, now_ms=0,
+                                waits_for_code=True, **more)
+                    return turns.run(new.Shop, turn, [pickle.loads(data)], {}, *[mock.Mock()] * 3).result
+                with self.subTest(hint=hint, gained=gained):
+                    self.assertRaisesRegex(Mismatch, "coupon", take, stored, names=["given"])  # from a newer sender
+                    if self.strict:
+                        self.assertRaisesRegex(Mismatch, "coupon", take, stored)
+                    else:
+                        forwarded = pickle.dumps(take(stored))
+                        self.assertEqual(made % shown, repr(take(forwarded, names=["given"])))
+
+    def test_a_tuple_that_no_known_version_has_written_is_not_left_to_one(self) -> None:
+        shop = self.load("class Cell(NamedTuple): x: int\n" + MODEL + AROUND_LINE % ("cell: Cell", "Line")).Shop
+        take, given = holdfast.ActorKit(shop, 1).actor.take, {"sku": "a", "cell": [1, 2]}
+        if self.strict:
+            self.assertRaisesRegex(TypeError, "cell", take, given)
+        else:
+            self.assertEqual(given, take(given))
 
     def test_a_waiting_task_keeps_a_default_that_changes_unless_the_class_is_strict(self) -> None:
         module = self.load(PATCHES)

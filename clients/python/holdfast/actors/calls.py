@@ -4,7 +4,7 @@ import functools
 import inspect
 import pickle
 from types import CoroutineType
-from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Sequence, Set, Tuple
 
 from .._operations import HostOperations
 from ..errors import Failed
@@ -14,12 +14,13 @@ from ..values import encoded
 from .arguments import argument, has_rules_within, require_repeatable
 from .context import running_class
 from .formerly import former_names, marks_in, successors
+from .forms import LeftOut
 from .hints import hints_of, signature_of
 from .own_errors import error_in
-from .pickles import StandIn, opened, own_error
+from .pickles import StandIn, classes_in, opened, own_error
 from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
-from .rules import Rules, rules_of
+from .rules import rules_of
 from .shapes import MISSING, Field, Record, field_of
 from .unset import left_out_of_calls
 from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
@@ -97,6 +98,15 @@ class Method:
         fields = [self.parameters.fields[name] for name in self.positional]
         return tuple(each.hint if isinstance(each.hint, type) and each.hint in PLAIN and not each.constraints else None
                      for each in fields)
+
+    @functools.cached_property
+    def _classes(self) -> Set[Any]:
+        return classes_in(*self._by_position, self._more)
+
+    def left_out_of_outcome(self, model: Any) -> Iterable[str]:
+        """A continuation that does not name the model gets a dict, in which nothing fills in the unset fields."""
+        is_named = not self._classes.isdisjoint(type(model).__mro__)
+        return left_out_of_calls(self._is_strict)(model) if is_named or self._is_strict else ()
 
     @property
     def needs_args_key(self) -> bool:
@@ -245,14 +255,13 @@ class Method:
                 {name: read(each, name if name in self._by_name else None, VALUE, self._more_named)
                  for name, each in named.items()})
 
-    def result_sent(self, result: Any, data_only: bool, of_task: Optional[Rules] = None) -> Any:
+    def result_sent(self, result: Any, data_only: bool, left_out: Optional[LeftOut] = None) -> Any:
         """A caller that opens instances gets them: it may lack the actor's class, and so the annotation.
 
-        @param of_task: the rules of a task's actor. Any other result is whole, because its caller may lack a model"""
+        @param left_out: of the result of a task. Any other result is whole, because its caller may lack a model"""
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
-        return to_call(result, self.result, not data_only and _can_be_pickled(result),
-                       left_out=left_out_of_calls(of_task.is_strict) if of_task else None)
+        return to_call(result, self.result, not data_only and _can_be_pickled(result), left_out=left_out)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

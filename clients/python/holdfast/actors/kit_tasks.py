@@ -157,8 +157,8 @@ class KitTasks:
                 raise Unknown("%s.%s has not ended within %d ms, its time limit, and may still take effect; check "
                               "what it calls, or raise the limit" % (*letter.message[:2], attempt.timeout_ms))
             result = attempt.outcome.result()
-            rules = self._reader(letter.actor).rules
-            result = result_sent(attempt.task, result, rules) if letter.wants_result() else None
+            kind, then = self._reader(letter.actor).kind, letter.planned("then")
+            result = result_sent(attempt.task, result, kind, then["op"]) if letter.wants_result() else None
         except Exception as error:
             return self._failed(letter, cast(Exception, deciding(error)), now_ms, not is_final(error),
                                 named_pause_ms(error))

@@ -136,6 +136,14 @@ def _modules(actor: Any) -> Iterator[Dict[str, Any]]:
             and base.__module__ not in ("builtins", "typing", "abc", "holdfast.actors"))
 
 
+def classes_in(*hints: Any) -> Set[Any]:
+    """The classes that these annotations name, and those of their fields."""
+    found: Set[Any] = set()
+    for hint in hints:
+        _collect(hint, found)
+    return found
+
+
 def _collect(hint: Any, found: Set[Any]) -> None:
     for each in (*typing.get_args(hint), *filter(None, [typing.get_origin(hint), getattr(hint, "__supertype__", 0)])):
         _collect(each, found)

@@ -53,12 +53,13 @@ class Reader:
     """Reads the values of one call, or of one search, for a class of actors."""
 
     def __init__(self, kind: Any, other_schemas: OtherSchemas = tuple, only_looks: bool = False,
-                 is_edit: bool = False, has_caller: bool = False) -> None:
+                 is_edit: bool = False, has_caller: bool = False, has_names: bool = False) -> None:
         """@param other_schemas: gives those of the type's versions, oldest first, and is called only if a value differs
         @param only_looks: whether the values are never stored again, so that unknown fields can be ignored
         @param is_edit: whether a person has typed the values, so that their types are checked in any class
-        @param has_caller: whether somebody waits for the call, who can correct its arguments"""
-        self.has_caller = has_caller
+        @param has_caller: whether somebody waits for the call, who can correct its arguments
+        @param has_names: whether the call has waited with the names of its parameters, which 0.4 did not store"""
+        self.has_caller, self.has_names = has_caller, has_names
         self.kind, self.rules, self.only_looks, self.is_edit = kind, rules_of(kind), only_looks, is_edit
         self._other_schemas = other_schemas
         self._documents: Optional[Sequence[Schema]] = None
@@ -145,6 +146,11 @@ def _describes(node: Schema, record: Dict[Any, Any]) -> bool:
     return "properties" in node and set(node.get("required", ())) <= record.keys() <= node["properties"].keys()
 
 
+def _has_type(node: Schema, data: Any) -> bool:
+    return node.get("type") == _JSON_TYPES.get(type(data), "") and (
+        "prefixItems" not in node or len(node["prefixItems"]) == len(data))
+
+
 def _holds_default(value: Any, properties: List[Schema]) -> bool:
     """@param properties: the field in each schema that has it"""
     own = comparable(value)
@@ -227,8 +233,8 @@ class Fitting:
             raise Misfit(self._text(place, problem))  # None would never reach the model
         would_stay_plain = not (isinstance(shape, Items) and type(data) in COLLECTIONS) if shape.in_model else (
             isinstance(shape, Record) and not shape.keeps_unknown and data is not None)
-        self._doubt(self._checks_types, shape, place, problem, (
-            lambda node: node.get("type") == _JSON_TYPES.get(type(data), "")) if would_stay_plain else None)
+        self._doubt(self._checks_types, shape, place, problem,
+                    (lambda node: _has_type(node, data)) if would_stay_plain else None)
         return data
 
     def _unknown(self, name: Any, shape: Record, place: Place) -> str:
@@ -313,6 +319,12 @@ class Fitting:
                 self._checks_names or absent) and properties_named(name, self._earliest_at(place)):
             self.risk = self.risk or self._unknown(name, shape, place)
             return False
+        if is_model(type(instance)) and not (properties or self._checks_names) and not (
+                self._reader.has_names and name in instance.model_fields_set):  # then its sender may be newer
+            # The field was removed before schemas were stored. Once it is unset, the method can send the model on.
+            instance.model_fields_set.discard(name)
+            self.risk = self.risk or self._unknown(name, shape, place)
+            return bool(absent)
         self.is_of_other_version = self.is_of_other_version or is_field
         raise Misfit(self._unknown(name, shape, place))
 

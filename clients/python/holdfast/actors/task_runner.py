@@ -11,7 +11,7 @@ from .calls import Mismatch
 from .failure_log import FailureLog
 from .links import REFUSALS, Link, described_error, worker
 from .reading import Reader
-from .rules import Rules
+from .rules import rules_of
 from .tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
                     result_sent)
 from .turns import by_any_name
@@ -24,7 +24,7 @@ PAUSE_S = 0.2  # before an answer is handed in again
 
 
 class _Attempt(Channel):
-    rules: Rules  # of its actor's class, once it begins
+    kind: Any  # its actor's class, once it begins
 
     def __init__(self, given: Dict[str, Any], task: Task[Any, Any], link: Link,
                  answers: "queue.SimpleQueue[Any]") -> None:
@@ -87,7 +87,7 @@ class TaskRunner:
                                                 "calls a timeout, and restart %s)" % (late, self._name)})
         try:
             reader = self._reader(attempt.turn, link)
-            attempt.rules = reader.rules
+            attempt.kind = reader.kind
             args, named = task.method.received(*link.arguments(given), reader, attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
             why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)
@@ -194,9 +194,9 @@ def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:
 
 
 def _returned(attempt: _Attempt, result: Any) -> Dict[str, Any]:
-    require_done(attempt.task, result, attempt.rules, attempt)
-    is_wanted = attempt.turn["task"]["wants_result"]
-    return attempt.link.result(result_sent(attempt.task, result, attempt.rules) if is_wanted else None)
+    require_done(attempt.task, result, rules_of(attempt.kind), attempt)
+    is_wanted, then = attempt.turn["task"]["wants_result"], attempt.turn["task"].get("then")
+    return attempt.link.result(result_sent(attempt.task, result, attempt.kind, then) if is_wanted else None)
 
 
 def _run(loop: asyncio.AbstractEventLoop) -> None:

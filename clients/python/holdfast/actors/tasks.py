@@ -19,8 +19,9 @@ from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
 from .formerly import former_names
 from .hints import signature_of
-from .rules import Rules
+from .rules import Rules, rules_of
 from .unawaited import Unawaited
+from .unset import left_out_of_calls
 from .uses import require_called, use_of_attribute
 
 if sys.version_info >= (3, 10):
@@ -279,10 +280,14 @@ def require_done(of: Task[Any, Any], result: Any, rules: Rules, channel: Channel
     channel.unawaited.require_none(of.name, rules, DoNotRetry)
 
 
-def result_sent(of: Task[Any, Any], result: Any, rules: Rules) -> Any:
-    """The result as data. What this raises is final, because the function has done its work."""
+def result_sent(of: Task[Any, Any], result: Any, kind: Any, then: Optional[str]) -> Any:
+    """The result as data. What this raises is final, because the function has done its work.
+
+    @param then: the method of this class of actors that takes it; None if the host does not say"""
+    taker = method_of(kind, then or "")
+    left_out = taker.left_out_of_outcome if taker else left_out_of_calls(rules_of(kind).is_strict)
     try:
-        data = of.method.result_sent(result, True, rules)
+        data = of.method.result_sent(result, True, left_out)
         size = len(encoded((data,)))
     except Exception as error:  # whatever a class does
         raise TypeError("the task %s has run, but its result cannot be stored: %s" % (of.name, error)) from DoNotRetry()

@@ -137,7 +137,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     @param timed: is entered around the factory, and around the method"""
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
-    reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"))
+    reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"), has_names=bool(turn.get("names")))
     method = method_for(turn["method"], reader)
     name = turn["method"] if method is None else method.op
     if name == REFUSED:

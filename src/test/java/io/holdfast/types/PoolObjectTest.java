@@ -760,7 +760,8 @@ class PoolObjectTest {
   private KitCall attempt(String function, long timeoutMs, int losses) {
     return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
         Map.of(), 0, Optional.empty(), Optional.of(timeoutMs), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.of(losses))))));
+        Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.of(losses),
+            Optional.empty())))));
   }
 
   private KitCall takeAttempt(String worker) {

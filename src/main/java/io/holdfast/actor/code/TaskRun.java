@@ -14,6 +14,7 @@ import io.holdfast.object.Loop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An attempt of a task, as its {@link TaskCode} sees it. The first method that ends it counts. Runs on its loop. */
@@ -61,8 +62,12 @@ public abstract class TaskRun extends PromisedCall {
   /** Its actor, as the origin of the calls that its code makes. */
   public abstract Origin originOfCalls();
 
-  /** Whether a continuation takes its result. */
-  public abstract boolean wantsResult();
+  /** The name of the continuation that takes its result. */
+  public abstract Optional<String> takerOfResult();
+
+  public final boolean wantsResult() {
+    return takerOfResult().isPresent();
+  }
 
   /** The process that ran it is lost. Returns how often that has happened to this task. */
   public abstract int countLoss();

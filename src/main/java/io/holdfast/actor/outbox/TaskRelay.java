@@ -385,7 +385,7 @@ final class TaskRelay {
     private final byte[] arguments; // as values they would take five times the heap
     private final TaskTerms terms;
     private final TaskCounts counts;
-    private final boolean wantsResult;
+    private final String takerOfResult; // null for none
     private TaskPhase phase = MADE;
     private long resultBytes; // weighed once, and outside the lock
     private int failures;
@@ -401,7 +401,7 @@ final class TaskRelay {
       arguments = ValueJson.toBytes(fact.call().args());
       terms = expected.task().orElseThrow();
       counts = sender.counts.tasks(kind.name);
-      wantsResult = expected.wantsResult();
+      takerOfResult = expected.wantsResult() ? expected.then().orElseThrow().op().intern() : null;
     }
 
     long untilMs() {
@@ -503,8 +503,8 @@ final class TaskRelay {
     }
 
     @Override
-    public boolean wantsResult() {
-      return task.wantsResult;
+    public Optional<String> takerOfResult() {
+      return Optional.ofNullable(task.takerOfResult);
     }
 
     @Override

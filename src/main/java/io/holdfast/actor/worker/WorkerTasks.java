@@ -64,7 +64,7 @@ final class WorkerTasks extends TaskCode {
   @Override
   protected void begin(TaskRun run) {
     AttemptOfTask attempt = new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
-        Optional.of(run.losses()));
+        Optional.of(run.losses()), run.takerOfResult());
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
     offer(run, attempt, function, what -> offerUnderFormerName(run, attempt,

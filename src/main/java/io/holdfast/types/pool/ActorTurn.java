@@ -54,10 +54,11 @@ public record ActorTurn(String type, String key, String method, long version, Di
    * @param wantsResult false if no continuation takes the result
    * @param token by which its reports find it. Absent if a host is too old for reports and for named pauses
    * @param losses how many workers were lost while they ran this task
+   * @param then the continuation that takes the result
    */
   @ApiStatus.Internal
   public record AttemptOfTask(String id, int number, boolean wantsResult, @AbsentIfEmpty Optional<Long> token,
-      @AbsentIfEmpty Optional<Integer> losses) {
+      @AbsentIfEmpty Optional<Integer> losses, @AbsentIfEmpty Optional<String> then) {
   }
 
   /**
