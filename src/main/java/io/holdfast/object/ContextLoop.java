@@ -5,10 +5,22 @@ import io.micrometer.core.instrument.Timer;
 import io.vertx.core.internal.ContextInternal;
 
 /** An event loop of Vert.x. */
-record ContextLoop(ContextInternal context, Time time) implements Loop, ContextReplies {
+record ContextLoop(ContextInternal context, Time time, Resumptions resumptions) implements Loop, ContextReplies {
+  ContextLoop(ContextInternal context, Time time) {
+    this(context, time, new Resumptions(task -> HandoffBatch.to(context.nettyEventLoop(), task), time::nowMs));
+  }
+
   @Override
   public void run(Runnable task) {
-    HandoffBatch.to(context.nettyEventLoop(), () -> context.dispatch(task));
+    HandoffBatch.to(context.nettyEventLoop(), () -> {
+      context.dispatch(task);
+      resumptions.runDue();
+    });
+  }
+
+  @Override
+  public void resume(Runnable task) {
+    resumptions.add(() -> context.dispatch(task));
   }
 
   @Override

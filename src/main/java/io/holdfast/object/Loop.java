@@ -16,6 +16,11 @@ public interface Loop extends Clock {
   /** Runs the task later, never inside this call. Tasks of one thread run in their order. Callable from any thread. */
   void run(Runnable task);
 
+  /** As {@link #run}, for a task that an operation is waiting for. It may overtake the tasks of {@code run}. */
+  default void resume(Runnable task) {
+    run(task);
+  }
+
   /** Where a journal answers. */
   ReplyContext replies();
 

@@ -36,6 +36,11 @@ public interface ObjectEnvironment {
   /** Runs the task on the object's context, after what is already queued there. Callable from any thread. */
   void run(Runnable task);
 
+  /** As {@link #run}, for a task that holds up all turns of the object. It may overtake what is queued. */
+  default void resume(Runnable task) {
+    run(task);
+  }
+
   /** The Vert.x context for the code of a user's class; null in a test kit. */
   default ContextInternal codeContext() {
     return null;

@@ -336,7 +336,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
     Clock.Timer deadline = call.deadlineMs() == Call.NO_DEADLINE || object.keepsDeadlines() ? null
         : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()),
             () -> call.fail(new Unknown(call + " did not answer before its deadline; it may still take effect")));
-    future.onComplete(done -> host.run(() -> {
+    future.onComplete(done -> host.resume(() -> {
       if (deadline != null) {
         deadline.stop();
       }

@@ -6,6 +6,10 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.model.Call;
 import io.holdfast.model.Origin;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,6 +26,7 @@ final class TurnQueue {
   private final LiveObject live;
   private final Consumer<Call> runner;
   private ArrayDeque<Runnable> queued; // null while there are none
+  private int unwatched; // the calls that were queued without mayWait are among so many at the end
   private boolean turning;
   private boolean resumes;
   private boolean awaitsDisk;
@@ -68,6 +73,7 @@ final class TurnQueue {
       queued = new ArrayDeque<>();
     }
     queued.add(turn);
+    unwatched = Math.min(unwatched + 1, queued.size());
   }
 
   /** Queues the call, unless it would wait for ever: then it is refused. */
@@ -143,10 +149,11 @@ final class TurnQueue {
     awaitsDisk = true;
     Clock.Timer slow = live.host.clock().after(USUAL_DISK_MS, () -> {
       if (awaitsDisk) {
+        unwatched = size(); // the first one, too
         watchQueued();
       }
     });
-    fault.over.onComplete(done -> live.host.run(() -> {
+    fault.over.onComplete(done -> live.host.resume(() -> {
       slow.stop();
       if (awaitsDisk) {
         awaitsDisk = false;
@@ -159,13 +166,17 @@ final class TurnQueue {
     }));
   }
 
+  /** Looks at each call once. A call that was queued before an operation began cannot come from that operation. */
   private void watchQueued() {
-    if (queued != null) {
-      for (Runnable behind : queued) {
-        if (behind instanceof QueuedCall waiting) {
-          waiting.mayWait(); // else it is answered
-        }
+    List<QueuedCall> latestFirst = new ArrayList<>(0);
+    for (Iterator<Runnable> each = queued == null ? Collections.emptyIterator() : queued.descendingIterator();
+        unwatched > 0 && each.hasNext(); unwatched--) {
+      if (each.next() instanceof QueuedCall waiting) {
+        latestFirst.add(waiting);
       }
+    }
+    for (int i = latestFirst.size() - 1; i >= 0; i--) {
+      latestFirst.get(i).mayWait(); // else it is answered
     }
   }
 

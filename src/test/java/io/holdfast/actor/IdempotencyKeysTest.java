@@ -342,14 +342,31 @@ class IdempotencyKeysTest {
   }
 
   @Test
-  void anErasureEndsTheAnswersOfDeletedActorsAlone() {
+  void anErasureRemovesTheResultsOfActorsWithoutAStateAndNoCallRunsAgain() {
     assertGives(5, call("a", "pay", 5));
-    done(start(data("till/on-disk", "a", "close"), "").answer());
-    pass(6);
-    done(start(data("till/loaded", "a", "close"), "").answer());
+    List<CallData> calls = new ArrayList<>();
+    for (String actor : List.of("till/on-disk", "till/loaded")) {
+      pass(6);
+      List<CallData> own = IntStream.range(0, 40).mapToObj(key -> data(actor, "k" + key, "print", "secret", 1_000))
+          .toList(); // several pages
+      own.forEach(each -> done(start(each, "").answer()));
+      done(start(data(actor, null, "close"), "").answer());
+      calls.addAll(own);
+    }
     done(table.removeDeleted());
+    int records = log.size();
+    done(table.removeDeleted());
+    assertThat(log).as("after a second erasure").hasSize(records);
+    for (List<StoredRecord> stored : List.of(List.copyOf(log), snapshot())) {
+      lead(stored);
+      assertThat(snapshot()).filteredOn(KeptFacts.class::isInstance).flatMap(kept -> ((KeptFacts) kept).facts())
+          .isNotEmpty().noneMatch(fact -> new String(fact, StandardCharsets.UTF_8).contains("secret"));
+      assertThat(calls).allSatisfy(each -> assertThat(settled(start(each, "").answer()).cause())
+          .isInstanceOf(Failed.class).hasMessageContainingAll("has succeeded", "erased"));
+      assertGives(5, call("a", "pay", 5));
+    }
+    pass(2 * RETENTION_SECONDS);
     assertThat(snapshot()).filteredOn(Kept.class::isInstance).map(StoredRecord::object).containsExactly("till/1");
-    assertGives(5, call("a", "pay", 5));
   }
 
   @Test

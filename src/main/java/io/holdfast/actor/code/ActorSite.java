@@ -51,6 +51,9 @@ public interface ActorSite extends ObjectEnvironment {
   /** Completes later, on the loop, in the name of the operation. So its further calls are known as its own. */
   <T> Future<T> inOperation(Future<T> awaited, OperationContext operation);
 
+  /** Runs the task on the loop, after the callbacks of the Future that is being completed. */
+  void runAfterCallbacks(Runnable task);
+
   /** The error for code that has outlived its operation. Callable from any thread. */
   IllegalStateException late();
 

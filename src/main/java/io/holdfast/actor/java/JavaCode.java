@@ -222,7 +222,8 @@ final class JavaCode implements ActorCode, ActorScope {
         throw activation.waitsForCode() ? orUnreadable(failure, activation.call()) : failure;
       }
       Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
-          () -> type + "." + operation.method().getName() + " has returned null; return a Future"), home::run);
+          () -> type + "." + operation.method().getName() + " has returned null; return a Future"),
+          home::runAfterCallbacks);
       return effects.entries() == null ? result : result.compose(effects::settle);
     }
 

@@ -76,6 +76,8 @@ import org.slf4j.LoggerFactory;
 public final class ActorTable {
   private static final Logger log = LoggerFactory.getLogger("io.holdfast.actor.ActorTable"); // its released name
   private static final int NAMES_AT_ONCE = 1_024;
+  /** Each of these actors holds a page of its answers. */
+  private static final int ERASED_AT_ONCE = 64;
 
   final ActorHost host;
   final ActorClasses classes;
@@ -164,6 +166,8 @@ public final class ActorTable {
         ? blocked(call.target().name()) : null;
     if (blocked != null && call.guard() == null && isOpen()) {
       blocked.answerBlocked(call);
+    } else if (call instanceof AskCall) {
+      shard.loop.resume(() -> shard.call(call));
     } else {
       shard.loop.run(() -> shard.call(call));
     }
@@ -465,13 +469,13 @@ public final class ActorTable {
   }
 
   /**
-   * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. The
-   * answers that such actors keep for idempotency keys end early.
+   * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. An
+   * actor that has nothing but idempotency keys stays, and loses the results of their calls.
    */
   public Future<?> removeDeleted() {
     List<String> inHeap = cells.values().stream().filter(cell -> cell.isStored && cell.summary().isHidden())
         .map(cell -> cell.name).toList(); // first: one that leaves the heap is on disk before
-    return endAnswersOf(inHeap).compose(ended -> endAnswersOnDisk())
+    return eraseResultsOf(inHeap).compose(ended -> eraseResultsOnDisk())
         .compose(ended -> Future.join(cells.values().stream().filter(cell -> cell.isStored && cell.isEmpty())
             .map(cell -> on(cell.shard, () -> {
               cell.shard.removeIfEmpty(cell);
@@ -479,31 +483,31 @@ public final class ActorTable {
             })).toList()));
   }
 
-  private Future<Void> endAnswersOnDisk() {
+  private Future<Void> eraseResultsOnDisk() {
     return counts.values().stream().noneMatch(ActorCounts::hasHiddenOnDisk) ? Future.succeededFuture()
-        : Future.future(done -> endAnswersAfter("", done));
+        : Future.future(done -> eraseResultsAfter("", done));
   }
 
-  private void endAnswersAfter(String name, Promise<Void> done) {
+  private void eraseResultsAfter(String name, Promise<Void> done) {
     file.soon(() -> file.names(name, false, NAMES_AT_ONCE)).recover(e -> Future.failedFuture(unreadable(e)))
-        .compose(page -> endAnswersOf(page.stream().filter(ActorFile.Named::isHidden).map(ActorFile.Named::name)
+        .compose(page -> eraseResultsOf(page.stream().filter(ActorFile.Named::isHidden).map(ActorFile.Named::name)
             .toList()).map(page))
         .onFailure(done::fail).onSuccess(page -> {
           if (page.isEmpty()) {
             done.complete();
           } else {
-            endAnswersAfter(page.get(page.size() - 1).name(), done);
+            eraseResultsAfter(page.get(page.size() - 1).name(), done);
           }
         });
   }
 
-  /** Ends the answers of those that are still hidden, a part of them at a time. */
-  private Future<?> endAnswersOf(List<String> names) {
+  /** Erases the results of those that are still hidden, a part of them at a time. */
+  private Future<?> eraseResultsOf(List<String> names) {
     Future<?> ended = Future.succeededFuture();
-    for (int from = 0; from < names.size(); from += NAMES_AT_ONCE) {
-      List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_AT_ONCE));
+    for (int from = 0; from < names.size(); from += ERASED_AT_ONCE) {
+      List<String> some = names.subList(from, Math.min(names.size(), from + ERASED_AT_ONCE));
       ended = ended.compose(earlier -> Future.all(some.stream().map(name -> withActor(name, null, actor ->
-          actor.cell.exists() ? Future.succeededFuture() : actor.expireAnswers(ActorData.NEVER))).toList()).mapEmpty());
+          actor.cell.exists() ? Future.succeededFuture() : AnswerErasure.of(actor))).toList()).mapEmpty());
     }
     return ended;
   }

@@ -14,6 +14,7 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.KeptAnswers;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
@@ -40,6 +41,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -60,6 +62,7 @@ public final class LoadedActor implements ActorSite {
   private final ActorObject object = new ActorObject(this);
   private final CallMeter meter;
   private final ActorCode code;
+  private Thread resuming; // null unless inOperation is running the user's code
   List<Pending> unreleased; // sent in the present task; null for none
 
   /** @param earlier no answer leaves before this is durable */
@@ -149,12 +152,17 @@ public final class LoadedActor implements ActorSite {
 
   /** Ends, in a turn of its own, the kept answers that have expired at that time. Completes on any thread. */
   Future<Void> expireAnswers(long wallMs) {
+    return changeAnswers(answers -> answers.expire(wallMs));
+  }
+
+  /** Commits the facts that the function makes, in a turn of its own. Completes on any thread. */
+  Future<Void> changeAnswers(Function<KeptAnswers, List<ActorFact>> change) {
     String refusal = runtime.whyEnded() != null ? runtime.whyEnded().getMessage() : journal().refusal(true);
     if (refusal != null) {
       return Future.failedFuture(new Unavailable("the answers of '" + cell.name + "' were not removed: " + refusal));
     }
     return runtime.inKeptTurn(() -> {
-      List<ActorFact> facts = data().answers().expire(wallMs);
+      List<ActorFact> facts = change.apply(data().answers());
       if (!facts.isEmpty()) {
         new Commit(this, null, null).add(facts);
       }
@@ -255,15 +263,27 @@ public final class LoadedActor implements ActorSite {
   @Override
   public <T> Future<T> inOperation(Future<T> awaited, OperationContext operation) {
     Promise<T> answer = Promise.promise();
-    awaited.onComplete(done -> run(() -> {
+    awaited.onComplete(done -> resume(() -> {
       Runnable leave = operation.enter();
+      resuming = Thread.currentThread();
       try {
         answer.handle(done);
       } finally {
+        resuming = null;
         leave.run();
       }
     }));
     return answer.future();
+  }
+
+  /** The Futures of {@link #inOperation} have no context, so none of their callbacks is queued. */
+  @Override
+  public void runAfterCallbacks(Runnable task) {
+    if (resuming == Thread.currentThread()) {
+      resume(task);
+    } else {
+      run(task);
+    }
   }
 
   // ---------------------------------------------------------------- ObjectEnvironment
@@ -307,6 +327,11 @@ public final class LoadedActor implements ActorSite {
   @Override
   public void run(Runnable task) {
     loop.run(task);
+  }
+
+  @Override
+  public void resume(Runnable task) {
+    loop.resume(task);
   }
 
   @Override

@@ -50,7 +50,7 @@ public record StateEdit(List<ActorFact> facts, Value result) {
 
   /** Continues on the actor's loop. An error that is not one of Holdfast's comes from the disk. */
   static <T> Future<T> onLoop(ActorSite home, Future<T> awaited) {
-    return awaited.succeeded() ? awaited : Future.future(done -> awaited.onComplete(over -> home.run(() -> awaited
+    return awaited.succeeded() ? awaited : Future.future(done -> awaited.onComplete(over -> home.resume(() -> awaited
         .recover(why -> Future.failedFuture(why instanceof HoldfastException ? why : home.unreadable(why)))
         .onComplete(done))));
   }

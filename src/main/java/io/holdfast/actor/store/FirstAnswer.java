@@ -12,6 +12,7 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -25,6 +26,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
   /** A value of less {@link Weight} is neither too large nor too deep. */
   private static final int SURELY_FITS = 64;
+  private static final String ERASED = "AnswerErased";
 
   /**
    * Returns the form in which it is stored. An error that is too large loses its details.
@@ -44,6 +46,15 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
     return written(failure instanceof Failed failed
         ? new Failed(ActorFact.shown(failed.type()), message, List.of(message), "", null, failed.superclasses())
         : HoldfastException.of(failure.code(), message));
+  }
+
+  /** Returns what an erasure leaves of it: only that the call has run. Empty if it says no more than that. */
+  Optional<FirstAnswer> erased() {
+    boolean hasNoData = failure == null ? result == Value.none()
+        : failure instanceof Failed failed && ERASED.equals(failed.type());
+    return hasNoData ? Optional.empty() : Optional.of(new FirstAnswer(fingerprint, null, new Failed(ERASED,
+        "the call with this idempotency key has " + (failure == null ? "succeeded" : "failed") + ", and its answer "
+            + "was erased since, so nothing ran now; stop repeating it")));
   }
 
   private static boolean fits(Value value) {

@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -151,6 +152,37 @@ public final class KeptAnswers {
     return store.findInEach(spaces, key).map(found -> found.stream()
         .filter(stored -> EntryBytes.versionOf(stored) > wallMs).findAny()
         .map(stored -> FirstAnswer.read(EntryBytes.valueOf(stored))));
+  }
+
+  /**
+   * A page of answers without their results.
+   *
+   * @param rest of their generation; null after its last page
+   */
+  public record ErasedPage(AnswersStored erased, KeyRange rest) {
+  }
+
+  public List<Long> generationNumbers() {
+    return List.copyOf(generations.keySet());
+  }
+
+  /** Reads a page, and gives those of its answers that an erasure changes. Completes on any thread. */
+  public static Future<ErasedPage> readToErase(long incarnation, long generation, KeyRange range, EntryStore store) {
+    Asked asked = new Asked(range, false, PAGE, PAGE_BYTES);
+    return store.scan(spaceOf(incarnation, generation), asked, List.of()).map(page -> {
+      List<List<Value>> erased = new ArrayList<>();
+      for (Map.Entry<byte[], byte[]> each : page.entries()) {
+        FirstAnswer.read(EntryBytes.valueOf(each.getValue())).erased().ifPresent(answer -> erased.add(List.of(
+            Value.of(new String(each.getKey(), StandardCharsets.US_ASCII)),
+            Value.of(EntryBytes.versionOf(each.getValue())), answer.storable())));
+      }
+      return new ErasedPage(new AnswersStored(generation, erased), page.hasMore() ? range.after(page.lastKey()) : null);
+    });
+  }
+
+  /** Returns the facts that replace these answers, unless they have expired meanwhile. */
+  public List<ActorFact> replace(AnswersStored page) {
+    return page.answers().isEmpty() || !generations.containsKey(page.generation()) ? List.of() : List.of(page);
   }
 
   /** Frees the answers of an actor that was dropped. */

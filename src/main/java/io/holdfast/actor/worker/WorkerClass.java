@@ -164,7 +164,7 @@ public final class WorkerClass implements ActorClass {
       });
       check.answer().onComplete(answer::tryComplete, answer::tryFail);
       home.host().deliver(check, false);
-      return Future.future(done -> answer.future().onComplete(over -> home.run(() -> {
+      return Future.future(done -> answer.future().onComplete(over -> home.resume(() -> {
         limit.stop();
         answer.future().recover(why -> Future.failedFuture(why instanceof Failed ? why : unchecked(why.getMessage())))
             .map(said -> checked(said, given)).onComplete(done);

@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class FirstAnswerTest {
   @Test
+  void anErasureLeavesNothingOfAnErrorAndKeepsAnAnswerWithoutAResult() {
+    FirstAnswer erased = new FirstAnswer("f", null, new Empty("no mail for ann")).erased().orElseThrow();
+    assertThat(erased.storable().toString()).contains("has failed").doesNotContain("ann");
+    assertThat(new FirstAnswer("f", Value.none(), null).erased()).isEmpty();
+  }
+
+  @Test
   void anErrorWithoutAMessageIsReadAgain() {
     Value stored = EntryBytes.valueOf(EntryBytes.stored(1, new FirstAnswer("f", null, new Empty(null)).storable()));
     assertThat(FirstAnswer.read(stored).failure()).isInstanceOf(Empty.class).hasMessage(null);
