@@ -44,7 +44,7 @@ def flaky(receipt: Receipt, *, failures: int) -> Any:
     return {"lock": threading.Lock(), "huge": "x" * (8 << 20), "large": "x" * 1_000_000}.get(receipt.id, receipt)
 
 
-@holdfast.task(timeout=0.05, attempts=1_000, pauses=(0.001, 0.001), at_once=1)
+@holdfast.task(timeout=0.05, attempts=1_000, pauses=(0.001, 0.001), at_once=2)
 def block() -> None:
     gate.wait()
 

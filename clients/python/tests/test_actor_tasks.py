@@ -146,7 +146,7 @@ class HostedTasksTest(BuyerCase):
     def test_threads_that_hang_free_their_places_up_to_a_limit_and_the_operator_is_told(self) -> None:
         self.addCleanup(gate.set)
         self.do(lambda a: a.task(block, then=a.done, or_else=a.failed)())
-        self.listed("10 attempts were given up and still run")
+        self.listed("20 attempts were given up and still run")
         gate.set()
         self.m.host.retry_messages("buyer/" + self.key)
         self.assertEqual(["done"], self.hear())

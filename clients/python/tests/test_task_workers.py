@@ -31,12 +31,23 @@ def stream() -> None:
         time.sleep(0.01)
     print("noticed", flush=True)
 
+@holdfast.task(timeout=0.5, pauses=(0.001, 0.001), at_once=1)
+def device() -> int:
+    os.mkdir("in-use")  # fails beside another attempt
+    while not os.path.exists("done"):
+        time.sleep(0.01)
+    os.rmdir("in-use")
+    return holdfast.TaskAttempt.current().number
+
 class Shop(holdfast.Actor, type="shop"):
     notes: list = []
 
     def begin(self, *tasks) -> None:
         for each in tasks:
             self.task(work, then=self.done, or_else=self.failed)(*each)
+
+    def use_device(self) -> None:
+        self.task(device, then=self.streamed)()
 
     def listen(self) -> None:
         self.task(stream, name="s")()
@@ -98,6 +109,15 @@ class TaskWorkersTest(unittest.TestCase):
         self.shop.begin([0.1, True], *[[0.3, False]] * 20)
         self.until(have_ended)
         self.assertEqual(["done"] * 20 + ["lost"], sorted(self.shop.seen()))
+
+    def test_with_a_limit_of_one_no_worker_begins_an_attempt_beside_one_that_has_timed_out(self) -> None:
+        command = self.start("--processes", "2")
+        self.shop.use_device()
+        failed = self.until(lambda: [each for each in self.m.host.failed_messages()["messages"]
+                                     if each["error"] and "time limit" not in each["error"]])
+        self.assertIn("still runs", failed[0]["error"])
+        (command.directory / "done").touch()
+        self.assertEqual([2], self.until(self.shop.seen))
 
     def test_a_task_gets_the_whole_grace(self) -> None:
         command = self.start("--processes", "1", "--grace", "120")

@@ -70,7 +70,7 @@ class Effects:
         self.reminders: Dict[str, Dict[str, Any]] = {}  # that it has set
         self.unset: set[str] = set()  # reminders that it has named, but not yet said what they call
         self.plans: List[Dict[str, Any]] = []  # its requests and tasks
-        self.cancelled_tasks: List[str] = []
+        self.cancelled_tasks: List[Tuple[str, bool]] = []  # each name, and whether a new task only replaces it
         self.unmade: Dict[object, str] = {}  # requests and tasks that it has begun but not called, and how to
         self.unasked: Dict[object, str] = {}  # operations that it has taken from ask(), but not called
         self._lock = threading.RLock()
@@ -118,12 +118,12 @@ class Effects:
         return {"then": continuation(actor, then, RESULT, result),
                 "or_else": continuation(actor, or_else, ERROR, Exception), "dropped": False}
 
-    def cancel_task(self, name: str) -> None:
+    def cancel_task(self, name: str, replaces: bool = False) -> None:
         with self:
-            if name in self.cancelled_tasks:  # each that has a name was noted there
+            if (name, True) in self.cancelled_tasks:  # each that has a name was noted there
                 self.plans = [each for each in self.plans if each.get("task", {}).get("name") != name]
-            else:
-                self.cancelled_tasks.append(name)
+            if (name, replaces) not in self.cancelled_tasks:
+                self.cancelled_tasks.append((name, replaces))
 
     def answer_to(self, question: Message, method: Optional[Method]) -> Any:
         def get() -> Any:
@@ -365,7 +365,7 @@ class Actor:
                 method.require_readable(*data, self.__class__)
                 effects.tasks.append(function)
                 if name is not None:
-                    effects.cancel_task(name)
+                    effects.cancel_task(name, replaces=True)
                 effects.plans.append(dict(plan, task=dict(function.terms, function=function.name, args=packed(*data),
                                                           name=name, names=method.names_of(len(args)))))
         self._running().unmade[note] = "self.task(%s, …)(…)" % function.name

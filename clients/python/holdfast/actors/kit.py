@@ -2,7 +2,7 @@
 import copy
 import functools
 import json
-from collections import defaultdict, deque
+from collections import Counter, defaultdict, deque
 from dataclasses import is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -86,7 +86,7 @@ class ActorKit(Generic[A]):
         self._schemas = KitSchemas()
         self._downgraded_to: Dict[str, int] = defaultdict(int)  # by type
         self._tasks_made = 0
-        self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters whose continuations may yet run
+        self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters that may yet continue or be cancelled
         self._delivers = False
         self._changes = 0  # gives the numbers of states
         self.restart(kind, *others)
@@ -504,7 +504,8 @@ class ActorKit(Generic[A]):
         if effects["state"] is not None or effects["deleted"] and name in self._states or any(
                 effects.get(part) for part in ("reminders", "cancelled", "to_actors", "plans", "entries")):
             return True
-        return any(effects["deleted"] or each.planned("name") in effects.get("cancelled_tasks", ())
+        return any(effects["deleted"] and not each.planned("dropped")
+                   or each.planned("name") in effects.get("cancelled_tasks", ())
                    for each in self._planned.get(name, ()))
 
     def _add_change(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:
@@ -596,7 +597,7 @@ class ActorKit(Generic[A]):
         own.update((each["name"], each) for each in effects["reminders"])
         self.sent.extend(messages)
         if effects["deleted"] or effects.get("cancelled_tasks"):
-            self._drop(name, effects["deleted"], set(effects.get("cancelled_tasks", ())))
+            self._drop(name, effects)
         requests = {each.get("message"): each for each in effects.get("plans", ())}
         names = dict(enumerate(effects.get("names", ())))
         for at, (message, to_actor) in enumerate(zip(messages, effects["to_actors"])):
@@ -606,19 +607,22 @@ class ActorKit(Generic[A]):
                 self._tasks_made += 1
                 self._tasks.terms[task["function"]] = task
                 plan = dict(plan, id=str(uuid3(NAMESPACE_OID, "%s#%d" % (name, self._tasks_made))),
-                            name=None if plan["dropped"] else task["name"])
+                            name=task["name"])
                 self._post(Letter(name, Message("%s.%s" % (name.partition("/")[0], task["function"]), "run",
                                                 task["args"]), False, plan=plan, names=task["names"]))
 
-    def _drop(self, actor: str, is_deleted: bool, names: Set[str]) -> None:
-        """No continuation of these runs. A task ends if it is cancelled by its name."""
-        own = self._planned.get(actor, {})
-        for letter in [each for each in own if is_deleted or each.planned("name") in names]:
-            if letter in self._tasks.open and letter.planned("name") in names:
+    def _drop(self, actor: str, effects: Dict[str, Any]) -> None:
+        """No continuation of these runs. A task ends if it is cancelled, or replaced with no deletion in between."""
+        own, names = self._planned.get(actor, {}), Counter(effects.get("cancelled_tasks", ()))
+        cancelled = names - Counter(each["name"] for each in _tasks_in(effects))
+        for letter in [each for each in own if effects["deleted"] or each.planned("name") in names]:
+            ended = cancelled if letter.planned("dropped") else names
+            if letter in self._tasks.open and letter.planned("name") in ended:
                 self._tasks.remove(letter)
                 self._count(letter, -1)
-            letter.plan = dict(letter.plan or {}, dropped=True, name=None)
-            del own[letter]
+            letter.plan = dict(letter.plan or {}, dropped=True)
+            if letter not in self._tasks.open or not letter.planned("name"):
+                del own[letter]
 
 
 def _tasks_in(effects: Dict[str, Any]) -> List[Dict[str, Any]]:

@@ -30,6 +30,7 @@ class _Attempt(Channel):
                  answers: "queue.SimpleQueue[Any]") -> None:
         super().__init__(lambda: answers.put((self, None)))
         self.id, self.turn, self.task, self.link = given["id"], given["turn"], task, link
+        self.runs_alone = task.at_once == 1  # then the host waits for its answer even after it has cancelled it
         self.reported = 0  # how many reports the host has got
         self.unconfirmed: List[List[Any]] = []  # the next ones, which it may have got
         self.job: "Optional[asyncio.Task[None]]" = None  # on the event loop
@@ -60,7 +61,9 @@ class TaskRunner:
                 for given in link.call("take", worker_id, [], 1, None, THREAD):
                     if "turn" in given:
                         self._begin(given, link)
-                    elif attempt := self._open.pop(given["id"], None):
+                    elif attempt := self._open.get(given["id"]):
+                        if not attempt.runs_alone:
+                            self._open.pop(attempt.id, None)
                         self._stop(attempt)
         finally:
             left, self._open = list(self._open.values()), {}
@@ -79,7 +82,7 @@ class TaskRunner:
         task = attempt.task
         with self._lock:
             running = self._running[task.name]
-            most = min(GIVEN_UP_PER_PLACE * task.at_once, MOST_AT_ONCE)
+            most = 1 if attempt.runs_alone else min(GIVEN_UP_PER_PLACE * task.at_once, MOST_AT_ONCE)
             late = sum(each.is_stopped for each in running) if len(running) >= most else 0
             running.add(attempt)
         if late >= most:  # no thread can be stopped, so their number would have no limit
@@ -151,6 +154,8 @@ class TaskRunner:
             attempt.has_ended = True
             if not attempt.is_stopped:
                 self._answers.put((attempt, answer))
+            elif attempt.runs_alone:
+                self._answers.put((attempt, {"lacks": "the time to finish it"}))
 
     def _hand_in(self, worker_id: str, answers: "queue.SimpleQueue[Any]") -> None:
         """An answer that does not get through goes to the end, until its time limit ends its attempt."""

@@ -218,7 +218,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if changes and state is None and (effects.deleted or not is_current):
         state = after  # which says for the entries, too, which class is too old
     cancelled = [name for name in turn["reminders"] if name not in effects.due]
-    planned = {"plans": effects.plans, "cancelled_tasks": effects.cancelled_tasks} if (
+    planned = {"plans": effects.plans, "cancelled_tasks": [name for name, _ in effects.cancelled_tasks]} if (
         effects.plans or effects.cancelled_tasks) else {}
     if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or planned
                               or changes):

@@ -127,7 +127,8 @@ class ActorWorker:
                 with self._link() as link:
                     link.call("attach", crew.id, self._name)
                     for name, offer in self._offers.items():
-                        link.call("offer_actor", name, crew.id, offer)
+                        link.call("offer_actor", name, crew.id,
+                                  dict(offer, rejoins=attached.done(), answers_stopped=True))
                     link.call("take", crew.id, [], 0, 0)  # a user may lack this permission
                     crew.count()
                     if not attached.done():

@@ -365,7 +365,7 @@ public abstract class Actor<S extends Record> implements Cloneable {
    */
   protected final void cancelTask(String name, Void... none) {
     effects().cancelTask(name);
-    if (object().home().data().outcomes().named(name) == null) {
+    if (object().home().data().outcomes().named(name).isEmpty()) {
       object().requireCancelIsMeant();
     }
   }

@@ -92,6 +92,20 @@ class TasksTest {
     assertThat(use().open()).isEqualTo(5);
   }
 
+  @Test
+  void withALimitOfOneAFutureKeepsItsPlaceAfterItsTimeoutButNotForEver() {
+    kit.restart(buyers.withTasks(Bank.class, new SlowBank(), 1));
+    run(actor -> charge(actor).timeout(Duration.ofSeconds(1)));
+    kit.advance(Duration.ofSeconds(30));
+    assertThat(attempts).hasSize(1);
+    charges.get(0).complete(PAID);
+    assertThat(attempts).hasSize(2);
+    kit.advance(Duration.ofSeconds(60));
+    assertThat(attempts).hasSize(2);
+    kit.advance(Duration.ofSeconds(2));
+    assertThat(attempts).hasSize(3);
+  }
+
   interface Patient {
     void run();
   }

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What requests and tasks do on a host, and not in a kit: threads, real objects, and what operators see. */
 @LongTest
@@ -106,18 +108,19 @@ class HostedTasksTest {
     assertThat(problems()).isEmpty();
   }
 
-  @Test
-  void threadsThatIgnoreTheirTimeLimitFreeTheirPlacesUpToALimitWhichIsShown() {
-    deployBank();
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 20"})
+  void threadsThatIgnoreTheirTimeLimitHaveALimitWhichIsShown(int atOnce, int threads) {
+    await(host.vertx().deployVerticle(Actors.of().withTasks(Bank.class, bank, atOnce)));
     run(actor -> actor.bank(Bank::ring).timeout(Duration.ofMillis(20)).attempts(10_000).named("hangs")
         .pauses(Duration.ofMillis(1), Duration.ofMillis(1)));
-    Events.until(() -> bell.getQueueLength() == 10, "ten threads for one place");
+    Events.until(() -> bell.getQueueLength() >= threads, "the threads");
     Events.until(() -> problems().stream().anyMatch(text -> text.contains("have not returned")), "the advice");
     run(actor -> actor.bank(code -> code.charge("1")).named("hangs").then(Buyer::done));
     assertThat(await(objects.describe("buyer/1")).get("tasks").toString()).contains("'running': False");
     bell.release();
     assertThat(notes(1)).containsExactly("done");
-    assertThat(bell.getQueueLength()).isEqualTo(9);
+    assertThat(bell.getQueueLength()).isEqualTo(threads - 1);
   }
 
   @Test

@@ -25,11 +25,9 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -60,7 +58,7 @@ public final class Effects {
   private EntryEffects entries; // null unless the operation may use some
   private List<ActorFact> ofEntries; // null until they are needed
   private final List<Outgoing> messages = new ArrayList<>(0);
-  private final Set<String> cancelled = new LinkedHashSet<>(0); // names of tasks
+  private final Map<String, Boolean> endedTasks = new LinkedHashMap<>(0); // by name; false if only replaced
   private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
 
   public Effects(ActorSite home) {
@@ -127,20 +125,27 @@ public final class Effects {
     return add(call, false).terms(terms);
   }
 
-  /** The task takes the place of an earlier one with this name. */
+  /** The task takes the place of an earlier one with this name, unless the actor was deleted in between. */
   public void name(Outgoing task, String name) {
     if (name.isEmpty() || name.length() > LONGEST_NAME) {
       throw new BadArguments("the name of a task has 1 to " + LONGEST_NAME + " characters, not " + name.length());
     }
     task.name("");
-    cancelTask(name);
+    endTask(name, false);
     task.name(name);
   }
 
   public void cancelTask(String name) {
-    if (!name.isEmpty() && !cancelled.add(name)) { // each that has a name was noted there
+    if (!name.isEmpty()) {
+      endTask(name, true);
+    }
+  }
+
+  private void endTask(String name, boolean isCancelled) {
+    if (endedTasks.containsKey(name)) { // each that has a name was noted there
       messages.removeIf(outgoing -> outgoing.name().equals(name));
     }
+    endedTasks.merge(name, isCancelled, Boolean::logicalOr);
   }
 
   /** Without its number. @throws HoldfastException if the journal could not write it */
@@ -262,13 +267,14 @@ public final class Effects {
           + "together, not " + count + " of " + bytes + "; cancel some, or keep the times in the state and set one "
           + "reminder for the earliest");
     }
-    for (String name : cancelled) {
-      OutcomeExpected stored = data.outcomes().named(name);
-      if (stored != null) { // a task that has not ended; else its outcome, or its failure
-        facts.add(stored.task().isPresent() && data.message(stored.number()) != null
-            ? new MessageDelivered(stored.number(), Optional.of("its actor has cancelled it")) : stored.drop());
+    endedTasks.forEach((name, isCancelled) -> {
+      for (OutcomeExpected stored : data.outcomes().named(name)) {
+        if (isCancelled || !stored.dropped()) { // a task that has not ended; else its outcome, or its failure
+          facts.add(stored.task().isPresent() && data.message(stored.number()) != null
+              ? new MessageDelivered(stored.number(), Optional.of("its actor has cancelled it")) : stored.cancel());
+        }
       }
-    }
+    });
     messages.forEach(outgoing -> outgoing.addTo(facts));
     return facts;
   }

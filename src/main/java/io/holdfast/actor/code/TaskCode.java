@@ -104,7 +104,12 @@ public abstract class TaskCode {
   }
 
   private boolean hasTooManyGivenUp() {
-    return givenUp >= Math.min(GIVEN_UP_PER_PLACE * atOnce, MOST_AT_ONCE);
+    return givenUp >= (runsAlone() ? 1 : Math.min(GIVEN_UP_PER_PLACE * atOnce, MOST_AT_ONCE));
+  }
+
+  /** A limit of 1 guards something, so no attempt begins beside code that has outlived its own. */
+  protected final boolean runsAlone() {
+    return atOnce == 1;
   }
 
   private synchronized boolean isReplaced() {
@@ -121,8 +126,9 @@ public abstract class TaskCode {
 
   /** What the operator has to know; null for nothing. */
   final synchronized String problem() {
-    return !hasTooManyGivenUp() ? null : givenUp + " attempts of the tasks of " + name + " were interrupted and have "
-        + "not returned, so no further attempt begins; give the calls in that code a timeout, and restart this host.";
+    return !hasTooManyGivenUp() ? null : "Attempts of the tasks of " + name + " were given up and have not returned ("
+        + givenUp + " in all), so no further attempt begins; if they hang, give the calls in that code a timeout, and "
+        + "restart this host.";
   }
 
   /** Empty if the schema of a class of actors describes these tasks. */

@@ -50,6 +50,8 @@ public final class TaskClass extends TaskCode {
     return thread;
   });
   private static final int MOST_CAUSES = 16;
+  /** Unlike a thread, a Future does not show whether its code still runs: it may simply never complete. */
+  private static final long LONGEST_LATE_FUTURE_MS = 60_000;
 
   final TypeModel model;
   private final Object implementation;
@@ -146,7 +148,8 @@ public final class TaskClass extends TaskCode {
     private final ActorDeployment.OnLoop where; // null in a test kit
     private Thread thread; // guarded by this; null unless it runs the method
     private boolean isGivenUp; // guarded by this
-    private boolean isCounted; // among the attempts whose threads go on
+    private boolean isCounted; // among the attempts whose code goes on
+    private boolean hasReturned;
 
     Execution(TaskRun run, OperationModel method, Arguments arguments) {
       this.run = run;
@@ -197,13 +200,19 @@ public final class TaskClass extends TaskCode {
           isCounted = true;
         }
       }
+      if (!blocks && !hasReturned && runsAlone()) {
+        isCounted = true;
+        run.loop().after(LONGEST_LATE_FUTURE_MS, this::codeHasEnded);
+      }
       if (isCounted) {
         countGivenUp(1);
       }
     }
 
-    private void threadHasReturned() {
+    private void codeHasEnded() {
+      hasReturned = true;
       if (isCounted) {
+        isCounted = false;
         countGivenUp(-1);
       }
     }
@@ -217,7 +226,7 @@ public final class TaskClass extends TaskCode {
       } finally {
         runsOn(null);
         Thread.currentThread().setContextClassLoader(TaskClass.class.getClassLoader());
-        run.loop().run(this::threadHasReturned);
+        run.loop().run(this::codeHasEnded);
       }
     }
 
@@ -252,6 +261,7 @@ public final class TaskClass extends TaskCode {
     }
 
     private void ended(AsyncResult<?> done) {
+      codeHasEnded();
       if (done.failed()) {
         failed(done.cause());
         return;

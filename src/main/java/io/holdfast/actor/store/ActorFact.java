@@ -180,7 +180,12 @@ public sealed interface ActorFact {
       return new OutcomeExpected(next, then, orElse, task.map(terms -> terms.begunAs(next)), name, dropped);
     }
 
+    /** It keeps its name, because a task goes on until it is cancelled. */
     public OutcomeExpected drop() {
+      return new OutcomeExpected(number, then, orElse, task, name, true);
+    }
+
+    public OutcomeExpected cancel() {
       return new OutcomeExpected(number, then, orElse, task, "", true);
     }
   }
@@ -253,7 +258,7 @@ public sealed interface ActorFact {
   }
 
   /**
-   * Answers in a snapshot, whose {@link AnswersCounted} has them already.
+   * Answers that their {@link AnswersCounted} has already: those in a snapshot, or what an erasure leaves of them.
    *
    * @param answers each has the other three components of its {@link AnswerKept}
    */

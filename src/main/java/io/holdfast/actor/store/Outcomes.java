@@ -11,7 +11,9 @@ import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -24,7 +26,7 @@ public final class Outcomes {
   private static final int MOST_DESCRIBED = 100;
 
   private final Map<Long, OutcomeExpected> expected = new TreeMap<>();
-  private final Map<String, Long> named = new TreeMap<>();
+  private final Map<String, Set<Long>> named = new TreeMap<>();
   private final Map<Long, AttemptFailed> failures = new TreeMap<>();
   private final LongPredicate hasFailed;
   private long bytes;
@@ -41,7 +43,7 @@ public final class Outcomes {
       forget(expected.put(one.number(), one));
       count(one, 1);
       if (!one.name().isEmpty()) {
-        named.put(one.name(), one.number());
+        named.computeIfAbsent(one.name(), first -> new TreeSet<>()).add(one.number());
       }
     } else if (fact instanceof AttemptFailed failure) {
       bytes += ActorData.weigh(failure) - ActorData.weigh(failures.put(failure.number(), failure));
@@ -58,7 +60,7 @@ public final class Outcomes {
   private void forget(OutcomeExpected gone) {
     if (gone != null) {
       count(gone, -1);
-      named.remove(gone.name(), gone.number());
+      named.computeIfPresent(gone.name(), (name, all) -> all.remove(gone.number()) && all.isEmpty() ? null : all);
     }
   }
 
@@ -73,10 +75,9 @@ public final class Outcomes {
     return expected.isEmpty() ? null : expected.get(number);
   }
 
-  /** Null if there is none. */
-  public OutcomeExpected named(String name) {
-    Long number = named.get(name);
-    return number == null ? null : expected.get(number);
+  /** All but the latest are from before a deletion. */
+  public List<OutcomeExpected> named(String name) {
+    return named.getOrDefault(name, Set.of()).stream().map(expected::get).toList();
   }
 
   /** The latest of a task; null if none has failed. */

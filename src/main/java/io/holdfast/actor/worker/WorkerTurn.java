@@ -71,11 +71,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -148,7 +150,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     if (read.isComplete()) {
       sendWith(read.result());
     } else {
-      read.onSuccess(found -> home.run(() -> sendWith(found)));
+      read.onSuccess(found -> home.resume(() -> sendWith(found)));
     }
   }
 
@@ -395,8 +397,19 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       List<String> its = toActor && i < parameters.size() ? parameters.get(i) : List.of();
       sent.add(effects.send(ParameterNames.attach(messages.get(i), checked(Optional.ofNullable(its))), toActor));
     }
-    wanted.cancelledTasks().ifPresent(names -> names.forEach(effects::cancelTask));
+    wanted.cancelledTasks().ifPresent(names -> cancelTasks(names, wanted.plans().orElse(List.of())));
     wanted.plans().ifPresent(plans -> plans.forEach(plan -> note(plan, sent)));
+  }
+
+  /** The list also has the name of each new task once. That task only replaces the earlier one. */
+  private void cancelTasks(List<String> names, List<ActorPlan> plans) {
+    Set<String> started = plans.stream().flatMap(plan -> plan.task().flatMap(NewTask::name).stream())
+        .collect(Collectors.toCollection(HashSet::new));
+    for (String name : names) {
+      if (!started.remove(name)) {
+        effects.cancelTask(name);
+      }
+    }
   }
 
   /** A worker of version 0.3 cannot decline entries that its class lacks, and could delete them unseen. */

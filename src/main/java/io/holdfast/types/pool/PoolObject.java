@@ -501,6 +501,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       commit(internals); // first, because it is refused while a host has version 0.3
     }
     commit(new ActorOffered(worker.number(), type, described));
+    if (WorkerTraits.in(argumentOfCall(2, "described")).answersStopped()) {
+      worker.answersStopped(internals);
+    }
     worker.lookForWork();
     DictValue entry = workers.published(type, rules);
     return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(entry), published -> {
@@ -548,6 +551,12 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     } else if (!tasks.hasRoomForAttempt()) {
       throw new Unavailable("the tasks that run take half of the pool, and the rest is for other calls; raise its "
           + "options 'calls' and 'bytes'");
+    }
+    for (PoolWorker worker : workers.all()) {
+      if (worker.isLateWith(need)) {
+        throw new Unavailable("an attempt that was given up still runs at the worker " + worker.name() + ", and only "
+            + "one may run at once; if it hangs, give its calls a timeout, and restart that worker");
+      }
     }
     long id = newToken();
     return ask(task(id, need, 1, weight(args, named),

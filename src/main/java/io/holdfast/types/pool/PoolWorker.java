@@ -45,6 +45,8 @@ final class PoolWorker {
   private final Set<Long> abandoned = new LinkedHashSet<>(); // calls that it runs and nobody waits for
   private final Map<String, Integer> methods = new HashMap<>(); // that it runs, by the type of their actors
   private final Set<String> sessions = new LinkedHashSet<>(); // that take its calls, or have attached it
+  private final Set<Need> alone = new HashSet<>(); // the tasks with a limit of 1
+  private final Map<Long, Need> late = new HashMap<>(); // the abandoned attempts of those, until it answers them
   private int suspects;
   private PendingTask onTrial; // the attempt that keeps other suspect attempts away; null for none
   private int running;
@@ -296,12 +298,30 @@ final class PoolWorker {
       abandoned.remove(abandoned.iterator().next());
     }
     abandoned.add(task.id());
+    if (task.isAttempt() && task.isAtWorker() && alone.contains(task.need().offer())) {
+      late.put(task.id(), task.need().offer());
+    }
     tell(threadFor(task.need()), new WorkerTask.CancelTask<>(task.id()));
   }
 
   /** Whether this is the answer of such a call; true only once. */
   boolean wasAbandoned(long task) {
+    late.remove(task);
     return abandoned.remove(task);
+  }
+
+  /** It has promised to answer each attempt of these tasks whose limit is 1, even if that was abandoned. */
+  void answersStopped(InternalsOffered offered) {
+    offered.tasks().forEach((function, atOnce) -> {
+      if (atOnce == 1) {
+        alone.add(Need.task(offered.name(), function));
+      }
+    });
+  }
+
+  /** Whether it still runs an abandoned attempt of a task that must not overlap. */
+  boolean isLateWith(Need task) {
+    return late.containsValue(task);
   }
 
   /** Lets those who wait look whether there is something for them. */
