@@ -1828,6 +1828,14 @@ export interface Host {
   beginMigration(type: string, to?: Integer | null): Promise<number>;
 
   /**
+   * As migrate_actor to an earlier version, but stores nothing, and needs no begin_migration. Fails with Failed of
+   * the type DriftingConversion if the downgrade does not undo the upgrade, and with BadArguments if no running
+   * class has such a downgrade.
+   */
+  checkDowngrade(actor: string, version: Integer, after?: unknown | null): Promise<{ state_changed: boolean;
+      entries_changed: number; entries_read: number; next: any | null }>;
+
+  /**
    * Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
    * with 'prefix', or whose id it is, and that come after 'after'. Clients choose their names themselves.
    */

@@ -414,6 +414,7 @@ exports.TYPES = {
     backup_report: 'archive every_ms age_ms copied snapshots problem',
     batch: 'calls',
     begin_migration: 'type to',
+    check_downgrade: 'actor version after',
     clients: 'prefix after limit',
     cluster_add: 'host',
     cluster_move: 'host',

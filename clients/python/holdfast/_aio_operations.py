@@ -175,6 +175,12 @@ class HostOperations(Proxy):
         TYPE/*."""
         return self._call("begin_migration", type, to)
 
+    def check_downgrade(self, actor: str, version: int, after: Optional[Any] = None) -> Answer[Dict[str, Any]]:
+        """As migrate_actor to an earlier version, but stores nothing, and needs no begin_migration. Fails with Failed
+        of the type DriftingConversion if the downgrade does not undo the upgrade, and with BadArguments if no running
+        class has such a downgrade."""
+        return self._call("check_downgrade", actor, version, after)
+
     def clients(self, prefix: str = '', after: str = '', limit: int = 100) -> Answer[Dict[str, Any]]:
         """Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
         with 'prefix', or whose id it is, and that come after 'after'. Clients choose their names themselves."""

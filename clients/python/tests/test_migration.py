@@ -1,6 +1,8 @@
 """Migrations forwards and backwards, in the kit and with workers."""
 import dataclasses
+import itertools
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Dict, Optional
 
 import holdfast
@@ -73,6 +75,39 @@ class Second(holdfast.Actor, type="savings", version=2, strict=True, changes_to=
         return self.cents // 100
 
 
+class Forgetful(Second, type="savings", version=2):
+    @classmethod
+    def downgrade(cls, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+        return {"euros": state["cents"]}
+
+
+class ForgetfulEntries(Second, type="savings", version=2):
+    lines: Entries[int, Cents] = Entries.upgrade_with(in_cents).downgrade_with(lambda _, data: {"euros": data["cents"]})
+
+
+CLOCK = itertools.count(1)
+
+
+class Restless(Second, type="savings", version=2):
+    """Its conversions are right, although no value comes back as it was."""
+    time: int = 0
+    degrees: float = 36.6
+
+    @classmethod
+    def upgrade(cls, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+        return dict(state, degrees=state["degrees"] + 1e-13)
+
+    @classmethod
+    def downgrade(cls, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+        return dict(state, time=next(CLOCK))
+
+
+class Mended(Second, type="savings", version=2):
+    def add(self, cents: int) -> int:
+        self.cents += cents
+        return self.cents
+
+
 class First(holdfast.Actor, type="savings", strict=True):
     euros: int = 0
     lines: Entries[int, Euros]
@@ -111,6 +146,25 @@ class KitTest(unittest.TestCase):
         self.kit.restart(Second).actor.book(0, 0, 1)
         self.assertEqual(2, self.kit.sent[-1].args[0]["version"])
 
+    def test_a_downgrade_that_does_not_undo_its_upgrade_stores_nothing(self) -> None:
+        for kind in Forgetful, ForgetfulEntries:
+            with self.subTest(kind):
+                kit = ActorKit(kind, 1)
+                kit.actor.book(0, 1, 0)
+                kit.migrate(to=1)  # zero survives it
+                self.assertRaisesRegex(Unavailable, "does not undo", kit.actor.book, 0, 1, 3)
+                kit.migrate().actor.book(0, 1, 3)
+                self.assertRaisesRegex(TypeError, "does not undo.*'cents'", kit.migrate, to=1)
+                self.assertEqual(4, kit.actor.book(0, 1, 1))
+
+    def test_a_conversion_may_read_a_clock_and_round_a_float(self) -> None:
+        self.kit.restart(Restless).actor.book(0, 1, 3)
+        self.assertEqual(4, self.kit.migrate(to=1).actor.book(0, 1, 1))
+
+    def test_other_code_in_place_of_the_rollback_stores_its_own_version(self) -> None:
+        savings = self.kit.restart(Second).migrate(to=1).restart(Mended).actor
+        self.assertEqual([199, 398], [savings.add(199), savings.add(199)])
+
     def test_unknown_components_are_kept(self) -> None:
         self.kit.restart(Noted).actor.book(0, 1, 3)
         self.assertEqual("used", self.kit.restart(First).migrate().restart(Noted).state.note)
@@ -134,6 +188,28 @@ class KitTest(unittest.TestCase):
 
 @starts_hosts
 class WorkerTest(unittest.TestCase):
+    def test_a_rollback_ends_with_its_last_worker_and_a_downgrade_can_be_checked(self) -> None:
+        mended = ("from tests.test_migration import Mended\n"
+                  "class Savings(Mended, type='savings', version=2): pass\n")
+        with holdfast.Manager() as m, ThreadPoolExecutor(1) as thread:
+            savings = m.actor("savings", 1)
+            with attached(m._host, mended, "--dev") as worker:
+                worker.until_ready()
+                m.host.begin_migration("savings", 1)
+                with attached(m._host, mended, "--dev") as beside:
+                    beside.until_ready()
+                    self.assertEqual(1, m.host.actor_schemas("savings")["stored_version"])
+            waiting = thread.submit(savings.add, 199)
+            while m.find("workers").describe()["workers"] or not m.find("workers").describe()["waiting_calls"]:
+                pass
+            m.run_actors(Mended)
+            self.assertEqual([199, 398], [waiting.result(), savings.add(199)])
+            self.assertIsNone(m.host.check_downgrade("savings/1", 1)["next"])
+            self.assertRaises(BadArguments, m.host.check_downgrade, "savings/1", 3)
+            m.run_actors(Forgetful)
+            self.assertRaisesRegex(TypeError, "does not undo", m.host.check_downgrade, "savings/1", 1)
+            self.assertEqual({"cents": 398}, m.host.actor_state("savings/1")["state"])
+
     def test_a_type_goes_forwards_and_back_while_workers_of_both_versions_run(self) -> None:
         second = ("from tests.test_migration import Second\n"
                   "class Savings(Second, type='savings', version=2): pass\n")

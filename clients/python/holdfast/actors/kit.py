@@ -140,12 +140,15 @@ class ActorKit(Generic[A]):
 
     def migrate(self, to: Optional[int] = None) -> "ActorKit[A]":
         """Stores all states and entries of the tested type anew, as `holdfast migrate` does. With `to`, the type stores
-        that version until the kit restarts with its class. Raises TypeError for an actor that cannot be converted."""
+        that version until a restart with another class. Raises TypeError for an actor that cannot be converted."""
         kind = self._classes[self._type]
-        stored = self._downgraded_to[self._type] = kit_migration.version_chosen(kind, to)
-        for name in sorted(name for name in self._states if name.startswith(self._type + "/")):
-            for effects in kit_migration.steps(kind, self._states[name], self._entries[name], stored,
-                                               self._other_schemas(kind)):
+        stored, others = kit_migration.version_chosen(kind, to), self._other_schemas(kind)
+        names = sorted(name for name in self._states if name.startswith(self._type + "/"))
+        for name in names if stored else ():
+            kit_migration.check(kit_migration.steps(kind, self._states[name], self._entries[name], stored, others))
+        self._downgraded_to[self._type] = stored
+        for name in names:
+            for effects in kit_migration.steps(kind, self._states[name], self._entries[name], stored, others):
                 self._edit(name, effects)
         self._deliver()
         return self
@@ -225,10 +228,10 @@ class ActorKit(Generic[A]):
         """Goes on with the stored states, and with these versions of their classes. Tasks that run begin again."""
         for kind in classes:
             actor_turns.described(kind)
+            if self._classes.get(kind._type) is not kind:
+                self._downgraded_to[kind._type] = 0
             self._classes[kind._type] = kind
             self._schemas.note(kind)
-            if kind._version <= self._downgraded_to[kind._type]:
-                self._downgraded_to[kind._type] = 0
         self._tasks.restart()
         self._deliver()
         return self

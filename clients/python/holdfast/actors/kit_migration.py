@@ -3,6 +3,7 @@ import copy
 from typing import Any, Dict, Iterator, Optional, Tuple
 
 from ..errors import BadArguments
+from .drift import DriftingConversion
 from .kit_entries import KitEntries
 from .migration import downgrades, migrated
 from .places import OtherSchemas
@@ -22,6 +23,15 @@ def version_chosen(kind: Any, to: Optional[int]) -> int:
         raise BadArguments("%s has no downgrade; give it the classmethod downgrade(), and downgrade_with() for all "
                            "entries that have upgrade_with()" % kind.__name__)
     return to
+
+
+def check(conversion: Iterator[Dict[str, Any]]) -> None:
+    """Tries the `steps` of a downgrade, and stores nothing."""
+    try:
+        next(conversion, None)
+    except TypeError as error:
+        if isinstance(error, DriftingConversion):  # the migration itself reports the others
+            raise
 
 
 def steps(kind: Any, state: Tuple[int, Dict[str, Any]], entries: KitEntries, stored: int,

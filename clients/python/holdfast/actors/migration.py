@@ -1,8 +1,10 @@
 """Converts stored values for `holdfast migrate`, and downgrades all that a class stores before its rollback."""
 import copy
-from typing import Any, Callable, Dict, List, Optional, Sequence
+from functools import partial
+from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
 
 from ..errors import Unavailable
+from .drift import DriftingConversion, steady
 from .entries import declared, has_downgrade
 from .entry_forms import EntryForm
 from .entry_pages import Stored
@@ -79,20 +81,23 @@ def downgraded(kind: Any, effects: Dict[str, Any], stored: int, others: OtherSch
         return effects
     reader = Reader(kind, others)
     try:
-        result = dict(effects, version=stored, state=_state(kind, effects["state"], stored, reader))
+        result = dict(effects, version=stored)
+        if effects["state"] is not None:
+            result["state"] = steady(partial(_state, kind, stored, reader), effects["state"])
         if "entries" in effects:
-            result["entries"] = [dict(each, put=[[key, _entry(declared(kind)[each["name"]], key, data, stored, reader)]
-                                                 for key, data in each["put"]]) for each in effects["entries"]]
+            result["entries"] = [dict(each, put=[
+                [key, steady(partial(_entry, declared(kind)[each["name"]], key, stored, reader), data)]
+                for key, data in each["put"]]) for each in effects["entries"]]
         return result
     except Exception as error:  # whatever downgrade() does
-        raise TypeError("%s cannot downgrade to version %d (%s); correct the downgrade, or let the type store its own "
-                        "version with 'holdfast migrate %s/'"
-                        % (kind.__name__, stored, reason(error), kind._type)) from error
+        failure = DriftingConversion if isinstance(error, DriftingConversion) else TypeError
+        raise failure("%s cannot downgrade to version %d (%s); correct the downgrade, or let the type store its own "
+                      "version with 'holdfast migrate %s/'"
+                      % (kind.__name__, stored, reason(error), kind._type)) from error
 
 
-def _state(kind: Any, state: Optional[Dict[str, Any]], version: int, reader: Reader) -> Optional[Dict[str, Any]]:
-    if state is None:
-        return None
+def _state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
+    """The downgrade of the state, and the upgrade of that."""
     unknown = unknown_in(kind, state)
     known = {name: each for name, each in state.items() if name not in unknown}
     earlier = _plain(kind.downgrade(version, copy.deepcopy(known)))
@@ -100,19 +105,17 @@ def _state(kind: Any, state: Optional[Dict[str, Any]], version: int, reader: Rea
         raise TypeError("downgrade() must return a dict")
     whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
     try:
-        load(object.__new__(kind), version, copy.deepcopy(whole), reader)
+        return whole, load(object.__new__(kind), version, copy.deepcopy(whole), reader)
     except Exception as error:  # whatever upgrade() does
         raise TypeError("upgrade() cannot read what downgrade() has returned: %r"
                         % (error.__cause__ or error)) from error
-    return whole
 
 
-def _entry(form: EntryForm, key: Any, data: Any, version: int, reader: Reader) -> Any:
+def _entry(form: EntryForm, key: Any, version: int, reader: Reader, data: Any) -> Tuple[Any, Any]:
     if form.downgrade is not None:
         data = _plain(form.downgrade(version, copy.deepcopy(data)))
     form.weigh(key, data)
-    form.value({"key": key, "version": version, "value": data}, reader)
-    return data
+    return data, form.data(key, form.value({"key": key, "version": version, "value": copy.deepcopy(data)}, reader)[0])
 
 
 def _plain(data: Any) -> Any:

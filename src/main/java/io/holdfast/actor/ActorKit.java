@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.JavaActorClass;
@@ -22,6 +23,7 @@ import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.KeyRange;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
@@ -208,9 +210,10 @@ public final class ActorKit<T> {
     List<ActorClass> read = next.read(deployment);
     List<TaskCode> tasks = next.readTasks(deployment);
     ReplayedActors stored = stop();
+    read.stream().filter(code -> !(classes.find(code.name()) instanceof JavaActorClass before
+        && before.state.type() == ((JavaActorClass) code).state.type()))
+        .forEach(code -> classes.storeVersion(code.name(), 0));
     classes.add(this, read, tasks);
-    read.stream().map(ActorClass::name).filter(type -> classes.versionOf(type) <= classes.storedVersion(type))
-        .forEach(type -> classes.storeVersion(type, 0));
     start(stored);
     return this;
   }
@@ -226,7 +229,7 @@ public final class ActorKit<T> {
 
   /**
    * Does what {@code holdfast migrate --to} does: the type stores this version, through its {@link Downgrade}, until
-   * the kit {@link #restart(Actors) restarts} with the class of that version. Throws as {@link #migrate()} does.
+   * the kit {@link #restart(Actors) restarts} with another class. Throws as {@link #migrate()} does.
    */
   public ActorKit<T> migrateTo(long version) {
     String type = ActorNames.type(name);
@@ -235,20 +238,33 @@ public final class ActorKit<T> {
     } else if (version < 1) {
       throw new BadArguments("versions start at 1; call migrate() for the version of the class");
     }
-    classes.storeVersion(type, ActorMigration.versionToStore(type, version,
-        List.of(classes.find(type).latestVersion(table::call, Call.NO_DEADLINE).result())));
-    table.inHeapFrom(type + "/", true).forEachRemaining(actor -> {
-      if (type.equals(ActorNames.type(actor.getKey()))) {
-        migrateActor(actor.getKey(), version);
-      }
-    });
+    long stored = ActorMigration.versionToStore(type, version,
+        List.of(classes.find(type).latestVersion(table::call, Call.NO_DEADLINE).result()));
+    List<String> actors = new ArrayList<>();
+    table.inHeapFrom(type + "/", true).forEachRemaining(actor -> actors.add(actor.getKey()));
+    actors.removeIf(actor -> !type.equals(ActorNames.type(actor)));
+    if (stored > 0) {
+      actors.forEach(actor -> checkDowngrade(actor, version));
+    }
+    classes.storeVersion(type, stored);
+    actors.forEach(actor -> convert(StateCalls.MIGRATE, actor, version));
     return this;
   }
 
-  private void migrateActor(String actor, long version) {
+  private void checkDowngrade(String actor, long version) {
+    try {
+      convert(StateCalls.CHECK_DOWNGRADE, actor, version);
+    } catch (Failed unfit) {
+      if (unfit.type().equals(ActorCode.DRIFTS)) { // the migration itself reports the others
+        throw unfit;
+      }
+    }
+  }
+
+  private void convert(String operation, String actor, long version) {
     Optional<Value> after = Optional.empty();
     do {
-      PromisedCall step = new PromisedCall(CallTarget.of(actor), StateCalls.MIGRATE,
+      PromisedCall step = new PromisedCall(CallTarget.of(actor), operation,
           Arguments.positional(JavaValues.toValue(new Migrate(version, after))), Caller.anonymous());
       table.call(step);
       if (!step.answer().isComplete()) {

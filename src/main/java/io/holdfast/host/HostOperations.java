@@ -355,6 +355,11 @@ public interface HostOperations {
       + "with Unavailable if it stores another version. A user needs the permissions of begin_migration.")
   Future<MigrationStep> migrateActor(String actor, long version, @Default("null") Optional<Value> after);
 
+  @Operation("As migrate_actor to an earlier version, but stores nothing, and needs no begin_migration. Fails with "
+      + "Failed of the type DriftingConversion if the downgrade does not undo the upgrade, and with BadArguments if no "
+      + "running class has such a downgrade.")
+  Future<MigrationStep> checkDowngrade(String actor, long version, @Default("null") Optional<Value> after);
+
   @Operation(value = "Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that "
       + "of the class at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. "
       + "'stored_version' is null unless a migration has the type store an earlier version. A user needs the "

@@ -9,6 +9,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -46,6 +47,18 @@ public abstract class HostedPool<F> extends SharedObject<F> {
           line.look();
         }))));
     return answer;
+  }
+
+  /** Runs the body in a turn of its own. Callable from any thread. */
+  protected final <T> Future<T> inLaterTurn(Supplier<T> body) {
+    ObjectEnvironment host = turn().live().host;
+    return Future.future(done -> host.run(() -> turn().next(() -> Future.succeededFuture().map(now -> body.get())
+        .onComplete(outcome -> host.run(() -> done.handle(outcome))))));
+  }
+
+  /** See {@link PoolHost#isRollingBack}. */
+  protected final boolean isRollingBack(String type) {
+    return runsActors() && turn().live().host.client().poolHost().isRollingBack(type);
   }
 
   /** Whether this is the pool that runs the actors of the host. */

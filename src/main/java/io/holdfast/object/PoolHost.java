@@ -18,6 +18,12 @@ public interface PoolHost {
   /** Makes types of actors known to all hosts. @param types their classes, by their names */
   Future<Void> publish(DictValue types);
 
+  /** Whether later classes of the type store an earlier version now. */
+  boolean isRollingBack(String type);
+
+  /** Ends the rollback of the type, unless a worker of a later version is attached. */
+  Future<?> admitWorker(String type);
+
   /** Returns the list of the schemas that a type of actors has had. */
   Value schemas(String type);
 }

@@ -12,8 +12,12 @@ import io.holdfast.model.ChangesTo;
 import io.holdfast.model.StateVersion;
 import io.holdfast.overview.VersionUse;
 import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrations forwards and backwards, in the kit. */
 class MigrationTest {
@@ -32,6 +36,35 @@ class MigrationTest {
   static final class OneWaySavings extends SecondSavings {
     OneWaySavings() {
       entries("more", String.class, String.class).upgradeWith((version, value) -> "");
+    }
+  }
+
+  @StateVersion(2)
+  static final class ForgetfulEntries extends SecondSavings {
+    private final Entries<Integer, Long> tenths = entries("tenths", Integer.class, Long.class)
+        .upgradeWith((version, whole) -> 10 * (Long) whole).downgradeWith((version, value) -> value);
+
+    @Override
+    public Future<Long> book(int firstKey, int keys, long euros) {
+      tenths.put(firstKey, 10 * euros);
+      return super.book(firstKey, keys, euros);
+    }
+  }
+
+  /** Its conversions are right, although no value comes back as it was. */
+  @StateVersion(2)
+  static final class RestlessEntries extends SecondSavings {
+    private static final AtomicLong CLOCK = new AtomicLong();
+    private final Entries<Integer, Long> times = entries("times", Integer.class, Long.class)
+        .upgradeWith((version, time) -> (Long) time).downgradeWith((version, time) -> CLOCK.incrementAndGet());
+    private final Entries<Integer, Double> degrees = entries("degrees", Integer.class, Double.class)
+        .upgradeWith((version, value) -> Math.nextUp((Double) value)).downgradeWith((version, value) -> value);
+
+    @Override
+    public Future<Long> book(int firstKey, int keys, long euros) {
+      times.put(firstKey, 0L);
+      degrees.put(firstKey, 36.6);
+      return super.book(firstKey, keys, euros);
     }
   }
 
@@ -91,6 +124,31 @@ class MigrationTest {
     kit.migrate().actor().book(0, 0, 5);
     assertThat(kit.state(Cents.class)).contains(new Cents(300));
     assertThatThrownBy(() -> kit.migrateTo(3)).hasMessageContaining("deploy that version first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Savings.ForgetfulSavings.class, ForgetfulEntries.class})
+  void aDowngradeThatDoesNotUndoItsUpgradeStoresNothing(Class<? extends Actor<?>> type) {
+    deploy(type).actor().book(0, 0, 0);
+    kit.migrateTo(1); // zero survives it
+    assertThat(savings.book(0, 0, 3).cause()).isInstanceOf(Unavailable.class).hasMessageContaining("does not undo");
+
+    kit.migrate().actor().book(0, 0, 3);
+    assertThatThrownBy(() -> kit.migrateTo(1)).hasMessageContaining("does not undo");
+    assertThat(savings.book(0, 0, 1).result()).isEqualTo(4);
+  }
+
+  @Test
+  void aConversionMayReadAClockAndRoundAFloat() {
+    deploy(RestlessEntries.class).actor().book(0, 1, 3);
+    assertThat(kit.migrateTo(1).actor().book(0, 1, 1).result()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {FedSavings.class, Savings.ThirdSavings.class})
+  void otherCodeInPlaceOfTheRollbackStoresItsOwnVersion(Class<? extends Actor<?>> type) {
+    deploy(SecondSavings.class).migrateTo(1);
+    assertThat(deploy(type).actor().book(0, 0, Savings.NO_DOWNGRADE).result()).isEqualTo(Savings.NO_DOWNGRADE);
   }
 
   @Test

@@ -127,4 +127,17 @@ public interface Savings {
       return lines.get(key).map(line -> line.cents() / 100);
     }
   }
+
+  /** Its downgrade forgets to divide. */
+  @StateVersion(2)
+  final class ForgetfulSavings extends SecondSavings {
+    @Override
+    public Object downgrade(long version, Cents state) {
+      return new Euros(state.cents());
+    }
+  }
+
+  @StateVersion(3)
+  final class ThirdSavings extends SecondSavings {
+  }
 }

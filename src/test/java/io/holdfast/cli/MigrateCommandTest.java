@@ -72,6 +72,34 @@ class MigrateCommandTest {
     assertThat(savings(1).booked(600).await()).isEqualTo(7);
   }
 
+  private long versionOf(int key) {
+    return objects.host().actorStates("savings/" + key, List.of(), "", 1).await().states().get(0).version();
+  }
+
+  @Test
+  void aDowngradeThatDoesNotUndoItsUpgradeFailsBeforeAnythingIsStored() throws Exception {
+    host.vertx().deployVerticle(Actors.of(Savings.ForgetfulSavings.class)).await();
+    savings(1).book(0, 600, 0).compose(booked -> savings(2).book(0, 0, 3)).await();
+
+    assertThat(said(1, host.run("migrate savings/ --to 1"))).contains("savings/2", "'cents'", "has not begun");
+    assertThat(versionOf(1)).isEqualTo(2);
+    assertThat(savings(2).book(0, 0, 1).await()).isEqualTo(4);
+    assertThat(said(1, host.run("migrate savings/ --to 3"))).contains("deploy that version first");
+  }
+
+  @Test
+  void preflightWarnsOfARollbackWhichEndsWhenOtherCodeTakesItsPlace() throws Exception {
+    host.vertx().deployVerticle(Actors.of(SecondSavings.class)).await();
+    savings(1).book(0, 1, 3).await();
+    said(0, host.run("migrate savings/ --to 1"));
+    assertThat(said(1, host.run("preflight --actors " + Savings.ThirdSavings.class.getName())))
+        .contains("whatever version 1 cannot hold", "'cents'", "holdfast migrate savings/");
+
+    host.vertx().deployVerticle(Actors.of(Savings.ThirdSavings.class)).await();
+    savings(1).book(0, 1, 1).await();
+    assertThat(versionOf(1)).isEqualTo(3);
+  }
+
   @Test
   void anEntryIsEditedOnlyIfItFitsAndCanBeRemoved() throws Exception {
     savings(1).book(0, 2, 3).await();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Savings;
 import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.NotedSavings;
 import io.holdfast.actor.Savings.SecondSavings;
@@ -68,6 +69,21 @@ class MigrationScriptsTest {
       cluster.world.run(20_000);
       cluster.awaitBalance(machines, 120_000);
       assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
+    });
+  }
+
+  @Test
+  void aRollbackEndsWhenAllHostsOfTheLaterClassHaveStopped() {
+    SimulatedCluster.run(Seeds.of(2), PARTITIONS, of(SecondSavings.class), cluster -> {
+      List<Integer> machines = grow(cluster, SecondSavings.class);
+      command(cluster, "begin_migration", TYPE, Value.of(1));
+      cluster.hosts().forEach(SimulatedHost::kill);
+      IntStream.range(0, cluster.hosts().size()).forEach(machine -> cluster.start(machine, of(SecondSavings.class)));
+      cluster.world.run(20_000);
+      cluster.awaitBalance(machines, 120_000);
+
+      assertThat(storedVersion(cluster)).isEqualTo(Value.none());
+      assertThat(callAll(cluster, "book", 0, 1, Savings.NO_DOWNGRADE)).containsOnly(Value.of(Savings.NO_DOWNGRADE));
     });
   }
 

@@ -7,6 +7,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -42,6 +44,7 @@ public final class ActorClasses implements Shareable {
   private final Map<ActorClass, ObjectType> types = new ConcurrentHashMap<>();
   private final KnownSchemas schemas = new KnownSchemas();
   private final Map<String, Long> storedVersions = new ConcurrentHashMap<>();
+  private volatile Function<ActorClass, Future<?>> admission = code -> Future.succeededFuture();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public ActorClasses() {
@@ -162,6 +165,18 @@ public final class ActorClasses implements Shareable {
   /** The version to which later classes of this type downgrade all that they store; 0 for none. */
   public long storedVersion(String type) {
     return storedVersions.getOrDefault(type, 0L);
+  }
+
+  /**
+   * Completes, on any thread, when {@link #storedVersion} holds for this class. A rollback that it finds at its start
+   * may belong to code that has stopped.
+   */
+  public Future<?> admitted(ActorClass code) {
+    return storedVersion(code.name()) == 0 ? Future.succeededFuture() : admission.apply(code);
+  }
+
+  public void admitWith(Function<ActorClass, Future<?>> ofHost) {
+    admission = ofHost;
   }
 
   public void storeVersion(String type, long version) {

@@ -14,6 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
 public interface ActorCode {
   /** The type of the error, which has no stack, of an operation that has killed too many processes. */
   String KILLS_PROCESSES = "RuntimeError";
+  /** The type of the error of a conversion whose downgrade does not undo its upgrade. */
+  String DRIFTS = "DriftingConversion";
 
   /** Throws if the code cannot run at all, because the class cannot be made or cannot take the state. */
   CodeTurn prepare(Activation activation);
@@ -25,6 +27,9 @@ public interface ActorCode {
    * @param version the one that the class must store, or the call is {@code Unavailable}; 0 for any
    */
   Future<StoredValues> convert(StoredValues given, long version, long deadlineMs);
+
+  /** As {@link #convert}, as if the type stored this earlier version. */
+  Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs);
 
   /** Drops what it has cached, so that the next operation loads the state anew. */
   default void forget() {

@@ -8,6 +8,7 @@ import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SortedParts;
@@ -18,6 +19,7 @@ import io.holdfast.value.Value;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Converts what an instance stores to an earlier version. The class serves until it is rolled back, so each result is
@@ -31,10 +33,20 @@ final class Downgrader {
     }
   };
 
+  /**
+   * A value after a downgrade, and after the upgrade of that.
+   *
+   * @param result what the caller stores
+   * @param back the object that the class then reads
+   */
+  private record Trip<T>(T result, Value stored, Object back) {
+  }
+
   final long version;
   private final Actor<?> actor;
   private final StateModel form;
   private final ActorSite home;
+  private boolean hasDrifted;
 
   private Downgrader(long version, Actor<?> actor, StateModel form, ActorSite home) {
     this.version = version;
@@ -45,8 +57,15 @@ final class Downgrader {
 
   /** Returns null if the instance stores its own version now. */
   static Downgrader of(Actor<?> actor, StateModel form, ActorSite home) {
-    long version = actor instanceof Downgrade<?> ? home.classes().storedVersion(home.actorClass().name()) : 0;
-    return version == 0 || version >= form.version() ? null : new Downgrader(version, actor, form, home);
+    long version = home.classes().storedVersion(home.actorClass().name());
+    return version > 0 && home.classes().admitted(home.actorClass()).succeeded() ? to(version, actor, form, home)
+        : null;
+  }
+
+  /** Returns null if the instance has no downgrade to that version. */
+  static Downgrader to(long version, Actor<?> actor, StateModel form, ActorSite home) {
+    return actor instanceof Downgrade<?> && version < form.version() ? new Downgrader(version, actor, form, home)
+        : null;
   }
 
   /** Throws an {@link IllegalArgumentException} for a downgrade that would be ignored, or would fail a rollback. */
@@ -67,32 +86,33 @@ final class Downgrader {
   }
 
   /** Converts a state, and keeps those components of {@code whole} that the class does not know. */
-  @SuppressWarnings("unchecked") // with another record than its state, it throws a ClassCastException
   KeptComponents state(Written own, KeptComponents whole) {
-    try {
-      Object earlier = ((Downgrade<Record>) actor).downgrade(version, (Record) own.state());
-      Written record = earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).write(() -> earlier) : null;
-      if (!((record != null ? record.parts() : JavaValues.toValue(earlier)) instanceof DictValue parts)) {
-        throw new IllegalStateException("downgrade() must return a record or a Map");
-      }
-      Map<Value, Value> all = new LinkedHashMap<>(parts.entries());
-      whole.state().state().entries().forEach((name, part) -> {
-        if (!own.parts().entries().containsKey(name)) {
-          all.putIfAbsent(name, part);
-        }
-      });
-      StateSet stored = StateMending.requireStorable(home, new StateSet(version, new DictValue(all)));
-      SortedParts sorted = record == null ? SortedParts.NONE : record.sorted();
-      readBack(stored, sorted);
-      return new KeptComponents(stored, sorted);
-    } catch (RuntimeException | Error e) {
-      throw failure("the state", e);
-    }
+    Map<Value, Value> unknown = new LinkedHashMap<>(whole.state().state().entries());
+    unknown.keySet().removeAll(own.parts().entries().keySet());
+    return convert("the state", own.state(), state -> tripOfState(state, unknown),
+        state -> form.write(() -> state).parts());
   }
 
-  private void readBack(StateSet stored, SortedParts sorted) {
+  @SuppressWarnings("unchecked") // with another record than its state, it throws a ClassCastException
+  private Trip<KeptComponents> tripOfState(Object state, Map<Value, Value> unknown) {
+    Object earlier = ((Downgrade<Record>) actor).downgrade(version, (Record) state);
+    Written record = earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).write(() -> earlier) : null;
+    if (!((record != null ? record.parts() : JavaValues.toValue(earlier)) instanceof DictValue parts)) {
+      throw new IllegalStateException("downgrade() must return a record or a Map");
+    }
+    Map<Value, Value> all = new LinkedHashMap<>(parts.entries());
+    unknown.forEach(all::putIfAbsent);
+    StateSet stored = StateMending.requireStorable(home, new StateSet(version, new DictValue(all)));
+    SortedParts sorted = record == null ? SortedParts.NONE : record.sorted();
+    return new Trip<>(new KeptComponents(stored, sorted), stored.state(), readBack(stored, sorted));
+  }
+
+  private Object readBack(StateSet stored, SortedParts sorted) {
     try {
-      form.read(version, stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor), read -> { });
+      Object[] state = new Object[1];
+      form.read(version, stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor),
+          read -> state[0] = read);
+      return state[0];
     } catch (Unavailable unfit) {
       throw new IllegalStateException("upgrade() cannot read what downgrade() has returned: "
           + unfit.getMessage().replace("the kept state", "a state"), unfit);
@@ -100,13 +120,34 @@ final class Downgrader {
   }
 
   Value entry(EntryForm entries, Object value) {
+    return convert("a value in '" + entries.name() + "'", value, given -> {
+      Value stored = entries.downgraded(version, given);
+      return new Trip<>(stored, stored,
+          entries.read(version, stored, form.version(), form.strictness(), home.knownSchemas()));
+    }, entries.values()::toValue);
+  }
+
+  private <T> T convert(String what, Object value, Function<Object, Trip<T>> trip, Function<Object, Value> write) {
     try {
-      Value stored = entries.downgraded(version, value);
-      entries.read(version, stored, form.version(), form.strictness(), home.knownSchemas());
-      return stored;
+      Trip<T> first = trip.apply(value);
+      Value once = write.apply(first.back); // now, because a downgrade may change its argument
+      Trip<T> second = trip.apply(first.back);
+      if (!second.stored.equals(first.stored)) {
+        Drift.in(once, write.apply(second.back), write.apply(trip.apply(value).back)).ifPresent(part -> {
+          hasDrifted = true;
+          throw new IllegalStateException("the downgrade does not undo the upgrade: each round trip changes "
+              + HoldfastException.shortened(part));
+        });
+      }
+      return first.result;
     } catch (RuntimeException | Error e) {
-      throw failure("a value in '" + entries.name() + "'", e);
+      throw failure(what, e);
     }
+  }
+
+  /** Whether it has failed because of a {@link Drift}. */
+  boolean hasDrifted() {
+    return hasDrifted;
   }
 
   private Unavailable failure(String what, Throwable why) {

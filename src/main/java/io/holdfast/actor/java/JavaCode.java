@@ -2,6 +2,7 @@ package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorAccess;
+import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
@@ -113,7 +114,16 @@ final class JavaCode implements ActorCode, ActorScope {
   @Override
   public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
-    Downgrader down = Downgrader.of(actor, form, home);
+    return convert(actor, Downgrader.of(actor, form, home), given, version);
+  }
+
+  @Override
+  public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
+    Actor<?> actor = instance(StateCalls.MEND);
+    return convert(actor, Downgrader.to(version, actor, form, home), given, version);
+  }
+
+  private Future<StoredValues> convert(Actor<?> actor, Downgrader down, StoredValues given, long version) {
     long stores = down == null ? form.version() : down.version;
     if (version != 0 && version != stores) {
       throw new Unavailable("'" + home.name() + "' was not migrated: the class at its host stores version " + stores
@@ -136,10 +146,9 @@ final class JavaCode implements ActorCode, ActorScope {
           new StoredEntry(entry.key(), stores, convert(ActorAccess.entriesOf(actor).get(name), entry, down))).toList());
       KeptComponents stored = down == null ? whole : down.state(written, whole);
       return Future.succeededFuture(new StoredValues(stored.state(), stored.sorted(), entries));
-    } catch (Unavailable unfit) {
-      return Future.failedFuture(new Failed("TypeError", unfit.getMessage()));
-    } catch (Failed unfit) {
-      return Future.failedFuture(unfit);
+    } catch (Unavailable | Failed unfit) {
+      return Future.failedFuture(down != null && down.hasDrifted() ? new Failed(DRIFTS, unfit.getMessage())
+          : unfit instanceof Failed ? unfit : new Failed("TypeError", unfit.getMessage()));
     }
   }
 
@@ -224,7 +233,9 @@ final class JavaCode implements ActorCode, ActorScope {
       Future<?> result = CallbackOrder.afterCallbacks(Objects.requireNonNull(returned,
           () -> type + "." + operation.method().getName() + " has returned null; return a Future"),
           home::runAfterCallbacks);
-      return effects.entries() == null ? result : result.compose(effects::settle);
+      Future<?> settled = effects.entries() == null ? result : result.compose(effects::settle);
+      return !(actor instanceof Downgrade<?>) || operation.reads() ? settled
+          : settled.compose(value -> home.classes().admitted(type).map(known -> value));
     }
 
     private Arguments arguments() {

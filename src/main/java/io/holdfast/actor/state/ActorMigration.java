@@ -44,6 +44,7 @@ public final class ActorMigration {
   /** A class in Java converts a page on the event loop, so pages are small. */
   private static final int PAGE_ENTRIES = 512;
   private static final int PAGE_BYTES = 128 << 10;
+  private static final long LONGEST_QUESTION_MS = 10_000;
 
   /**
    * The next step begins in the entries of this name.
@@ -110,6 +111,8 @@ public final class ActorMigration {
     ActorData data = home.data();
     if (asked.version() < 1) {
       throw new BadArguments("'version' is 1 or more; pass what begin_migration has returned");
+    } else if (code == null && isCheck()) {
+      throw nothingToCheck();
     } else if (code == null) {
       throw new Unavailable("'" + home.name() + "' was not migrated: "
           + home.classes().missing(ActorNames.type(home.name())));
@@ -117,10 +120,11 @@ public final class ActorMigration {
       return Future.succeededFuture(edit(List.of(), false));
     }
     return readPage(data.entries().values().stream().filter(one -> one.name().compareTo(from.name) >= 0).iterator())
-        .compose(all -> StateEdit.onLoop(home,
-            code.convert(new StoredValues(data.state(), data.sorted(), page), asked.version(), call.deadlineMs())))
+        .compose(all -> StateEdit.onLoop(home, convert(new StoredValues(data.state(), data.sorted(), page))))
         .compose(converted -> {
-          if (from.stores || asked.after().isEmpty() && next == null) {
+          if (isCheck()) {
+            return Future.succeededFuture(edit(List.of(), false));
+          } else if (from.stores || asked.after().isEmpty() && next == null) {
             return store(converted);
           }
           changesOf(converted); // which refuses values that cannot be stored
@@ -128,6 +132,28 @@ public final class ActorMigration {
           next = next == null ? new EntryCursor("", Optional.empty(), true) : next;
           return Future.succeededFuture(edit(List.of(), false));
         });
+  }
+
+  private boolean isCheck() {
+    return call.operation().equals(StateCalls.CHECK_DOWNGRADE);
+  }
+
+  private Future<StoredValues> convert(StoredValues given) {
+    return !isCheck() ? code.convert(given, asked.version(), call.deadlineMs())
+        : Future.succeededFuture().compose(now -> code.tryDowngrade(given, asked.version(), call.deadlineMs()))
+            .recover(why -> why instanceof Unavailable ? unlessNoClassDowngrades(why) : Future.failedFuture(why));
+  }
+
+  /** The caller repeats what is unavailable, which would not help then. */
+  private Future<StoredValues> unlessNoClassDowngrades(Throwable why) {
+    return home.actorClass().latestVersion(question -> home.host().deliver(question, false),
+        home.clock().nowMs() + LONGEST_QUESTION_MS).compose(latest -> Future.failedFuture(
+            latest != null && latest.downgrades() && latest.version() > asked.version() ? why : nothingToCheck()));
+  }
+
+  private BadArguments nothingToCheck() {
+    return new BadArguments("no running class of '" + home.name() + "' has a downgrade to version " + asked.version()
+        + "; deploy one that has");
   }
 
   private Future<Void> readPage(Iterator<EntriesCounted> names) {

@@ -148,14 +148,24 @@ public final class WorkerClass implements ActorClass {
 
     @Override
     public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
+      return convert(given, version, home.classes().storedVersion(home.actorClass().name()), deadlineMs);
+    }
+
+    @Override
+    public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
+      return convert(given, version, version, deadlineMs);
+    }
+
+    private Future<StoredValues> convert(StoredValues given, long version, long stored, long deadlineMs) {
       long nowMs = home.clock().nowMs();
       long endMs = Math.min(deadlineMs, nowMs + LONGEST_CHECK_MS);
       boolean onlyState = version == 0 && given.entries().isEmpty(); // which workers of version 0.4 can check, too
       ActorTurn turn = new ActorTurn(home.actorClass().name(), home.key(),
           onlyState ? StateCalls.MEND : StateCalls.MIGRATE, given.state().version(), given.state().state(), Map.of(),
           home.clock().wallMs());
-      PromisedCall check = WorkerTurn.act(turn.with(WorkerTurn.versionsOf(home.classes(), turn.type())), onlyState
-          ? Arguments.positional() : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
+      PromisedCall check = WorkerTurn.act(turn.with(WorkerTurn.versionsOf(home.classes(), turn.type(), stored)),
+          onlyState ? Arguments.positional()
+              : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
           false, endMs, null);
       Promise<Value> answer = Promise.promise();
       Clock.Timer limit = home.clock().after(Math.max(1, endMs - nowMs), () -> {

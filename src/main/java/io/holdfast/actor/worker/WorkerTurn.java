@@ -298,8 +298,11 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   }
 
   static Optional<VersionsOfTurn> versionsOf(ActorClasses classes, String type) {
+    return versionsOf(classes, type, classes.storedVersion(type));
+  }
+
+  static Optional<VersionsOfTurn> versionsOf(ActorClasses classes, String type, long stored) {
     List<ClassSchema> known = classes.schemas().of(type);
-    long stored = classes.storedVersion(type);
     return known.size() < 2 && stored == 0 ? Optional.empty()
         : Optional.of(new VersionsOfTurn(known.hashCode(), stored));
   }
@@ -357,15 +360,14 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private void answered(Value answer) {
     try {
       ActorOutcome<?> outcome = outcomeIn(answer);
+      if (isForAnotherVersion(outcome)) {
+        home.run(this::send);
+        return;
+      }
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
       home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
-      }
-      if (outcome.effects().isPresent() && effects.hasNoState()
-          && storedVersion != home.classes().storedVersion(type)) {
-        home.run(this::send); // a migration has begun, whose search may have missed this new actor
-        return;
       }
       outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));
       outcome.effects().ifPresent(wanted -> note(wanted, outcome.messages()));
@@ -373,6 +375,12 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     } catch (RuntimeException refused) {
       result.tryFail(refused);
     }
+  }
+
+  /** A rollback has ended since the attempt began. Or one has begun, whose search may have missed this new actor. */
+  private boolean isForAnotherVersion(ActorOutcome<?> outcome) {
+    return storedVersion != home.classes().storedVersion(type)
+        && (storedVersion > 0 || outcome.effects().isPresent() && effects.hasNoState());
   }
 
   private void note(ActorEffects wanted, List<ObjectCall> messages) {

@@ -4,6 +4,7 @@ import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.HostOperations;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.ActorUse;
@@ -12,6 +13,7 @@ import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
@@ -46,7 +48,8 @@ public final class MigrateCommand implements CliCommand {
   private String actors;
 
   @Option(names = "--to", paramLabel = "N", description = "Convert to this earlier version, before a rollback. The "
-      + "class needs a downgrade. It stores that version until it is rolled back, or until a migration without --to.")
+      + "class needs a downgrade. It stores that version until its last host or worker stops, or until a migration "
+      + "without --to.")
   private Long to;
 
   @Override
@@ -57,20 +60,14 @@ public final class MigrateCommand implements CliCommand {
     } else if (to != null && to < 1) {
       throw UsageException.of("--to", to, "give a version of 1 or more");
     }
-    return client.converse(terminal, (vertx, objects) -> objects.host().beginMigration(type, Optional.ofNullable(to))
-        .compose(version -> {
+    return client.converse(terminal, (vertx, objects) -> check(terminal, vertx, objects.host(), type)
+        .compose(checked -> objects.host().beginMigration(type, Optional.ofNullable(to))).compose(version -> {
           if (to != null && !client.json()) { // now, because it also holds if the command is interrupted
-            terminal.say("a later class of " + type + " stores version " + to + " from now on, until it is rolled "
-                + "back; to keep that class instead, run 'holdfast migrate " + type + "/'");
+            terminal.say("a later class of " + type + " stores version " + to + " from now on, until its last "
+                + "host or worker stops; to keep that class instead, run 'holdfast migrate " + type + "/'");
           }
           TypeMigration migration = new TypeMigration(vertx, objects.host(), type, version);
-          Future<Long> total = objects.host().overview().map(all -> all.actors().stream()
-              .filter(use -> use.type().equals(type)).mapToLong(ActorUse::actors).sum());
-          long timer = vertx.setPeriodic(terminal.interactive() ? REDRAW_MS : LINE_EVERY_MS,
-              tick -> show(terminal, migration.counts(), total.succeeded() ? total.result() : 0));
-          return migration.run().andThen(over -> {
-            vertx.cancelTimer(timer);
-            terminal.err().print(terminal.interactive() ? "\r\u001b[K" : "");
+          return withProgress(terminal, vertx, objects.host(), migration, migration.run()).andThen(over -> {
             if (over.failed() && !client.json()) {
               terminal.say("the migration to version " + version + " is incomplete; repeat the command to finish it");
             }
@@ -78,10 +75,36 @@ public final class MigrateCommand implements CliCommand {
         }));
   }
 
+  private Future<?> check(Terminal terminal, Vertx vertx, HostOperations host, String type) {
+    if (to == null) {
+      return Future.succeededFuture();
+    }
+    TypeMigration trial = new TypeMigration(vertx, host, type, to);
+    return withProgress(terminal, vertx, host, trial, trial.check()).andThen(over -> {
+      if (over.failed() && !client.json()) {
+        terminal.say("the check of the downgrade has failed, so the migration has not begun");
+      }
+    });
+  }
+
+  private static <T> Future<T> withProgress(Terminal terminal, Vertx vertx, HostOperations host,
+      TypeMigration migration, Future<T> end) {
+    Future<Long> total = host.overview().map(all -> all.actors().stream()
+        .filter(use -> use.type().equals(migration.counts().type())).mapToLong(ActorUse::actors).sum());
+    long timer = vertx.setPeriodic(terminal.interactive() ? REDRAW_MS : LINE_EVERY_MS,
+        tick -> show(terminal, migration, total.succeeded() ? total.result() : 0));
+    return end.andThen(over -> {
+      vertx.cancelTimer(timer);
+      terminal.err().print(terminal.interactive() ? "\r\u001b[K" : "");
+    });
+  }
+
   /** The total is 0 for a user who may not see the overview. */
-  private static void show(Terminal terminal, MigrationCounts counts, long total) {
+  private static void show(Terminal terminal, TypeMigration migration, long total) {
+    MigrationCounts counts = migration.counts();
     String line = (total == 0 ? "" : ReadingProgress.bar(counts.actors(), total)) + counts.actors()
         + (total == 0 ? "" : "/" + Math.max(total, counts.actors())) + " actors"
+        + (migration.onlyChecks() ? " checked" : "")
         + (counts.entriesRead() == 0 ? "" : ", " + counts.entriesRead() + " entries read")
         + (counts.failed() == 0 ? "" : ", " + counts.failed() + " failed");
     if (terminal.interactive()) {

@@ -1,7 +1,10 @@
 package io.holdfast.cli.commands;
 
+import io.holdfast.actor.code.ActorCode;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -55,6 +58,7 @@ public final class TypeMigration {
   private final HostOperations host;
   private final String type;
   private final long version;
+  private boolean onlyChecks; // set before it runs
   private final Promise<MigrationCounts> end = Promise.promise();
   private final Queue<StoredState> waiting = new ArrayDeque<>(); // this and the rest: guarded by this
   private final Map<String, String> failures = new TreeMap<>();
@@ -79,6 +83,20 @@ public final class TypeMigration {
   public Future<MigrationCounts> run() {
     advance();
     return end.future();
+  }
+
+  /**
+   * Tries the downgrade of all actors in place of a migration, and fails at the first value that it would corrupt.
+   * What else is wrong, the migration itself reports.
+   */
+  Future<?> check() {
+    onlyChecks = true;
+    return run().recover(why -> why instanceof BadArguments || why instanceof NoSuchObject
+        || why instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(why));
+  }
+
+  boolean onlyChecks() {
+    return onlyChecks;
   }
 
   synchronized MigrationCounts counts() {
@@ -110,7 +128,8 @@ public final class TypeMigration {
   }
 
   private void step(String actor, int weight, Optional<Value> after) {
-    insist(() -> host.migrateActor(actor, version, after), 0).onComplete(done -> stepped(actor, weight, done));
+    insist(() -> onlyChecks ? host.checkDowngrade(actor, version, after) : host.migrateActor(actor, version, after), 0)
+        .onComplete(done -> stepped(actor, weight, done));
   }
 
   private synchronized void stepped(String actor, int weight, AsyncResult<MigrationStep> done) {
@@ -123,7 +142,9 @@ public final class TypeMigration {
         step(actor, weight, done.result().next());
         return;
       }
-    } else if (!(why instanceof Failed || why instanceof TooLarge || why instanceof BadArguments)) {
+    } else if (onlyChecks && why instanceof Failed error && error.type().equals(ActorCode.DRIFTS)) {
+      end.tryFail(new Failed(error.type(), actor + ": " + error.getMessage()));
+    } else if (!(why instanceof Failed || why instanceof TooLarge || why instanceof BadArguments && !onlyChecks)) {
       end.tryFail(why);
     } else if (failed++ < MOST_NAMED) {
       failures.put(actor, why.getMessage());

@@ -137,8 +137,25 @@ public final class Preflight {
       report.add(type.name(), "schema", Severity.UNCHECKED, "what running programs would meet. There are no two "
           + "schemas to compare: the name is new, its workers have version 0.4, or a schema is too large");
     }
+    if (known != null && type.hasActors()) {
+      known.storedVersion().filter(stored -> stored < type.version()).ifPresent(stored ->
+          report.add(type.name(), "schema", Severity.LOSS, "a rollback to version " + stored + " is under way. Beside "
+              + "the code that runs now, this class would lose whatever version " + stored + " cannot hold"
+              + fieldsBeyond(stored, type, all) + "; end the rollback first, with 'holdfast migrate " + type.name()
+              + "/'"));
+    }
     type.schema().ifPresent(all::add);
     code.remember(type.name(), all);
+  }
+
+  /** Names the components of the state that the earlier version lacks, if its schema is known. */
+  private static String fieldsBeyond(long version, Declared type, List<Value> known) {
+    List<String> fields = known.stream().map(ClassSchema::parse).filter(each -> each.version() == version)
+        .map(ClassSchema::state).filter(Schema::isRecord).reduce((earlier, later) -> later).stream()
+        .flatMap(old -> type.schema().map(ClassSchema::parse).map(ClassSchema::state).filter(Schema::isRecord).stream()
+            .flatMap(state -> state.properties().keySet().stream()).filter(name -> old.property(name) == null))
+        .map(Value::toString).toList();
+    return fields.isEmpty() ? "" : " (its state has no " + String.join(", ", fields) + ")";
   }
 
   // ---------------------------------------------------------------- states and entries

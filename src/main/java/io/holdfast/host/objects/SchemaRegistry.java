@@ -128,7 +128,7 @@ public final class SchemaRegistry {
     return committed.values();
   }
 
-  private TypeSchemas committed(String name) {
+  TypeSchemas committed(String name) {
     return committed.getOrDefault(name, new TypeSchemas(name, 0, List.of(), 0));
   }
 

@@ -107,7 +107,17 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
 
   @Override
   public Future<Void> publish(DictValue types) {
-    return router.offeredActors().publish(types);
+    return router.actors().offered().publish(types);
+  }
+
+  @Override
+  public boolean isRollingBack(String type) {
+    return router.actors().classes().storedVersion(type) > 0;
+  }
+
+  @Override
+  public Future<?> admitWorker(String type) {
+    return router.actors().migrations().admit(type);
   }
 
   @Override

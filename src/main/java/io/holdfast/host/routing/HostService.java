@@ -610,6 +610,11 @@ public final class HostService implements HostOperations {
   }
 
   @Override
+  public Future<MigrationStep> checkDowngrade(String actor, long version, Optional<Value> after) {
+    return states.checkDowngrade(running, actor, new Migrate(version, after));
+  }
+
+  @Override
   public Future<ActorSchemas> actorSchemas(String type) {
     return actors.schemas().of(type);
   }

@@ -14,7 +14,6 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
-import io.holdfast.host.objects.OfferedActors;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.SchemaRegistry;
 import io.holdfast.host.session.Connections;
@@ -358,8 +357,8 @@ public final class Router implements Routes {
     return actors.schemas();
   }
 
-  OfferedActors offeredActors() {
-    return actors.offered();
+  HostedActors actors() {
+    return actors;
   }
 
   /** Starts to accept calls, after the journal was read. */

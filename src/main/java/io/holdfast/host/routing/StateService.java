@@ -125,6 +125,13 @@ final class StateService {
         .map(done -> JavaValues.toJava(done, MigrationStep.class));
   }
 
+  /** A leader of version 0.5 gives the error that its own clients get, so that a rollback need not wait for it. */
+  Future<MigrationStep> checkDowngrade(Call asked, String actor, Migrate step) {
+    return call(asked, Caller.anonymous(), actor, StateCalls.CHECK_DOWNGRADE, step)
+        .recover(why -> Future.failedFuture(TOO_OLD.equals(why.getMessage()) ? new NoSuchOperation(TOO_OLD) : why))
+        .map(done -> JavaValues.toJava(done, MigrationStep.class));
+  }
+
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {
     HostService.typeOfActor(actor);
     ActorNames.key(actor);

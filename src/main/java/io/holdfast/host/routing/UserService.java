@@ -272,6 +272,12 @@ final class UserService implements HostOperations {
     return host.migrateActor(actor, version, after);
   }
 
+  @Override
+  public Future<MigrationStep> checkDowngrade(String actor, long version, Optional<Value> after) {
+    requireMayMigrate(HostService.typeOfActor(actor));
+    return host.checkDowngrade(actor, version, after);
+  }
+
   /** No name has a star, so only a pattern for all actors of the type covers this one. */
   private void requireMayMigrate(String type) {
     watched(permitted(type + "/*", "begin_migration"));

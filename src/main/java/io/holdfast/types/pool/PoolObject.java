@@ -483,6 +483,19 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   @Override
   public Future<Void> offerActor(String type, String id, HostedClass described) {
     Optional<ActorRules> rules = ActorRules.in(argumentOfCall(2, "described")); // no fact can have them
+    WorkerTraits traits = WorkerTraits.in(argumentOfCall(2, "described"));
+    if (!traits.rejoins() && !staying(id).actors().containsKey(type) && isRollingBack(type)) {
+      return awaitHost(host -> host.admitWorker(type) // first, or this worker would count as code that still runs
+          .compose(admitted -> inLaterTurn(() -> addOffer(type, id, described, rules, traits)))
+          .compose(host::publish), PoolObject::requireDone);
+    }
+    DictValue entry = addOffer(type, id, described, rules, traits);
+    return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(entry), PoolObject::requireDone);
+  }
+
+  /** Returns what the hosts have to learn. */
+  private DictValue addOffer(String type, String id, HostedClass described, Optional<ActorRules> rules,
+      WorkerTraits traits) {
     PoolWorker worker = staying(id);
     Map<String, HostedClass> own = new HashMap<>(worker.actors());
     own.put(type, described);
@@ -501,17 +514,18 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       commit(internals); // first, because it is refused while a host has version 0.3
     }
     commit(new ActorOffered(worker.number(), type, described));
-    if (WorkerTraits.in(argumentOfCall(2, "described")).answersStopped()) {
+    if (traits.answersStopped()) {
       worker.answersStopped(internals);
     }
     worker.lookForWork();
-    DictValue entry = workers.published(type, rules);
-    return !runsActors() ? Future.succeededFuture() : awaitHost(host -> host.publish(entry), published -> {
-      if (published.failed()) {
-        throw Call.errorOf(published.cause());
-      }
-      return null;
-    });
+    return workers.published(type, rules);
+  }
+
+  private static Void requireDone(AsyncResult<?> atHost) {
+    if (atHost.failed()) {
+      throw Call.errorOf(atHost.cause());
+    }
+    return null;
   }
 
   private PoolWorker staying(String id) {
@@ -615,12 +629,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       return Future.succeededFuture();
     }
     CallData call = WorkerReports.call(task.attempt(), first, reports, nowMs());
-    return awaitHost(host -> host.callActor(call), taken -> {
-      if (taken.failed()) {
-        throw Call.errorOf(taken.cause());
-      }
-      return null;
-    });
+    return awaitHost(host -> host.callActor(call), PoolObject::requireDone);
   }
 
   @Override
