@@ -191,8 +191,9 @@ class WorkerTest(unittest.TestCase):
     def test_a_rollback_ends_with_its_last_worker_and_a_downgrade_can_be_checked(self) -> None:
         mended = ("from tests.test_migration import Mended\n"
                   "class Savings(Mended, type='savings', version=2): pass\n")
-        with holdfast.Manager() as m, ThreadPoolExecutor(1) as thread:
-            savings = m.actor("savings", 1)
+        with holdfast.Manager() as m, ThreadPoolExecutor(1) as thread, \
+                holdfast.Manager(m.address, authkey=m._host.key) as caller:  # which runs no classes itself
+            savings = caller.actor("savings", 1)
             with attached(m._host, mended, "--dev") as worker:
                 worker.until_ready()
                 m.host.begin_migration("savings", 1)
