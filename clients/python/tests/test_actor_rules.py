@@ -151,8 +151,8 @@ class RulesTest(unittest.TestCase):
         self.assertRaisesRegex(ValueError, "HOLDFAST_VALUE_FORMS is '3'; set it to 0.3 or 0.4", kit_for, print)
 
     def test_with_the_setting_a_state_refuses_what_would_come_back_as_plain_data(self) -> None:
-        os.environ["HOLDFAST_VALUE_FORMS"] = "0.3"
-        for value in deque([1]), Path("a"):
+        for forms, value in ("0.3", deque([1])), ("0.3", Path("a")), ("0.3-exact", Path("a")):
+            os.environ["HOLDFAST_VALUE_FORMS"] = forms
             self.assertRaisesRegex(TypeError, "HOLDFAST_VALUE_FORMS is 0.3",
                                    kit_for(lambda actor: setattr(actor, "latest", value)).actor.do)
 

@@ -76,6 +76,9 @@ class Lenient(holdfast.Actor, type="lenient"):
         self.grace = timedelta(minutes=1)
         return repr(most)
 
+    def label(self, text: str) -> str:
+        return repr(text)
+
 
 def calls(m: Any) -> None:
     """Each line is a type of actors, an operation, and its argument as JSON or the word sample."""

@@ -21,11 +21,11 @@ class Rules:
 
     def __init__(self, kind: Any) -> None:
         forms = os.environ.get(VALUE_FORMS) or "0.4"
-        if forms not in ("0.3", "0.4"):
-            raise ValueError("the environment variable %s is %.40r; set it to 0.3 or 0.4, or remove it"
-                             % (VALUE_FORMS, forms))
+        if forms not in ("0.3", "0.4", "0.3-exact", "0.4-exact"):  # only Java and the shell heed the suffix
+            raise ValueError("the environment variable %s is %.40r; set it to 0.3 or 0.4, with or without -exact, "
+                             "or remove it" % (VALUE_FORMS, forms))
         self.is_strict: bool = getattr(kind, "_holdfast_strict", False)
-        self.has_forms_of_0_3 = forms == "0.3" and not self.is_strict  # no class of 0.3 has the mark
+        self.has_forms_of_0_3 = forms.startswith("0.3") and not self.is_strict  # no class of 0.3 has the mark
         self._name: str = kind.__name__
         self._warnings: Dict[str, str] = {}
         self._collected: Optional[Dict[str, None]] = None

@@ -56,7 +56,8 @@ public final class CallVersions {
       return given;
     }
     ReadFor purpose = !hasWaited ? ReadFor.CALL : given == stored ? ReadFor.UNNAMED_CALL : ReadFor.WAITING_CALL;
-    SchemaReader reader = new SchemaReader(purpose, strictness, SchemaReader.among(known, this::parametersIn));
+    SchemaReader reader = new SchemaReader(purpose, strictness, SchemaReader.among(known, this::parametersIn),
+        operation.name());
     if (written != null && !strictness.isStrict() && isOfAnotherInterface(written, reader, known)) {
       strictness.warn("The arguments of a message to " + operation.name() + " were matched by position, because no "
           + "version of the class has had their names. Give the parameters the same names in the sender's interface");

@@ -283,6 +283,11 @@ public final class JavaSchemas {
     Set<Value> used = fields.all().stream().map(StoredFields.StoredField::name).collect(Collectors.toSet());
     for (StoredFields.StoredField field : fields.all()) {
       Value absent = fields.isBean() ? null : defaultOf(field, owner);
+      boolean mayBeOmitted = field.mayBeOmitted();
+      if (ImpliedDefaults.isOne(absent) && RecordForm.isExact()) { // the conversion then reads null, or refuses
+        absent = null;
+        mayBeOmitted = !field.isParameter();
+      }
       List<Value> former = formerNames(field.formerly(), Names::snakeCase, used, owner);
       if (field.formerly() != null && fields.isOfJackson()) {
         Arrays.stream(field.formerly().value()).map(Value::of).filter(used::add).forEach(former::add);
@@ -292,8 +297,8 @@ public final class JavaSchemas {
         property = with(property, keyword.getKey(), keyword.getValue());
       }
       properties.put(field.name(),
-          with(with(property, "x-omitted", field.mayBeOmitted()), "x-other-names", field.otherNames()));
-      if (absent == null && !field.mayBeOmitted() && !fields.isBean()) {
+          with(with(property, "x-omitted", mayBeOmitted), "x-other-names", field.otherNames()));
+      if (absent == null ? !mayBeOmitted && !fields.isBean() : field.isDemanded() && ImpliedDefaults.isOne(absent)) {
         required.add(field.name());
       }
     }

@@ -42,6 +42,16 @@ record OtherVersions(List<Schema> schemas) {
     return schemas.stream().anyMatch(each -> each.properties().keySet().containsAll(List.of(one, other)));
   }
 
+  /** Whether no version lacks the field, under its name or a former one. */
+  boolean allHave(Property field) {
+    return schemas.stream().map(Schema::properties)
+        .allMatch(each -> each.containsKey(field.name()) || field.formerly().stream().anyMatch(each::containsKey));
+  }
+
+  boolean allDemand(Value name) {
+    return have(name) && properties(name).filter(Property::isDemanded).count() == schemas.size();
+  }
+
   boolean haveOrder(List<Value> names) {
     return beginnings(names.size(), size -> size >= names.size()).contains(names);
   }

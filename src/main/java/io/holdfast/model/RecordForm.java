@@ -41,11 +41,19 @@ public enum RecordForm {
 
   static RecordForm parse(String setting) {
     return switch (setting) {
-      case "0.3" -> PLAIN;
-      case "0.4", "" -> ANNOTATED;
+      case "0.3", "0.3-exact" -> PLAIN;
+      case "0.4", "0.4-exact", "" -> ANNOTATED;
       default -> throw new IllegalArgumentException("HOLDFAST_VALUE_FORMS, or the system property holdfast.valueForms, "
-          + "is '" + setting + "'; set it to 0.3 or 0.4, or remove it");
+          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, or remove it");
     };
+  }
+
+  /**
+   * Whether a missing collection is null, and the shell converts no argument, as before version 0.5. That needs a
+   * suffix, because programs of 0.5 have set 0.3 or 0.4 without getting either.
+   */
+  public static boolean isExact() {
+    return SETTING.endsWith("-exact");
   }
 
   static boolean isSetExplicitly() {

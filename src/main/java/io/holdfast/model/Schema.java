@@ -29,12 +29,13 @@ public final class Schema {
    * A component of a record, or a parameter.
    *
    * @param absent its default; null if it has none, or one that varies
+   * @param isDemanded whether callers must give it, although stored values take its default
    * @param mayBeOmitted whether its own class leaves it out of some values
    * @param omitted what its class reads where it has left the property out; null unless that is known
    * @param otherNames empty, or its name in the plain {@link RecordForm} and then its aliases
    */
-  public record Property(Value name, Schema schema, Value absent, boolean isRequired, boolean mayBeOmitted,
-      Value omitted, List<Value> formerly, List<Value> otherNames) {
+  public record Property(Value name, Schema schema, Value absent, boolean isRequired, boolean isDemanded,
+      boolean mayBeOmitted, Value omitted, List<Value> formerly, List<Value> otherNames) {
     /** Whether the record has it, under any name that its class reads itself. */
     public boolean isIn(Map<Value, Value> record) {
       return record.containsKey(name) || otherNames.stream().anyMatch(record::containsKey);

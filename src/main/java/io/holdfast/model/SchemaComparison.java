@@ -170,7 +170,7 @@ public final class SchemaComparison {
     }
     if (Collections.disjoint(writer.properties.keySet(), reader.otherNames)) {
       // Beside an unknown field, a default would hide a rename.
-      missing.stream().filter(each -> each.isRequired() || isClient && !unknown.isEmpty())
+      missing.stream().filter(each -> each.isRequired() || (isClient ? !unknown.isEmpty() : each.isDemanded()))
           .forEach(each -> add.accept(DifferenceKind.MISSING_FIELD, each.name()));
     }
     if (isKey && writer.positional.size() == reader.positional.size()) { // else the length tells the versions apart

@@ -110,7 +110,9 @@ final class SchemaParser {
     schema.properties = new LinkedHashMap<>();
     dict(given.get("properties")).entries().forEach((name, described) -> {
       DictValue its = described instanceof BoolValue ? DictValue.of() : dict(described);
-      Property property = new Property(Value.of(text(name)), parse(its), its.get("default"), required.contains(name),
+      Value absent = its.get("default");
+      Property property = new Property(Value.of(text(name)), parse(its), absent,
+          required.contains(name) && absent == null, required.contains(name) && absent != null,
           isSet(its, "x-omitted"), its.get("x-omitted-as"), list(its.get("x-formerly")),
           names(its.get("x-other-names")));
       schema.properties.put(name, property);

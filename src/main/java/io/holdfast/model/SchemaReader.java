@@ -72,9 +72,15 @@ public final class SchemaReader {
   private final ReadFor purpose;
   private final Strictness strictness;
   private final Supplier<List<Schema>> versions;
+  private final String operation; // null unless it reads arguments
 
   /** Takes what the known versions of the class say about the whole value, the earliest first. */
   public SchemaReader(ReadFor purpose, Strictness strictness, Supplier<List<Schema>> versions) {
+    this(purpose, strictness, versions, null);
+  }
+
+  SchemaReader(ReadFor purpose, Strictness strictness, Supplier<List<Schema>> versions, String operation) {
+    this.operation = operation;
     this.purpose = purpose;
     this.strictness = strictness;
     this.versions = versions;
@@ -301,6 +307,29 @@ public final class SchemaReader {
         decline(false, "the value lacks the component " + required.name() + where(at) + ", which has no default. "
             + "Make it an Optional, or mark it @Default" + otherwise());
       }
+      if (operation != null) {
+        judgeCollections();
+      }
+    }
+
+    /** A caller who forgets a collection may empty the stored one. */
+    void judgeCollections() {
+      for (Property each : missing) {
+        if (each.isDemanded() && !mayPredateMark(each)) {
+          throw new IllegalArgumentException("the call lacks " + each.name() + where(at) + ", which is required; pass "
+              + "it, even if it is empty");
+        } else if (ImpliedDefaults.isOne(each.absent()) && others.allHave(each)) {
+          strictness.advise("A call of " + operation + " lacked " + each.name() + where(at) + ", and ran with an empty "
+              + "collection. " + (each.isDemanded() ? "It is required, so correct the actor that has sent the call."
+              : "Mark it @JsonProperty(required = true) to refuse such calls, or @Default to allow them."));
+        }
+      }
+    }
+
+    /** A call that was right when it was stored must still run. Version 0.4 let the records of tasks lack anything. */
+    private boolean mayPredateMark(Property demanded) {
+      return purpose != ReadFor.CALL
+          && (!others.allDemand(demanded.name()) || purpose == ReadFor.UNNAMED_CALL && at != null);
     }
 
     /** If not, the class may have changed before any schema was remembered, and has run like this ever since. */
@@ -379,9 +408,11 @@ public final class SchemaReader {
         strictness.warn("The argument " + name + " of a waiting call was taken for the parameter " + own.get(i).name()
             + ", which has its position. " + IF_RENAMED);
         fields.read.remove(name);
+        fields.missing.remove(own.get(i));
         fields.read.put(own.get(i).name(), field(stored, name, own.get(i), parameters, null));
       }
     }
+    fields.judgeCollections();
     fields.read.keySet().removeIf(name -> parameters.part(name) == null && !fields.unknown.contains(name)
         && (written != null || fields.others.have(name))); // a client's misspelled name is refused, whatever its value
     return Arguments.named(new DictValue(fields.read));

@@ -3,6 +3,7 @@ package io.holdfast.model;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,19 +38,20 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
    * Either mark may be null. The type is {@code Object} if annotations give the field a form of its own.
    *
    * @param keywords what its annotations add to its schema
+   * @param isDemanded whether it is marked {@code @JsonProperty(required = true)}
    */
   record StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
-      boolean isParameter, List<Value> otherNames, Map<String, Object> keywords) {
-    StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted,
-        boolean isParameter, List<Value> otherNames) {
-      this(name, type, absent, formerly, mayBeOmitted, isParameter, otherNames, Map.of());
+      boolean isParameter, List<Value> otherNames, Map<String, Object> keywords, boolean isDemanded) {
+    StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted) {
+      this(name, type, absent, formerly, mayBeOmitted, false, List.of(), Map.of(), false);
     }
   }
 
   static StoredFields of(OperationModel operation) {
     return new StoredFields(Arrays.stream(operation.method().getParameters()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), operation.resolve(each.getParameterizedType()),
-        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of())).toList(),
+        each.getAnnotation(Default.class), each.getAnnotation(Formerly.class), false, true, List.of(), Map.of(),
+        each.isAnnotationPresent(JsonProperty.class) && each.getAnnotation(JsonProperty.class).required())).toList(),
         List.of(), false, false, false);
   }
 
@@ -57,8 +59,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     return new StoredFields(Arrays.stream(record.getRawClass().getRecordComponents()).map(each -> new StoredField(
         Value.of(Names.snakeCase(each.getName())), TYPES.resolveMemberType(each.getGenericType(), record.getBindings()),
         each.getAnnotation(Default.class), each.getAnnotation(Formerly.class),
-        each.isAnnotationPresent(AbsentIfEmpty.class), false, List.of())).toList(), List.of(), false, false,
-        isOpen(record));
+        each.isAnnotationPresent(AbsentIfEmpty.class))).toList(), List.of(), false, false, isOpen(record));
   }
 
   /** Returns null if annotations may write any fields. */
@@ -142,7 +143,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     }
     Map<Value, StoredField> fields = new LinkedHashMap<>();
     components.forEach((name, each) ->
-        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true, false, List.of())));
+        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true)));
     List<BeanPropertyDefinition> read = mapper.getDeserializationConfig().introspect(type).findProperties();
     Set<String> stored = ClassFields.writtenBy(mapper, type);
     for (BeanPropertyDefinition property : written.findProperties().stream().filter(each -> each.getAccessor() != null)
@@ -160,7 +161,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
               : TypeFactory.unknownType(), component == null ? null : component.absent,
           component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false,
           names.equals(List.of(Value.of(property.getName()))) ? List.of() : names,
-          keywords(member, written)));
+          keywords(member, written), property.isRequired()));
     }
     Set<Value> others = new TreeSet<>(Ordering.NATURAL);
     others.addAll(components.keySet());

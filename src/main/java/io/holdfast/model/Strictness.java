@@ -67,4 +67,9 @@ public final class Strictness {
   public void warn(String risk) {
     warnings.add(risk + (isStrict ? "." : ". Mark " + type.getName() + " @Strict to refuse calls that lose data."));
   }
+
+  /** Warns of something that a strict class accepts, too. */
+  void advise(String sentence) {
+    warnings.advise(sentence);
+  }
 }

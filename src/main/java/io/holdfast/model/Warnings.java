@@ -46,6 +46,13 @@ public final class Warnings {
     }
   }
 
+  /** The same for what loses nothing that is stored, so that {@link #during} does not report it. */
+  void advise(String sentence) {
+    if (COLLECTED.get() == null) {
+      add(sentence);
+    }
+  }
+
   private boolean isNew(String sentence) {
     return all.size() < MOST && !all.contains(sentence);
   }

@@ -315,6 +315,18 @@ class TypedInputIT {
   }
 
   @Test
+  void withTheExactFormsTheShellConvertsOnlyForAStrictClass() throws Exception {
+    assertThat(callWithForms("0.4", "lenient/1", "label", "42")).containsExactly("'42'");
+    assertThat(callWithForms("0.4-exact", "lenient/1", "label", "42")).containsExactly("42");
+    assertThat(callWithForms("0.4-exact", "python_samples/1", "text", "1.10")).containsExactly(SAME);
+  }
+
+  private List<String> callWithForms(String forms, String actor, String operation, String word) throws Exception {
+    return succeeded(HoldfastProcess.start(Path.of("."), Map.of(AuthKey.VARIABLE, ServedShop.KEY,
+        "HOLDFAST_VALUE_FORMS", forms), "call", "--at", host.at("bridge"), actor, operation, word).ended()).out();
+  }
+
+  @Test
   void aClassThatIsNotStrictDecidesItselfExceptForFlagsAndUnits() throws Exception {
     assertThat(shell("call", "lenient/1", "decide", "False")).isEqualTo("declined");
     assertThat(shell("call", "lenient/1", "decide", "nope")).contains("'approved' takes true or false");

@@ -235,6 +235,7 @@ class RecordFormTest {
 
   @Test
   void anUnknownSettingIsRefused() {
+    assertThat(RecordForm.parse("0.3-exact")).isEqualTo(RecordForm.PLAIN);
     assertThatThrownBy(() -> RecordForm.parse("0.5")).hasMessageContainingAll("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
   }
 }

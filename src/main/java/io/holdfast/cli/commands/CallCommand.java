@@ -9,6 +9,7 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.ClassSchema.CallSchema;
+import io.holdfast.model.RecordForm;
 import io.holdfast.model.Schema;
 import io.holdfast.model.TypedInput;
 import io.holdfast.server.settings.ArgumentText;
@@ -121,7 +122,7 @@ public final class CallCommand implements CliCommand {
   private Future<Value> callAsTyped(Terminal terminal, SharedObjects objects, Arguments words, ClassSchema schema) {
     ExactJson json = new ExactJson();
     TypedInput input = TypedInput.ofPerson(json, schema);
-    CallSchema declared = schema == null ? null : schema.call(operation);
+    CallSchema declared = schema == null || RecordForm.isExact() && !schema.isStrict() ? null : schema.call(operation);
     return call(objects, TypedInput.arguments(words, declared == null ? Schema.ANY : declared.parameters(),
         (word, its, parameter) -> input.word(((StringValue) word).value(), its, null, parameter,
             text -> ArgumentText.value(text, "ARG", json)))).andThen(outcome -> {

@@ -1,0 +1,162 @@
+package io.holdfast.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.actor.Strict;
+import io.holdfast.api.ClassApi;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Calls that leave out a collection: when that is silent, when it causes a warning, and when it is refused. */
+class MissingCollectionsTest {
+  private static final DictValue TEAM = DictValue.of("name", "red");
+  private static final Map<String, Value> ARGUMENTS = Map.of("list", Value.of("red"), "set", Value.of("red"),
+      "map", Value.of("red"), "array", Value.of("red"), "team", TEAM, "teams", Value.list(TEAM));
+
+  interface Without {
+    record Team(String name) { }
+
+    Future<Void> list(String first);
+
+    Future<Void> set(String first);
+
+    Future<Void> map(String first);
+
+    Future<Void> array(String first);
+
+    Future<Void> team(Team first);
+
+    Future<Void> teams(List<Team> first);
+  }
+
+  @Strict
+  interface Unmarked {
+    record Team(String name, List<String> memberIds) { }
+
+    Future<Void> list(String first, List<String> memberIds);
+
+    Future<Void> set(String first, Set<String> memberIds);
+
+    Future<Void> map(String first, Map<String, Long> memberIds);
+
+    Future<Void> array(String first, long[] memberIds);
+
+    Future<Void> team(Team first);
+
+    Future<Void> teams(List<Team> first);
+  }
+
+  @SharedType("club")
+  interface Required {
+    record Team(String name, @JsonProperty(required = true) List<String> memberIds) { }
+
+    Future<Void> list(String first, @JsonProperty(required = true) List<String> memberIds);
+
+    Future<Void> set(String first, @JsonProperty(required = true) Set<String> memberIds);
+
+    Future<Void> map(String first, @JsonProperty(required = true) Map<String, Long> memberIds);
+
+    Future<Void> array(String first, @JsonProperty(required = true) long[] memberIds);
+
+    Future<Void> team(Team first);
+
+    Future<Team> teams(List<Team> first);
+  }
+
+  private final Warnings warnings = new Warnings();
+
+  static Stream<Object[]> calls() {
+    return ARGUMENTS.keySet().stream().sorted()
+        .flatMap(name -> Stream.of(new Object[] {name, false}, new Object[] {name, true}));
+  }
+
+  private static ClassSchema schemaOf(Class<?> type) {
+    return new JavaSchemas().ofActor(TypeModel.of(type), StateModel.ofActor(type, Without.Team.class), Map.of(),
+        List.of());
+  }
+
+  /** Returns the arguments that the last of the versions gets, as JSON. */
+  private String call(String name, boolean hasWaited, Class<?>... versions) {
+    Class<?> type = versions[versions.length - 1];
+    OperationModel operation = TypeModel.of(type).operation(name);
+    Value given = ParameterNames.attach(Value.list(ARGUMENTS.get(name)), hasWaited ? List.of("first") : List.of());
+    return ValueJson.toText(JavaValues.toValue(operation.bind(operation.versions().arguments(Arguments.of(given),
+        hasWaited, Strictness.of(type, type, warnings),
+        Stream.of(versions).map(MissingCollectionsTest::schemaOf).toList()))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("calls")
+  void onlyACollectionThatNoVersionHasLackedCausesAWarning(String name, boolean hasWaited) {
+    assertThat(call(name, hasWaited, Without.class, Unmarked.class)).containsAnyOf("[]", "{}");
+    assertThat(Warnings.during(() -> call(name, hasWaited, Unmarked.class))).as("objections of preflight").isEmpty();
+    assertThat(warnings.list()).isEmpty();
+    assertThat(call(name, hasWaited, Unmarked.class)).containsAnyOf("[]", "{}");
+    assertThat(warnings.list()).singleElement().asString().contains("of " + name, "'member_ids'", "required = true");
+  }
+
+  @ParameterizedTest
+  @MethodSource("calls")
+  void aRequiredOneIsRefusedUnlessTheCallWasStoredWhenItWasNot(String name, boolean hasWaited) {
+    assertThatThrownBy(() -> call(name, hasWaited, Required.class)).isInstanceOf(BadArguments.class)
+        .hasMessageContainingAll("'member_ids'", "required");
+    for (Class<?> earlier : List.of(Without.class, Unmarked.class)) {
+      if (hasWaited) {
+        assertThat(call(name, true, earlier, Required.class)).containsAnyOf("[]", "{}");
+      } else {
+        assertThatThrownBy(() -> call(name, false, earlier, Required.class)).isInstanceOf(BadArguments.class);
+      }
+    }
+  }
+
+  @Test
+  void aDeclaredDefaultIsSilentAndANewNameIsNoNewPart() {
+    interface Marked {
+      Future<Void> list(String first, @Default("[]") @JsonProperty(required = true) List<String> memberIds);
+
+      Future<Void> set(String first, @Formerly("memberIds") Set<String> people);
+    }
+
+    assertThat(call("list", false, Marked.class)).isEqualTo("[\"red\",[]]");
+    assertThat(warnings.list()).isEmpty();
+    call("set", false, Unmarked.class, Marked.class);
+    assertThat(warnings.list()).singleElement().asString().contains("'people'").doesNotContain("@Strict");
+  }
+
+  @Test
+  void storedValuesAndResultsStillOpenWithoutARequiredOne() {
+    Class<Required.Team> type = Required.Team.class;
+    List<Object> read = new ArrayList<>();
+    StateModel.ofActor(type, type, Strictness.ALWAYS).read(1, TEAM, SortedParts.NONE, List.of(), null, read::add);
+    read.add(EntryModel.of(type).toJava(TEAM, new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS, List::of)));
+    read.add(TypedReads.WITHOUT_CLASS.state(1, TEAM, type));
+    read.add(TypeModel.of(Required.class).operation("teams").resultObject(TEAM));
+    assertThat(read).hasSize(4).containsOnly(new Required.Team("red", List.of()));
+  }
+
+  @Test
+  void generatedClientsAndPreflightKnowTheMark() {
+    ClassSchema required = schemaOf(Required.class);
+    assertThat(ClassApi.of(required).operation("list").parameters().all()).hasSize(2)
+        .allMatch(field -> field.isRequired());
+    for (String name : ARGUMENTS.keySet()) {
+      Schema before = schemaOf(Without.class).call(name).parameters();
+      assertThat(SchemaComparison.forClass(before, required.call(name).parameters())).hasSize(1);
+      assertThat(SchemaComparison.forClient(before, required.call(name).parameters(), true)).isEmpty();
+    }
+  }
+}
