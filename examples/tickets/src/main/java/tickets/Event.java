@@ -1,5 +1,6 @@
 package tickets;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -13,9 +14,9 @@ public interface Event {
   int BLOCK = 1_000;
 
   /** Returns the price. Fails if one of the seats is taken. */
-  Future<BigDecimal> reserve(String order, List<Integer> seats);
+  Future<BigDecimal> reserve(String order, @JsonProperty(required = true) List<Integer> seats);
 
-  Future<Void> release(String order, List<Integer> seats);
+  Future<Void> release(String order, @JsonProperty(required = true) List<Integer> seats);
 
   @Operation(reads = true)
   Future<Long> sold();

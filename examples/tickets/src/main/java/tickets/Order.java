@@ -1,5 +1,6 @@
 package tickets;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
@@ -12,7 +13,7 @@ import java.util.List;
 public interface Order {
   enum Status { NEW, RESERVING, PAYING, CONFIRMED, CANCELLED }
 
-  Future<Void> place(String event, List<Integer> seats);
+  Future<Void> place(String event, @JsonProperty(required = true) List<Integer> seats);
 
   @Internal
   Future<Void> reserved(BigDecimal price);

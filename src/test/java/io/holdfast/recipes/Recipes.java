@@ -1,5 +1,6 @@
 package io.holdfast.recipes;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskContext;
@@ -71,7 +72,7 @@ final class Recipes {
 
   @SharedType("tender")
   public interface Tender {
-    Future<Void> open(Set<String> suppliers);
+    Future<Void> open(@JsonProperty(required = true) Set<String> suppliers);
 
     @Operation(reads = true) Future<Map<String, Long>> prices(); // null until the tender has closed
 
