@@ -49,8 +49,8 @@ public enum RecordForm {
   }
 
   /**
-   * Whether a missing collection is null, and the shell converts no argument, as before version 0.5. That needs a
-   * suffix, because programs of 0.5 have set 0.3 or 0.4 without getting either.
+   * Whether a missing collection is null, a search takes no defaults, and the shell converts no argument, as before
+   * version 0.5. That needs a suffix, because programs of 0.5 have set 0.3 or 0.4 without getting any of this.
    */
   public static boolean isExact() {
     return SETTING.endsWith("-exact");

@@ -197,6 +197,12 @@ class TypedConditionsTest {
     assertThatThrownBy(() -> holds(field, where, true, hit, miss)).isInstanceOf(BadArguments.class);
   }
 
+  @Test
+  void anOrderWithNullFindsNothingWhileAllStatesHaveNull() {
+    assertThat(holds("", "\"at>=null\"", false, "null")).containsExactly(false);
+    assertThatThrownBy(() -> holds("", "\"at>=null\"", true, "null")).hasMessageContaining("neither less");
+  }
+
   private List<Boolean> holds(String field, String where, boolean isStrict, String... stored) {
     ClassSchema schema = ClassSchema.parse(ValueJson.fromText("""
         {"strict": %s, "operations": {}, "state": {"properties": {"at": {%s}}}}""".formatted(isStrict, field)));

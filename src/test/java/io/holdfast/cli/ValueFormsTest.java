@@ -3,19 +3,26 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.actor.state.ClassView;
+import io.holdfast.actor.state.StateCondition;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.model.ClassSchema;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.Warnings;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code HOLDFAST_VALUE_FORMS} makes of a stored state that lacks its collections. */
+/** What {@code HOLDFAST_VALUE_FORMS} makes of a stored state that lacks some fields. */
 class ValueFormsTest {
   /** Also runs on versions 0.4 and 0.5, whose output the test expects. */
   public static final class OldState {
@@ -33,16 +40,41 @@ class ValueFormsTest {
     }
   }
 
+  /** Searches a state that lacks a field with a default, in a class that is not strict and in a strict one. */
+  public static final class OldSearch {
+    public static void main(String[] arguments) {
+      for (boolean isStrict : List.of(false, true)) {
+        ClassSchema schema = ClassSchema.parse(DictValue.of("strict", isStrict, "state",
+            DictValue.of("properties", DictValue.of("cents", DictValue.of("type", "integer", "default", 7)))));
+        ClassView view = new ClassView("sale", schema, List.of(), new Warnings());
+        System.out.println(StateCondition.of(List.of(Value.of("cents=null")), view).get(0)
+            .holdsFor(new StateSet(1, DictValue.of())));
+      }
+    }
+  }
+
+  @TempDir
+  Path directory;
+
+  @LongTest
+  @Test
+  void withTheExactFormsOnlyASearchOfAStrictClassTakesDefaults() throws Exception {
+    assertThat(run(OldSearch.class, "0.4-exact")).endsWith("true", "false");
+  }
+
   @LongTest
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       0.4       | State[list=[], set=[], map={}, roles=Roles[name=ann, all=[]]]
       0.4-exact | State[list=null, set=null, map=null, roles=Roles[name=ann, all=[guest]]]
       """)
-  void onlyTheExactFormsLeaveThemNull(String setting, String read, @TempDir Path directory) throws Exception {
+  void onlyTheExactFormsLeaveCollectionsNull(String setting, String read) throws Exception {
+    assertThat(run(OldState.class, setting)).containsExactly(read);
+  }
+
+  private List<String> run(Class<?> program, String setting) throws Exception {
     List<String> command = HostJvm.java();
-    command.add(OldState.class.getName());
-    assertThat(HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended().out())
-        .containsExactly(read);
+    command.add(program.getName());
+    return HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended().out();
   }
 }

@@ -4,6 +4,7 @@ import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ClassSchema;
+import io.holdfast.model.RecordForm;
 import io.holdfast.model.Schema.Property;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SchemaReader.ReadFor;
@@ -40,7 +41,8 @@ public final class ClassView {
     this.schema = schema;
     this.known = known;
     this.warnings = warnings;
-    reader = new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
+    reader = new SchemaReader(RecordForm.isExact() && !isStrict() ? ReadFor.RENAMING : ReadFor.SEARCH,
+        Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
   }
 
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */

@@ -50,6 +50,7 @@ public final class StateCondition {
   private final ComparedValue value;
   // What the states of this page have had.
   private boolean wasFound;
+  private boolean wasSet;
   private boolean beginningWasFound;
   private boolean wasCompared;
   private boolean misfitWasCompared; // a part that is not what the class declares
@@ -136,6 +137,7 @@ public final class StateCondition {
     for (StatePart part : !isAsStored ? view.parts(path, state)
         : path.allIn(state.state(), view.schema == null ? Schema.ANY : view.schema.state())) {
       wasFound |= part.value() != null;
+      wasSet |= part.value() != null && part.value() != Value.none();
       holds |= holdsFor(part);
     }
     beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
@@ -213,7 +215,7 @@ public final class StateCondition {
       view.warn("it has looked for a text that is no value of the declared type", "refuses such a search");
     } else if (misfit != null) {
       throw new BadArguments(misfit + ". To compare what is stored whatever its type, write ? behind the name");
-    } else if (isByOrder() && value.value == Value.none()) {
+    } else if (isByOrder() && value.value == Value.none() && (wasSet || view.isStrict())) {
       throw new BadArguments("null is neither less nor greater than anything; write " + path + "=null or " + path
           + "!=null");
     } else if (!wasCompared && other != null && (isByOrder() || !mayBeUnknown)) {
