@@ -22,6 +22,7 @@ from .places import FIELD, ITEM, VALUE, section
 from .reading import Misfit, Reader, names_by_position
 from .rules import rules_of
 from .shapes import MISSING, Field, Record, field_of
+from .shown import with_shown
 from .unset import left_out_of_calls
 from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 
@@ -262,6 +263,11 @@ class Method:
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
         return to_call(result, self.result, not data_only and _can_be_pickled(result), left_out=left_out)
+
+    def result_shown(self, result: Any) -> Any:
+        """For a caller over HTTP."""
+        sent = self.result_sent(result, True)
+        return with_shown(sent, self.result if sent is result else Any)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

@@ -38,6 +38,7 @@ class Form(NamedTuple):
     load_own: Optional[Callable[[Column], Tuple[Column, bool]]] = None
     write_without: Optional[Callable[[Any, LeftOut], Any]] = None  # a `write` that can leave out fields
     write_all: Optional[WriteAll] = None
+    show: Optional[Callable[[Any], Any]] = None  # a `write` that may hide parts, as its class wants
 
 
 def registered_form(kind: Any, to_data: Callable[[Any], Any], from_data: Callable[[Any], Any]) -> Form:

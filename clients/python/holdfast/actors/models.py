@@ -92,7 +92,7 @@ def model_form(kind: Any) -> Optional[Form]:
         tell("values of %s in actors stay plain data, and are not validated: %s", kind.__name__, missing)
         return None
     return Form(kind, model.write, model.read, is_lenient=True, load=model.load, load_own=model.load_own,
-                write_without=model.write_without, write_all=model.write_all)
+                write_without=model.write_without, write_all=model.write_all, show=model.show)
 
 
 class _Model:
@@ -142,6 +142,19 @@ class _Model:
         raise TypeError("its %s would not come back the same: the model made of its JSON %s. Look for a secret, an "
                         "excluded field, a private attribute, a subclass, or a validator that changes its input; or "
                         "use holdfast.register_conversion" % (type(value).__name__, why))
+
+    def show(self, value: Any) -> Any:
+        """As in `write`, it has aliases unless they are only for output."""
+        aliased, named = self._dumped(value, True), self._dumped(value, False)
+        return aliased if aliased == named else min(aliased, named, key=self._count_missing)
+
+    def _count_missing(self, data: Any) -> int:
+        with contextlib.suppress(Exception):  # a validator may not expect its own output
+            try:
+                self._adapter.validate_json(self._core.to_json(data), **self._options)
+            except self._core.ValidationError as error:
+                return sum(each["type"] == "missing" for each in error.errors())
+        return 0
 
     def read(self, data: Any, _: Convert) -> Any:
         """A pickle has the fields that its class had when it was written."""

@@ -16,7 +16,7 @@ from .forms import PLAIN
 from .places import Schema
 from .rules import rules_of
 from .shapes import MISSING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
-from .shapes import is_named_tuple, is_typed_dict, shape_of, state_shape
+from .shapes import is_named_tuple, is_typed_dict, serialized_by, shape_of, state_shape
 from .tasks import Task
 from .values import TAG, Writer
 
@@ -77,6 +77,7 @@ class _Nodes:
             return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()]}
         properties = {name: {**self.of(field.shape), **_default(field, shape),
                              **_formerly([old for old, new in shape.former.items() if new == name]),
+                             **({"writeOnly": True} if field.is_excluded else {}),
                              **({} if field.attribute == name else {"x-attribute": field.attribute})}
                       for name, field in shape.fields.items()}
         for name, field in shape.fields.items() if is_typed_dict(shape.kind) else ():
@@ -84,6 +85,7 @@ class _Nodes:
         aliases = sorted(shape.spellings.keys() - shape.fields.keys())
         return {"type": "object", "properties": properties, **({"x-other-names": aliases} if aliases else {}),
                 "required": [name for name, field in shape.fields.items() if field.is_required],
+                **({"x-serialized": _serialized(shape)} if shape.in_model else {}),
                 **({"additionalProperties": {}} if shape.keeps_unknown else {})}
 
     def of(self, shape: Shape) -> Schema:
@@ -130,6 +132,11 @@ class _Nodes:
             self._names[shape] = "%s-%d" % (name, len(self._names)) if name in self._names.values() else name
             self._undefined.append(shape)
         return {"$ref": "#/$defs/" + self._names[shape]}
+
+
+def _serialized(shape: Record) -> List[str]:
+    by_class = serialized_by(shape.kind)
+    return [name for name, field in shape.fields.items() if field.is_serialized or by_class & {field.attribute, "*"}]
 
 
 def _object(properties: Schema) -> Schema:

@@ -9,7 +9,7 @@ import functools
 import inspect
 import typing
 import uuid
-from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Tuple, Union
+from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple, Union
 
 from .formerly import QUALIFIERS, former_names, former_values, names_in, successors
 from .forms import PLAIN, is_text, registered
@@ -150,6 +150,8 @@ class Field(NamedTuple):
     factory: Optional[Callable[[], Any]]
     aliases: Tuple[str, ...] = ()  # that a model accepts, too
     constraints: Optional[Constraints] = None
+    is_excluded: bool = False  # from what pydantic writes
+    is_serialized: bool = False  # whether code of the program decides what pydantic writes of it
 
 
 def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_model: InModel = False) -> Field:
@@ -157,6 +159,7 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
     factory: Any = None
     if isinstance(default, dataclasses.Field):
         default, factory = default.default, None if default.default_factory is MISSING else default.default_factory
+    infos = [each for each in (default, *typing.get_args(annotated)) if type(each).__module__ == "pydantic.fields"]
     if type(default).__module__ == "pydantic.fields":
         factory = default.default_factory
         default = MISSING if default.is_required() or factory else default.default
@@ -165,7 +168,36 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
         shape = Choice((*(shape.hints if isinstance(shape, Choice) else [hint]), _NONE), in_model)
     return Field(name, name, hint, shape, names_in(annotated, default, "'%s' of %s" % (name, owner)),
                  default is MISSING and factory is None, default, factory,
-                 constraints=None if in_model else constraints_in(annotated))
+                 constraints=None if in_model else constraints_in(annotated),
+                 is_excluded=any(getattr(each, "exclude", None) is True for each in infos),
+                 is_serialized=bool(in_model) and (
+                     any(getattr(each, "exclude_if", None) for each in infos) or _has_serializer(annotated)))
+
+
+def _has_serializer(part: Any, around: Tuple[Any, ...] = ()) -> bool:
+    """Of an annotation, without the records in it, which have their own say."""
+    if any(part is each for each in around):
+        return False
+    inner = [*typing.get_args(part), *filter(None, [typing.get_origin(part)])]
+    if type(part).__name__ == "TypeAliasType":
+        inner.append(aliased(part))
+    elif isinstance(part, type) and getattr(part, "__pydantic_root_model__", False):
+        root = getattr(part, "model_fields", {})["root"]
+        if serialized_by(part):
+            return True
+        inner += [root.annotation, *root.metadata]
+    return type(part).__name__.endswith(("Serializer", "Json")) or any(
+        _has_serializer(each, (*around, part)) for each in inner)
+
+
+def serialized_by(kind: Any) -> Set[str]:
+    """The attributes that the methods or settings of a class write for pydantic. "*" stands for all."""
+    decorators = getattr(kind, "__pydantic_decorators__", None)
+    if decorators is None:
+        return set()
+    if decorators.model_serializers or getattr(kind, "model_config", {}).get("json_encoders"):
+        return {"*"}
+    return {name for each in decorators.field_serializers.values() for name in each.info.fields}
 
 
 class Record(Shape):

@@ -199,7 +199,9 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if caches is not None:
         caches.check(remains.members)
     effects.require_calls(name, reader.rules)
-    result = result if method is None else method.result_sent(result, bool(turn.get("data_only")))
+    if method is not None:
+        result = method.result_shown(result) if turn.get("shown") else method.result_sent(
+            result, bool(turn.get("data_only")))
     if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
     try:

@@ -10,29 +10,23 @@ import io.holdfast.api.ApiType.Mapping;
 import io.holdfast.api.ApiType.Named;
 import io.holdfast.api.ApiType.Positions;
 import io.holdfast.api.ApiType.Scalar;
+import io.holdfast.api.ApiWriter.Written;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
-import io.holdfast.value.BigIntValue;
-import io.holdfast.value.BoolValue;
+import io.holdfast.model.ShownResults;
 import io.holdfast.value.BytesValue;
-import io.holdfast.value.DateTimeValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
-import io.holdfast.value.ForeignValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
-import io.holdfast.value.PythonContents;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
-import io.vertx.core.json.Json;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -59,64 +53,26 @@ public final class ApiJson {
 
   // ---------------------------------------------------------------- writing
 
-  /** Returns the JSON as maps, lists, text, numbers, booleans and null. */
+  /** Returns the JSON as maps, lists, text, numbers, booleans and null. Records keep their hidden fields. */
   public static Object write(Value given, ApiType declared) {
-    Value value = given instanceof ForeignValue foreign ? PythonContents.of(foreign) : given;
-    ApiType type = memberFor(value, declared);
-    Collection<Value> items = itemsOf(value);
-    if (value instanceof DictValue dict) {
-      return writeObject(dict.entries().entrySet(), type);
-    } else if (type instanceof Mapping map && map.takesPairs() && items != null && arePairs(items)) {
-      return writeObject(items.stream().map(pair -> ((ListValue) pair).items())
-          .map(pair -> Map.entry(pair.get(0), pair.get(1))).toList(), map);
-    } else if (value instanceof TupleValue key && type instanceof Fields fields) {
-      return write(recordOf(key, fields), fields);
-    } else if (items != null) {
-      List<Object> written = new ArrayList<>(items.size());
-      items.forEach(item -> written.add(write(item, item(type, written.size()))));
-      return written;
-    } else if (value instanceof IntValue count && type instanceof Scalar scalar && scalar.isCounted()) {
-      return Duration.of(count.value(), ChronoUnit.MICROS).toString();
-    }
-    return writeScalar(value);
+    return new ApiWriter(Written.INPUT).write(given, declared);
   }
 
-  private static Map<String, Object> writeObject(Collection<Map.Entry<Value, Value>> entries, ApiType type) {
-    Map<String, Object> written = new LinkedHashMap<>();
-    for (Map.Entry<Value, Value> entry : entries) {
-      Object key = write(entry.getKey(), type instanceof Mapping map ? map.keys() : ApiType.ANYTHING);
-      written.put(key instanceof String text ? text : Json.encode(key),
-          write(entry.getValue(), part(type, entry.getKey())));
-    }
-    return written;
+  /** As {@link #write}, with only what the declared type shows of a result. */
+  public static Object result(Value result, ApiType declared) {
+    return new ApiWriter(Written.RESULT).write(ShownResults.shown(result), declared);
   }
 
-  private static boolean arePairs(Collection<Value> items) {
-    return items.stream().allMatch(item -> item instanceof ListValue pair && pair.items().size() == 2);
-  }
-
-  private static Object writeScalar(Value value) {
-    if (value instanceof StringValue text) {
-      return text.value();
-    } else if (value instanceof IntValue number) {
-      return number.value();
-    } else if (value instanceof BigIntValue number) {
-      return number.value();
-    } else if (value instanceof FloatValue number) {
-      return Double.isFinite(number.value()) ? (Object) number.value() : Double.toString(number.value());
-    } else if (value instanceof BoolValue flag) {
-      return flag.value();
-    } else if (value instanceof BytesValue bytes) {
-      return Base64.getEncoder().encodeToString(bytes.value());
-    } else if (value instanceof DateTimeValue time) {
-      return time.text();
-    }
-    // References and instances of Python's classes have no other form than their tags.
-    return value == Value.none() ? null : Json.decodeValue(ValueJson.toText(value));
+  /** The same with tags. A result that hides nothing stays as it is, so that its caller can send it back. */
+  public static Value taggedResult(Value result, ApiType declared) {
+    Value whole = ShownResults.whole(result);
+    ApiWriter writer = new ApiWriter(Written.TAGGED_RESULT);
+    Object written = writer.write(whole, declared);
+    return (Value) (written == whole || whole == result ? written : writer.write(ShownResults.shown(result), declared));
   }
 
   /** In a set and as a key, Java has a record as the tuple of its components, and a tag before that tuple. */
-  private static Value recordOf(TupleValue key, Fields fields) {
+  static Value recordOf(TupleValue key, Fields fields) {
     Map<Value, Value> named = new LinkedHashMap<>();
     List<Value> components = key.items();
     if (fields.tag() != null && components.size() == 2 && components.get(1) instanceof TupleValue inner) {
@@ -261,24 +217,25 @@ public final class ApiJson {
 
   // ---------------------------------------------------------------- types
 
-  private static ApiType part(ApiType type, Value key) {
-    Field field = type instanceof Fields fields && key instanceof StringValue name ? fields.find(name.value()) : null;
+  static ApiType part(ApiType type, Value key) {
+    Field field = type instanceof Fields fields && key instanceof StringValue name ? fields.findSpelled(name.value())
+        : null;
     return field != null ? field.type() : type instanceof Mapping map ? map.values() : ApiType.ANYTHING;
   }
 
-  private static ApiType item(ApiType type, int index) {
+  static ApiType item(ApiType type, int index) {
     return type instanceof Positions tuple && index < tuple.items().size() ? tuple.items().get(index)
         : type instanceof Items items ? items.item() : ApiType.ANYTHING;
   }
 
   /** Returns null if the value is no list, tuple or set. */
-  private static Collection<Value> itemsOf(Value value) {
+  static Collection<Value> itemsOf(Value value) {
     return value instanceof ListValue list ? list.items() : value instanceof TupleValue tuple ? tuple.items()
         : value instanceof SetValue set ? set.members() : null;
   }
 
   /** Of the members of a union that fit, this prefers one that takes the value as it is. */
-  private static ApiType memberFor(Value value, ApiType declared) {
+  static ApiType memberFor(Value value, ApiType declared) {
     List<ApiType> members = declared.alternatives();
     return members.size() == 1 ? members.get(0) : members.stream().filter(member -> fits(value, member))
         .min(Comparator.comparing(member -> converts(value, member))).orElse(ApiType.ANYTHING);
@@ -288,7 +245,7 @@ public final class ApiJson {
     return member instanceof Scalar scalar && (scalar.isCounted() || readScalar(value, scalar.kind()) != value);
   }
 
-  private static boolean fits(Value value, ApiType member) {
+  static boolean fits(Value value, ApiType member) {
     if (member instanceof Constants constants) {
       return constants.values().contains(value);
     } else if (member instanceof Scalar scalar) {
@@ -310,6 +267,7 @@ public final class ApiJson {
   private static boolean has(DictValue record, Field field) {
     Value value = record.get(field.name());
     ApiType type = field.type() instanceof Named named ? named.target() : field.type();
-    return value == null ? !field.isRequired() : !(type instanceof Constants) || fits(value, type);
+    return value == null ? !field.isRequired() || field.isHidden()
+        : !(type instanceof Constants) || fits(value, type);
   }
 }

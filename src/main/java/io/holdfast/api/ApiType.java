@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -45,8 +46,8 @@ public sealed interface ApiType {
     }
   }
 
-  /** An enum, or the tag of a record. */
-  record Constants(List<Value> values) implements ApiType {
+  /** An enum, or the tag of a record. The map has the values by their names in the code. */
+  record Constants(List<Value> values, Map<Value, Value> byName) implements ApiType {
     boolean areText() {
       return values.stream().allMatch(StringValue.class::isInstance);
     }
@@ -78,7 +79,7 @@ public sealed interface ApiType {
    *
    * @param isOpen whether it takes further fields
    */
-  record Fields(List<Field> all, boolean isOpen) implements ApiType {
+  record Fields(List<Field> all, boolean isOpen, RecordClass owner) implements ApiType {
     /** Returns null if it has no such field. */
     Field find(String name) {
       for (Field field : all) {
@@ -87,6 +88,13 @@ public sealed interface ApiType {
         }
       }
       return null;
+    }
+
+    /** Also finds a field by its other spellings. */
+    Field findSpelled(String name) {
+      Field field = find(name);
+      return field != null ? field
+          : all.stream().filter(each -> each.spellings.contains(name)).findFirst().orElse(null);
     }
 
     /** Returns the field that says which member of a union this is, or null. */
@@ -100,14 +108,41 @@ public sealed interface ApiType {
     }
   }
 
+  /** What becomes of the keys that a record does not declare. */
+  enum Undeclared {
+    /** The record is open, its class is not strict, or only another version can have added them. */
+    SHOWN,
+    /** A method of a strict Python class may return a dict with any keys. */
+    HIDDEN_IN_RESULTS,
+    /** A subclass of a Java class has added them. */
+    HIDDEN
+  }
+
+  /**
+   * What the class of a record says beside its fields.
+   *
+   * @param inModel whether pydantic writes it
+   * @param aliases further names under which it may write fields
+   * @param serialized the fields that code of the class writes. Null if the schema says neither that, nor which fields
+   *     are hidden
+   */
+  record RecordClass(String name, boolean inModel, Undeclared undeclared, Set<String> aliases, Set<String> serialized) {
+    static final RecordClass NONE = new RecordClass("", false, Undeclared.SHOWN, Set.of(), Set.of());
+  }
+
   /**
    * One of {@link Fields}.
    *
    * @param absent its default; null if it has none, or one that varies
    * @param mayBeOmitted whether its own class leaves it out of some values
+   * @param isHidden whether callers may send it, but never get it
+   * @param spellings its name in the code, its own name, and its former names
    */
   record Field(String name, ApiType type, Value absent, boolean isRequired, boolean mayBeOmitted, boolean isTag,
-      boolean isKeywordOnly) {
+      boolean isKeywordOnly, boolean isHidden, List<String> spellings) {
+    String attribute() {
+      return spellings.get(0);
+    }
   }
 
   /** A value of any of these types. */

@@ -2,6 +2,7 @@ package io.holdfast.api;
 
 import io.holdfast.api.ApiType.Fields;
 import io.holdfast.api.ApiType.Named;
+import io.holdfast.api.ApiType.RecordClass;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SchemaReader.ReadFor;
@@ -20,7 +21,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ClassApi {
   /** Of a class about which nothing is known. */
   public static final ClassApi UNKNOWN = new ClassApi(null);
-  private static final Signature UNTYPED = new Signature(new Fields(List.of(), true), ApiType.ANYTHING);
+  private static final Signature UNTYPED = new Signature(new Fields(List.of(), true, RecordClass.NONE),
+      ApiType.ANYTHING);
   private static final SchemaReader COMPLETION = new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, List::of);
 
   /** What an operation takes and returns. */
@@ -96,7 +98,8 @@ public final class ClassApi {
     if (!isDescribed) {
       return ApiJson.write(value, ApiType.ANYTHING);
     }
-    return name == null ? ApiJson.write(COMPLETION.read(value, schema.state()), state)
-        : ApiJson.write(COMPLETION.read(value, schema.entries().get(name)), entries.get(name));
+    ApiWriter writer = new ApiWriter(ApiWriter.Written.STORED);
+    return name == null ? writer.write(COMPLETION.read(value, schema.state()), state)
+        : writer.write(COMPLETION.read(value, schema.entries().get(name)), entries.get(name));
   }
 }

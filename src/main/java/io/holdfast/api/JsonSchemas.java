@@ -117,11 +117,16 @@ public final class JsonSchemas {
     JsonObject properties = new JsonObject();
     for (Field field : fields.all()) {
       JsonObject its = describe(field.type());
+      if (field.isHidden()) {
+        its.put("writeOnly", true);
+      }
       properties.put(field.name(), field.absent() == null ? its
           : its.put("default", ApiJson.write(field.absent(), field.type())));
     }
     JsonObject schema = typed("object").put("properties", properties);
-    List<String> required = fields.all().stream().filter(Field::isRequired).map(Field::name).toList();
+    // Arguments and results share the schema, and generated clients refuse a result without a required field.
+    List<String> required = fields.all().stream().filter(each -> each.isRequired() && !each.isHidden())
+        .map(Field::name).toList();
     if (!required.isEmpty()) {
       schema.put("required", new JsonArray(required));
     }

@@ -16,6 +16,7 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.ShownResults;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.value.DictValue;
@@ -66,11 +67,19 @@ final class Calls {
    */
   HttpCall call(RoutingContext request, String object, String operation, Arguments arguments) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
-    CallData data = new CallData(CallTarget.of(object), operation, arguments, caller(request, known, object),
+    Caller caller = caller(request, known, object);
+    ClassApi api = apis.here(object);
+    boolean isStrict = api.schema() != null && api.schema().isStrict(); // else a caller could ask for tags to see more
+    boolean isShown = isStrict || api.schema() != null && ObjectPaths.isPlain(request);
+    CallData data = new CallData(CallTarget.of(object), operation, arguments,
+        isShown ? ShownResults.wantedBy(caller) : caller,
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(
             allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)),
         IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
+    if (isStrict) {
+      call.answerWithin(api.operation(operation).result());
+    }
     request.response().closeHandler(gone -> call.clientGone());
     call.session = known.session().id();
     known.makes(call);

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
+import io.holdfast.model.ShownResults;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -31,6 +32,7 @@ final class HttpCall extends Call {
   private volatile boolean clientHasGone;
   private volatile boolean revoked;
   private ApiType plainResult; // null if the answer has tags
+  private ApiType taggedResult; // null unless the answer has only what this type shows
 
   /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
   String session;
@@ -69,7 +71,7 @@ final class HttpCall extends Call {
       return new Cancelled(this + " had no effect: its client has disconnected");
     }
     try {
-      requireFit(result);
+      requireFit(ShownResults.areWanted(this) ? ShownResults.shown(result) : result);
       return null;
     } catch (FrameTooLong | MalformedValue e) {
       return tooLarge("had no effect", e);
@@ -89,6 +91,11 @@ final class HttpCall extends Call {
     plainResult = result;
   }
 
+  /** As {@link #answerPlainly}, but the answer keeps its tags. */
+  void answerWithin(ApiType result) {
+    taggedResult = result;
+  }
+
   /** The error for an answer that cannot be sent. @param outcome what became of the call itself */
   TooLarge tooLarge(String outcome, RuntimeException why) {
     return new TooLarge(this + " " + outcome + ": its answer is " + why.getMessage() + ", the limit. Ask for less at a "
@@ -98,10 +105,10 @@ final class HttpCall extends Call {
   /** The answer as JSON. Throws what {@link HttpAnswers#encoded} does. */
   Buffer encoded(Value result) {
     if (plainResult == null) {
-      return tagged(result);
+      return tagged(taggedResult == null ? result : ApiJson.taggedResult(result, taggedResult));
     }
-    requireFit(result);
-    return new JsonObject().put("result", ApiJson.write(result, plainResult)).toBuffer();
+    requireFit(ShownResults.shown(result));
+    return new JsonObject().put("result", ApiJson.result(result, plainResult)).toBuffer();
   }
 
   private Buffer tagged(Value result) {

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJackson, boolean isBean,
     boolean isOpen) {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
+  private static final Map<String, Object> HIDDEN = Map.of("writeOnly", true);
 
   /**
    * Either mark may be null. The type is {@code Object} if annotations give the field a form of its own.
@@ -98,8 +99,8 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     };
   }
 
-  private static Map<String, Object> keywords(AnnotatedMember member, BeanDescription owner) {
-    Map<String, Object> keywords = new LinkedHashMap<>();
+  private static Map<String, Object> keywords(AnnotatedMember member, BeanDescription owner, boolean isHidden) {
+    Map<String, Object> keywords = new LinkedHashMap<>(isHidden ? HIDDEN : Map.of());
     String format = JavaSchemas.formatOf(member.getRawType());
     if (format != null && member.hasAnnotation(JsonFormat.class) && !RecordMapper.isLeftToJackson(member)) {
       JsonFormat.Value mark = JsonFormat.Value.from(member.getAnnotation(JsonFormat.class));
@@ -142,8 +143,8 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
       return null;
     }
     Map<Value, StoredField> fields = new LinkedHashMap<>();
-    components.forEach((name, each) ->
-        fields.put(name, new StoredField(name, each.type, each.absent, each.formerly, true)));
+    components.forEach((name, each) -> fields.put(name,
+        new StoredField(name, each.type, each.absent, each.formerly, true, false, List.of(), HIDDEN, false)));
     List<BeanPropertyDefinition> read = mapper.getDeserializationConfig().introspect(type).findProperties();
     Set<String> stored = ClassFields.writtenBy(mapper, type);
     for (BeanPropertyDefinition property : written.findProperties().stream().filter(each -> each.getAccessor() != null)
@@ -161,7 +162,7 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
               : TypeFactory.unknownType(), component == null ? null : component.absent,
           component == null ? member.getAnnotation(Formerly.class) : component.formerly, mayBeOmitted, false,
           names.equals(List.of(Value.of(property.getName()))) ? List.of() : names,
-          keywords(member, written), property.isRequired()));
+          keywords(member, written, !stored.contains(property.getInternalName())), property.isRequired()));
     }
     Set<Value> others = new TreeSet<>(Ordering.NATURAL);
     others.addAll(components.keySet());

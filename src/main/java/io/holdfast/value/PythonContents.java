@@ -80,12 +80,15 @@ public final class PythonContents {
     }
   }
 
-  /** Throws a {@link DateTimeException} unless it is a {@code timezone} or a {@code ZoneInfo}. */
+  /** Throws a {@link DateTimeException} unless it is a {@code timezone}, a {@code ZoneInfo}, or pydantic's. */
   private static ZoneId zone(Value zone) {
     PythonInstance fixed = PythonInstance.of(zone);
     if (fixed != null && fixed.is("datetime.timezone", 1, 2)
         && PythonLiteral.toJava(fixed.arguments().get(0)) instanceof Duration offset) {
       return ZoneOffset.ofTotalSeconds(Math.toIntExact(offset.toSeconds()));
+    } else if (fixed != null && fixed.is("pydantic_core._pydantic_core.TzInfo", 1, 1)
+        && fixed.arguments().get(0) instanceof IntValue seconds) {
+      return ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds.value()));
     }
     // A ZoneInfo is pickled as a call of one of its methods, with its key as the first argument.
     List<Value> parts = PythonInstance.parts(zone);

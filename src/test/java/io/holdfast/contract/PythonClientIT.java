@@ -33,7 +33,7 @@ class PythonClientIT extends ContractHost {
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
       "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
-      "tests.test_names", "tests.test_revert", "tests.test_actor_batches");
+      "tests.test_names", "tests.test_revert", "tests.test_actor_batches", "tests.test_shown_results");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
@@ -82,6 +82,14 @@ class PythonClientIT extends ContractHost {
     Map<String, String> environment = new HashMap<>(environment(0));
     environment.put("HOLDFAST_TEST_PACKAGES", other.folder().toString());
     PythonScript.unittest(other.python(), environment, SECONDS, "tests.test_" + name);
+  }
+
+  @ReleaseTest
+  @Test
+  void httpShowsOnlyWhatAnAnnotationShows() throws IOException {
+    PythonPackage pydantic = PythonPackage.install("pydantic");
+    PythonScript.unittest(pydantic.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",
+        pydantic.folder().toString()), SECONDS, "tests.test_shown_results");
   }
 
   @ReleaseTest

@@ -6,12 +6,14 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Schema;
+import io.holdfast.model.ShownResults;
 import io.holdfast.object.UserObject.Replay;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -49,8 +51,9 @@ final class KeyedCall {
   }
 
   private Future<Optional<Replay>> replay(FirstAnswer first) {
+    Value result = ShownResults.areWanted(call) ? first.result() : ShownResults.whole(first.result());
     return CallFingerprint.match(first.fingerprint(), fingerprint)
-        ? Future.succeededFuture(Optional.of(new Replay(first.result(), first.failure())))
+        ? Future.succeededFuture(Optional.of(new Replay(result, first.failure())))
         : Future.failedFuture(IdempotencyKey.reusedBy(call));
   }
 
@@ -73,7 +76,11 @@ final class KeyedCall {
    * @throws HoldfastException if it is too large
    */
   ActorFact succeeded(Value result) {
-    return fact(new FirstAnswer(fingerprint, result, null));
+    try {
+      return fact(new FirstAnswer(fingerprint, result, null));
+    } catch (TooLarge inBothForms) {
+      return fact(new FirstAnswer(fingerprint, ShownResults.whole(result), null));
+    }
   }
 
   /** Whether the error is the operation's own answer. Other errors may pass, so a repeat runs the operation again. */

@@ -41,6 +41,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.ParameterNames;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.RequestResults;
+import io.holdfast.model.ShownResults;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TraceContext;
@@ -319,13 +320,14 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     return new ActorTurn(type, home.key(), activation.operation().name(), state.version(), state.state(), reminders,
         home.clock().wallMs(), Optional.of(true).filter(yes -> activation.waitsForCode()),
         home.actorClass().rules().timeLimitMs(),
-        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session())
+        Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session()) || ShownResults.areWanted(call)
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
         Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
         Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
             stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys(),
                 Optional.ofNullable(ahead.get(stored.name())))))),
-        Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(), Optional.of(true));
+        Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(), Optional.of(true),
+        Optional.of(true).filter(yes -> ShownResults.areWanted(call)));
   }
 
   @Override

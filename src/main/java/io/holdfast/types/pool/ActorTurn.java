@@ -29,6 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param names of the arguments by position, in the code that has made the call; absent unless the call has waited
  * @param takesBatches true if a worker may take several methods at a time, and hand in their messages together. A pool
  *     of version 0.4 drops it
+ * @param shown true if the caller is to see only what the declared type shows of the result
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
@@ -36,7 +37,8 @@ public record ActorTurn(String type, String key, String method, long version, Di
     @AbsentIfEmpty Optional<Map<String, String>> trace, @AbsentIfEmpty Optional<Boolean> takesPlans,
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
     @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions,
-    @AbsentIfEmpty Optional<List<Value>> names, @AbsentIfEmpty Optional<Boolean> takesBatches) {
+    @AbsentIfEmpty Optional<List<Value>> names, @AbsentIfEmpty Optional<Boolean> takesBatches,
+    @AbsentIfEmpty Optional<Boolean> shown) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -87,6 +89,16 @@ public record ActorTurn(String type, String key, String method, long version, Di
   public record VersionsOfTurn(long schemas, long stored) {
   }
 
+  /** For a caller that sees the whole result. */
+  public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
+      long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
+      Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task,
+      Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken, Optional<VersionsOfTurn> versions,
+      Optional<List<Value>> names, Optional<Boolean> takesBatches) {
+    this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
+        task, entries, entriesToken, versions, names, takesBatches, Optional.empty());
+  }
+
   /** Without versions. */
   public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
       long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
@@ -123,14 +135,14 @@ public record ActorTurn(String type, String key, String method, long version, Di
   @ApiStatus.Internal
   public ActorTurn with(Optional<VersionsOfTurn> known) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches);
+        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown);
   }
 
   /** The same turn with these names, which may be null. */
   @ApiStatus.Internal
   public ActorTurn withNames(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches);
+        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches, shown);
   }
 
   /** What its state and its entries weigh, but at most {@code enough} each. */

@@ -1,0 +1,139 @@
+"""Over HTTP, a result has only what its annotation shows. Python callers get all of it."""
+import base64
+import contextlib
+import hmac
+import http.client
+import importlib.util
+import json
+import os
+import pathlib
+import secrets
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any, Iterator, Optional
+from unittest import mock
+
+import holdfast
+from holdfast import actor_names
+from holdfast.private import command
+
+from .host import PACKAGES, PYTHONPATH, starts_hosts
+from .programs import LATEST_S
+
+RELEASE_0_5 = pathlib.Path(PACKAGES, "../../src/test/released/124251ae/files.tar.gz")
+HAS_PYDANTIC = importlib.util.find_spec("pydantic")
+if HAS_PYDANTIC:
+    with mock.patch.dict(actor_names.defined):  # or later private hosts would run these
+        from .profiles import ANN, CASES, SECRET
+
+
+@starts_hosts
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class ShownTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.stack = contextlib.ExitStack()
+        self.addCleanup(self.stack.close)
+        self.directory = self.stack.enter_context(tempfile.TemporaryDirectory())
+        self.key = secrets.token_hex(16)
+        host = self.stack.enter_context(self.running([*command(), "serve", "--in-memory", *(
+            part for each in ("--bridge", "--python", "--http") for part in (each, "127.0.0.1:0"))]))
+        self.at = json.loads(host.stdout.readline().removeprefix("READY "))
+        self.http = http.client.HTTPConnection(self.at["http"].removeprefix("http://").partition("/")[0],
+                                               timeout=LATEST_S)
+        self.addCleanup(self.http.close)
+        self.cookie = ""
+        self.sign_in()
+        self.m = self.stack.enter_context(holdfast.Manager(self.at["bridge"], self.key.encode(), instances=True))
+
+    @contextlib.contextmanager
+    def running(self, line: Any, **environment: str) -> Iterator[Any]:
+        with subprocess.Popen(line, cwd=self.directory, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True,
+                              env=dict(os.environ, HOLDFAST_AUTHKEY=self.key, **environment)) as process:
+            try:
+                yield process
+            finally:
+                process.terminate()
+
+    @contextlib.contextmanager
+    def worker(self, packages: str = PACKAGES) -> Iterator[None]:
+        with self.running([sys.executable, packages + "/holdfast/worker.py", "tests.profiles", "--at",
+                           self.at["python"], "--processes", "1"], PYTHONPATH=packages + os.pathsep + PYTHONPATH) as it:
+            for _ in "objects", "functions":
+                self.assertIn("READY", it.stdout.readline())
+            yield
+
+    def ask(self, path: str, body: Optional[str] = None, key: Optional[str] = None) -> Any:
+        self.http.request("GET" if body is None else "POST", "/api/" + path, body, {
+            "Cookie": self.cookie, **({"Idempotency-Key": key} if key else {})})
+        response = self.http.getresponse()
+        self.cookie = response.getheader("Set-Cookie", self.cookie).partition(";")[0]
+        return json.load(response)
+
+    def sign_in(self) -> None:
+        """With the shared key, because an idempotency key belongs to one user."""
+        challenge, nonce = self.ask("session", '{"op": "hello"}')["challenge"], os.urandom(32)
+        proof = hmac.digest(self.key.encode(), b"holdfast client 1" + base64.b64decode(challenge) + nonce, "sha256")
+        self.ask("session", json.dumps({"op": "prove", "challenge": challenge, "nonce": nonce, "proof": proof},
+                                       default=lambda data: base64.b64encode(data).decode()))
+
+    def over_http(self, actor: str, name: str, query: str = "") -> Any:
+        answer = self.ask("actors/%s/get_%s%s" % (actor, name, query), "", name)
+        self.assertIn("result", answer)
+        return answer["result"]
+
+    def from_python(self, actor: str, name: str) -> Any:
+        return getattr(holdfast.idempotent(self.m.actor(*actor.split("/")), name), "get_" + name)()
+
+    def assert_shown_without_a_worker(self, actor: str, name: str) -> None:
+        got, wanted = self.over_http(actor, name), CASES[name][2]
+        self.assertNotIn(SECRET, repr([got, self.over_http(actor, name, "?tagged=true")]))
+        if name in ("undeclared", "cycle"):
+            self.assertIn("withheld", repr(got))
+        else:
+            self.assertEqual(json.dumps(wanted).replace(', "number": "2", "codes": [7]', ""), json.dumps(got))
+
+    def test_every_caller_gets_its_own_form_whoever_comes_first(self) -> None:
+        self.stack.enter_context(self.worker())
+        for name, (_, value, wanted) in CASES.items():
+            with self.subTest(name):
+                self.assertEqual([wanted] * 2, [self.over_http("profile/1", name) for _ in ("first", "repeat")])
+                tagged = self.over_http("profile/2", name, "?tagged=true")
+                self.assertNotIn(SECRET, repr(tagged))
+                if not name.startswith("time") and not name.endswith("_map"):  # these have tags
+                    self.assertEqual(wanted, tagged)
+                if name.startswith(("subclass", "excluded", "private", "login", "dataclass")):
+                    self.assertEqual(value, self.from_python("profile/1", name))
+                    self.assertEqual(wanted, self.over_http("lenient/1", name))
+                self.assertEqual(value, self.from_python("profile/3", name))
+                self.assert_shown_without_a_worker("profile/3", name)
+        self.assertIsInstance(self.ask("actors/profile/1/share", "")["result"]["$foreign"]["parts"], list)
+        self.assertEqual(CASES["dict"][1], self.over_http("lenient/1", "dict"))
+        self.assertEqual("tests.profiles.User",
+                         self.over_http("lenient/1", "subclass", "?tagged=true")["$foreign"]["type"])
+
+    def test_states_entries_errors_and_the_document_agree(self) -> None:
+        self.stack.enter_context(self.worker())
+        self.ask("actors/profile/1/keep", "")
+        self.assertEqual({"owner": ANN}, self.ask("actors/profile/1/state")["state"])
+        self.assertEqual(ANN, self.ask("actors/profile/1/entries?name=guests")["entries"][0]["value"])
+        error = self.ask("actors/profile/1/refuse", "")["error"]
+        self.assertEqual((["no entry"], False), (error["arguments"], SECRET in repr(error)))
+        schema = self.ask("openapi.json")["components"]["schemas"]["profile.Excluding"]
+        self.assertEqual((["name"], True), (schema["required"], schema["properties"]["passWord"].get("writeOnly")))
+
+    def test_a_worker_of_0_5_leaks_no_instance_and_its_answers_are_shown_after_its_upgrade(self) -> None:
+        subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", self.directory, "./clients/python/holdfast"], check=True)
+        with self.worker(self.directory + "/clients/python"):
+            for name, (_, _, wanted) in CASES.items():
+                with self.subTest(name):
+                    got = self.over_http("profile/1", name)
+                    if not name.startswith("checked"):  # it sends such a dataclass as a dict, and marks no field
+                        self.assertTrue(got == wanted or "withheld" in repr(got) and SECRET not in repr(got), got)
+            for name in "model", "dataclass", "time":
+                self.assertEqual(CASES[name][2], self.over_http("profile/1", name))
+        with self.worker():
+            for name in CASES:
+                with self.subTest(name):
+                    self.assert_shown_without_a_worker("profile/1", name)

@@ -1,0 +1,143 @@
+package io.holdfast.http;
+
+import static io.holdfast.http.Program.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.actor.Actor;
+import io.holdfast.actor.Actors;
+import io.holdfast.actor.Strict;
+import io.holdfast.model.SharedType;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Plain JSON has only what the declared type shows. Python's cases are in {@code test_shown_results.py}. */
+class HiddenFieldsTest extends HttpHost {
+  private static final String SECRET = "hunter2";
+  private static final String PROFILE = "/api/actors/hiding/1/";
+  private static final String SHOWN = """
+      {"person":ANN,"list":[ANN],"map":{"7":ANN},"maybe":ANN,"visit":{"type":"guest","person":ANN},"login":ANN,\
+      "logins":[ANN]}""".replace("ANN", "{\"name\":\"ann\"}");
+
+  public static class PublicPerson {
+    public String name = "ann";
+    @JsonIgnore
+    public String pin = SECRET;
+    @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+    public String token = SECRET;
+  }
+
+  public static class WholePerson extends PublicPerson {
+    public String password = SECRET;
+  }
+
+  @JsonIgnoreProperties("salt")
+  public record HidingLogin(String name, @JsonIgnore String pinCode,
+      @JsonProperty(value = "key", access = JsonProperty.Access.WRITE_ONLY) String token, String salt) {
+  }
+
+  public sealed interface Visiting {
+    record Guest(PublicPerson person) implements Visiting { }
+
+    record Nobody(int days) implements Visiting { }
+  }
+
+  public record AllPlaces(PublicPerson person, List<PublicPerson> list, Map<Integer, PublicPerson> map,
+      Optional<PublicPerson> maybe, Visiting visit, HidingLogin login, Set<HidingLogin> logins) {
+  }
+
+  public record LastLogin(Optional<HidingLogin> login) {
+  }
+
+  @SharedType("hiding")
+  public interface Hiding {
+    Future<AllPlaces> all();
+
+    Future<Void> keep();
+  }
+
+  @SharedType("strict_hiding")
+  public interface StrictHiding {
+    Future<List<PublicPerson>> people();
+  }
+
+  public static class HidingActor extends Actor<LastLogin> implements Hiding {
+    private final HidingLogin login = new HidingLogin("ann", SECRET, SECRET, SECRET);
+
+    @Override
+    protected LastLogin initial() {
+      return new LastLogin(Optional.empty());
+    }
+
+    @Override
+    public Future<AllPlaces> all() {
+      PublicPerson ann = new WholePerson();
+      return Future.succeededFuture(new AllPlaces(ann, List.of(ann), Map.of(7, ann), Optional.of(ann),
+          new Visiting.Guest(ann), login, Set.of(login)));
+    }
+
+    @Override
+    public Future<Void> keep() {
+      setState(new LastLogin(Optional.of(login)));
+      return Future.succeededFuture();
+    }
+  }
+
+  @Strict
+  public static class StrictHidingActor extends Actor<LastLogin> implements StrictHiding {
+    @Override
+    protected LastLogin initial() {
+      return new LastLogin(Optional.empty());
+    }
+
+    @Override
+    public Future<List<PublicPerson>> people() {
+      return Future.succeededFuture(List.of(new WholePerson()));
+    }
+  }
+
+  @BeforeAll
+  void deploy() {
+    await(vertx().deployVerticle(Actors.of(HidingActor.class)));
+    await(vertx().deployVerticle(Actors.of(StrictHidingActor.class)));
+  }
+
+  @Test
+  void aResultAndItsRepeatLackWhatASubclassAddsAndWhatJacksonHides() {
+    Program program = program().with("Idempotency-Key", "one");
+    assertThat(List.of(program.post(PROFILE + "all", ""), program.post(PROFILE + "all", "")))
+        .allSatisfy(answer -> assertThat(answer).hasToString("200 {\"result\":" + SHOWN + "}"));
+  }
+
+  @Test
+  void tagsShowMoreOnlyOfAClassThatIsNotStrict() {
+    for (String path : List.of("actors/strict_hiding/1/people?tagged=true", "objects/strict_hiding%2F1/people")) {
+      assertThat(program().post("/api/" + path, "")).hasToString("200 {\"result\":[{\"name\":\"ann\"}]}");
+    }
+    assertThat(program().post(PROFILE + "all?tagged=true", "").toString()).contains("\"password\"");
+  }
+
+  @Test
+  void aStateLacksTheHiddenPartsThatAreStored() {
+    Program program = program();
+    program.call(PROFILE + "keep", "");
+    assertThat(program.get(PROFILE + "state").toString()).contains("\"state\":{\"login\":{\"name\":\"ann\"}}");
+    assertThat(program.get(PROFILE + "state?tagged=true").toString()).contains(SECRET);
+  }
+
+  @Test
+  void theDocumentMarksHiddenFields() {
+    JsonObject fields = program().get("/api/openapi.json").json().getJsonObject("components").getJsonObject("schemas")
+        .getJsonObject("hiding.HidingLogin").getJsonObject("properties");
+    assertThat(fields.fieldNames()).filteredOn(name -> !fields.getJsonObject(name).containsKey("writeOnly"))
+        .containsExactly("name");
+  }
+}
