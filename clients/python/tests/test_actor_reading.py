@@ -136,6 +136,13 @@ class StrictTest(DeployingCase):
         if self.strict:
             self.assert_pickles_follow_the_rule("class Line(NamedTuple):")
 
+    def test_a_pickled_named_tuple_of_another_length_is_read_or_declined(self) -> None:
+        short = "class Line(NamedTuple):\n    sku: str\n"
+        longer = short + "    cents: int = 0"
+        self.assertEqual(("a",), self.through_pickle(longer, "Line('a')", short, True))
+        self.assertIn("lose the attribute 'cents'", str(self.through_pickle(longer, "Line('a', 5)", short, True)))
+        self.assertIn("lacks 'cents'", str(self.through_pickle(short, "Line('a')", short + "    cents: int", False)))
+
     def test_pickled_constants_and_members_can_be_renamed(self) -> None:
         union = "@dataclass\nclass {0}: n: int\n@dataclass\nclass Lost: n: int\nLine = Union[{0}, Lost]"
         for old, was, new, now in (

@@ -147,6 +147,12 @@ class Till(holdfast.Actor, type="deployed", strict=STRICT, changes_to="changes")
     def pay(self): self.task(charge, then=self.paid)()
     def paid(self, result: %s): self.seen = repr(result)
 """
+PARTS = """
+from pydantic import BaseModel
+class Cell(NamedTuple): x: int
+class Visa(BaseModel): kind: Literal["visa"]
+class Cash(BaseModel): kind: Literal["cash"]
+"""
 AROUND_LINE = """
     sku: str
     %s
@@ -273,13 +279,14 @@ class StrictVersionsTest(DeployingCase):
                         forwarded = pickle.dumps(take(stored))
                         self.assertEqual(made % shown, repr(take(forwarded, names=["given"])))
 
-    def test_a_tuple_that_no_known_version_has_written_is_not_left_to_one(self) -> None:
-        shop = self.load("class Cell(NamedTuple): x: int\n" + MODEL + AROUND_LINE % ("cell: Cell", "Line")).Shop
-        take, given = holdfast.ActorKit(shop, 1).actor.take, {"sku": "a", "cell": [1, 2]}
-        if self.strict:
-            self.assertRaisesRegex(TypeError, "cell", take, given)
-        else:
-            self.assertEqual(given, take(given))
+    def test_data_that_no_known_version_has_written_is_not_left_to_one(self) -> None:
+        for hint, part in ("Cell", [1, 2]), ("Union[Visa, Cash]", {"kind": "gift"}):
+            shop = self.load(PARTS, MODEL + AROUND_LINE % ("part: " + hint, "Line")).Shop
+            take, given = holdfast.ActorKit(shop, 1).actor.take, {"sku": "a", "part": part}
+            if self.strict:
+                self.assertRaisesRegex(TypeError, "part", take, given)
+            else:
+                self.assertEqual(given, take(given))
 
     def test_a_waiting_task_keeps_a_default_that_changes_unless_the_class_is_strict(self) -> None:
         module = self.load(PATCHES)

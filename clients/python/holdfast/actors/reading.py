@@ -147,8 +147,11 @@ def _describes(node: Schema, record: Dict[Any, Any]) -> bool:
 
 
 def _has_type(node: Schema, data: Any) -> bool:
+    """The length of a tuple and the discriminator of a model count, or else the reader's own schema would match."""
     return node.get("type") == _JSON_TYPES.get(type(data), "") and (
-        "prefixItems" not in node or len(node["prefixItems"]) == len(data))
+        "prefixItems" not in node or len(node["prefixItems"]) == len(data)) and all(
+        data[name] in each["enum"] for name, each in node.get("properties", {}).items()
+        if name in data and len(each.get("enum", ())) == 1)
 
 
 def _holds_default(value: Any, properties: List[Schema]) -> bool:
