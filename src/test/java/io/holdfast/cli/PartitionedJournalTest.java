@@ -119,7 +119,7 @@ class PartitionedJournalTest {
   void theToolsCoverEachPartitionOrAskForOne() throws Exception {
     done("import", "--partitions", "" + COUNT, "-");
     assertThat(done("check").err()).hasSize(2).anyMatch(line -> line.contains("the partitions 0, 1, 2, 3"))
-        .anyMatch(line -> line.contains("8 objects, 7 facts, 1 sessions"));
+        .anyMatch(line -> line.contains("8 objects, 7 facts, 0 sessions"));
     assertThat(done("inspect", "--json").out()).extracting(line -> new JsonObject(line).getInteger("partition"))
         .containsExactly(0, 1, 2, 3);
     assertThat(done("inspect", "--partition", "2").out().get(0)).contains(files(2).toString());

@@ -31,8 +31,9 @@ final class ImportCommand extends ImportingCommand {
       + "partitions (default 1). Without --hosts, start the host with --cluster then, and let the others join it.")
   private int partitions;
 
-  @Option(names = "--keep-numbers", description = "Let the numbers of states, facts, messages and deliveries go on "
-      + "without a jump. Only for a planned move: the export has every change, and is imported once.")
+  @Option(names = "--keep-numbers", description = "Keep the sessions of clients, and let the numbers of states, facts, "
+      + "messages and deliveries go on without a jump. Only for a planned move: the export has every change, and is "
+      + "imported once.")
   private boolean keepNumbers;
 
   @Override

@@ -60,7 +60,7 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
     }
   }
 
-  /** @param wallMs the present time, from which new numbers begin; empty to keep the numbers */
+  /** @param wallMs the present time, from which new numbers begin; empty to keep numbers and sessions */
   final void importExport(Terminal terminal, List<ObjectType> types, Export export, int partitions, OptionalLong wallMs)
       throws IOException {
     try (ClusterDirectories cluster = hosts == null ? null : new ClusterDirectories(data(terminal), hosts)) {
@@ -72,12 +72,12 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
         }
       }
       JournalImport reader;
-      String imported;
+      EndLine end;
       try (InputStream in = export.fromStart()) {
         reader = new JournalImport(types, new ExportReader(in), wallMs);
-        EndLine end = reader.run(into, layout);
-        imported = "imported " + JournalCommand.counted(end);
+        end = reader.run(into, layout);
       }
+      String imported = "imported " + JournalCommand.counted(end);
       tellOfLayout(terminal, layout);
       if (cluster == null) {
         terminal.say(imported + " into " + into + (partitions == 1 ? ""
@@ -86,6 +86,9 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
         cluster.finish(partitions).forEach((host, its) -> terminal.say(host + " has " + JournalCommand.named(its)));
         terminal.say(imported + "; move each directory to a machine of its own, and start all " + hosts
             + " hosts with the options of their cluster");
+      }
+      if (wallMs.isPresent() && end.sessions() > 0) {
+        terminal.say(JournalCommand.SESSIONS_ENDED);
       }
       reader.floor().ifPresent(raised -> tellOfNumbers(terminal, raised));
     }

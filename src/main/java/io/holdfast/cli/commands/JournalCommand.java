@@ -6,6 +6,8 @@ import io.holdfast.actor.store.StoredActor;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.backup.EarlierSessions;
+import io.holdfast.host.backup.NumberFloor;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalInUse;
 import io.holdfast.journal.files.PartitionFiles;
@@ -30,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +69,9 @@ import picocli.CommandLine.Option;
     })
 @ApiStatus.Internal
 public final class JournalCommand implements CliCommand {
+  static final String SESSIONS_ENDED = "the sessions of clients have ended, and their locks and leased items are free; "
+      + "clients that still run get new sessions";
+
 
   @Override
   public Future<Integer> run(Terminal terminal) {
@@ -334,7 +340,9 @@ public final class JournalCommand implements CliCommand {
     int work(Terminal terminal) throws IOException {
       try (StoppedJournal journal = open(terminal)) {
         int chosen = onePartition(journal, partition, "--to");
-        JournalCut.Removal lost = new JournalCut(journal.partition(chosen), to).run();
+        JournalCut cut = new JournalCut(journal.partition(chosen), to);
+        EarlierSessions sessions = new EarlierSessions(new SecureRandom());
+        JournalCut.Removal lost = cut.run(sessions::read);
         terminal.say("copied the log to " + lost.copy());
         terminal.say("removed everything after entry " + to + ": " + lost.entries() + " entries, "
             + lost.records() + " records, " + lost.allFacts() + " facts"
@@ -350,6 +358,9 @@ public final class JournalCommand implements CliCommand {
         terminal.say("clients may have seen numbers of the removed states, messages and deliveries; so that none comes "
             + "again, export this journal and import it before you start a host");
         lost.facts().forEach((object, facts) -> terminal.out().println(object + "\t" + facts));
+        if (cut.append(sessions.endings(), NumberFloor.afterCut(lost.numbers(), System.currentTimeMillis()))) {
+          terminal.say(SESSIONS_ENDED);
+        }
       }
       return ExitCode.OK;
     }

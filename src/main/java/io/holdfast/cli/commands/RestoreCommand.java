@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code holdfast backup restore}. It exports the backup and imports that, so it has the rules of an import: numbers
- * jump ahead, and the new cluster may have another shape.
+ * jump ahead, sessions end, and the new cluster may have another shape.
  */
 @Command(name = "restore", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {"Write a new data directory with all objects as they were at one backup.",

@@ -13,6 +13,7 @@ import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.tools.BadExport;
@@ -43,6 +44,7 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,6 +74,7 @@ public final class JournalImport {
   private final Set<String> sessions = new HashSet<>();
   private final LongObjectMap<Boolean> incarnations = new LongObjectHashMap<>(16, 0.8f); // there may be millions
   private final OptionalLong wallMs;
+  private final EarlierSessions earlier = new EarlierSessions(new SecureRandom());
   private NumberFloor floor; // null if the numbers stay
   private HeaderLine header;
   private PartitionLayout layout;
@@ -96,14 +99,15 @@ public final class JournalImport {
   private long answers;
   private long drops;
 
-  /** An import that keeps all numbers. */
+  /** An import for a planned move, which keeps all numbers and sessions. */
   public JournalImport(Collection<ObjectType> types, ExportReader in) {
     this(types, in, OptionalLong.empty());
   }
 
   /**
    * @param types the known types; the changes of other types are copied unchecked
-   * @param wallMs the present time, which gives the {@link NumberFloor}; empty to keep all numbers
+   * @param wallMs the present time, if the export may be of an earlier one. Then numbers jump to a {@link NumberFloor},
+   *     and the {@link EarlierSessions} end. Empty for a planned move
    */
   public JournalImport(Collection<ObjectType> types, ExportReader in, OptionalLong wallMs) {
     this.types = types;
@@ -153,6 +157,9 @@ public final class JournalImport {
         throw new BadExport(in.line() + 1, "nothing may follow the line {\"end\":…}");
       }
       if (wallMs.isPresent()) {
+        for (StoredRecord ending : earlier.endings()) {
+          out.add(ending);
+        }
         out.madeAt(wallMs.getAsLong());
       }
       out.finish();
@@ -239,6 +246,7 @@ public final class JournalImport {
       requireSessions();
       lastSession = id;
       sessions.add(id);
+      earlier.read(session.opened());
       out.add(session.opened());
       line = in.next();
     }
@@ -371,6 +379,7 @@ public final class JournalImport {
         throw in.bad(broken.getMessage());
       }
     }
+    earlier.readFact(object.made().incarnation(), fact.encoded());
     out.fact(floor != null && isActor(object.made()) ? StateNumbers.withNumber(fact.encoded(), floor.value())
         : fact.encoded());
   }
@@ -411,6 +420,7 @@ public final class JournalImport {
       }
       applied.replay(whole);
     }
+    earlier.read(whole);
     out.object(whole);
   }
 

@@ -3,6 +3,7 @@ package io.holdfast.host.backup;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
 import io.holdfast.object.HostNotes;
+import java.util.OptionalLong;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -20,6 +21,16 @@ public record NumberFloor(long value, boolean isFromClock) {
   static NumberFloor above(long exported, long wallMs) {
     long ofClock = MemoryJournal.firstNumber(wallMs) + MARGIN;
     return ofClock > exported ? new NumberFloor(ofClock, true) : new NumberFloor(exported + MARGIN, false);
+  }
+
+  /**
+   * Where the fencing tokens of a log go on after a cut. A host raises them to its clock, which is enough unless an
+   * import has put them ahead of that.
+   *
+   * @param seen the highest number in the readable entries
+   */
+  public static OptionalLong afterCut(long seen, long wallMs) {
+    return seen < MemoryJournal.firstNumber(wallMs) ? OptionalLong.empty() : OptionalLong.of(above(seen, wallMs).value);
   }
 
   /** The number of the object's latest fact. Watchers count from it, and an actor's state adds the incarnation. */

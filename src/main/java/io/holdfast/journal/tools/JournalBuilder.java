@@ -154,7 +154,7 @@ public final class JournalBuilder implements Closeable {
     return type.schema();
   }
 
-  /** Adds a session, the schemas of a type, or a call that dropped an object. */
+  /** Adds a session or its end, the schemas of a type, or a call that dropped an object. */
   public void add(StoredRecord record) throws IOException {
     logs[0].out.add(record);
     if (record instanceof KeptDrop drop) { // it does not say of which object

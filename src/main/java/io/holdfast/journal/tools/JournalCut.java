@@ -5,18 +5,26 @@ import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.JournalWalk.Location;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.LogHead;
+import io.holdfast.journal.format.RecordCodec;
+import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Turn;
+import io.holdfast.journal.single.LogReplay;
 import io.holdfast.system.DurableFiles;
 import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -26,9 +34,12 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class JournalCut {
+  private static final int RECORDS_PER_ENTRY = 1_000;
+
   private final StoppedJournal journal;
   private final LogFiles files;
   private final long to;
+  private boolean keepsDamage;
 
   /**
    * What was removed.
@@ -37,8 +48,10 @@ public final class JournalCut {
    * @param entries the number of readable entries that were removed
    * @param facts the number of facts that each object lost, by the object's name
    * @param unreadable whether an unreadable part was removed, too
+   * @param numbers the highest incarnation or fencing token in any readable entry, removed or not
    */
-  public record Removal(Path copy, long entries, long records, Map<String, Long> facts, boolean unreadable) {
+  public record Removal(Path copy, long entries, long records, Map<String, Long> facts, boolean unreadable,
+      long numbers) {
     /** The number of lost facts of all objects. */
     public long allFacts() {
       return facts.values().stream().mapToLong(count -> count).sum();
@@ -52,8 +65,11 @@ public final class JournalCut {
     this.to = to;
   }
 
-  /** @throws BadJournal if the log cannot be cut there */
-  public Removal run() throws IOException {
+  /**
+   * @param kept receives the records that stay, in the order of a replay
+   * @throws BadJournal if the log cannot be cut there
+   */
+  public Removal run(Consumer<StoredRecord> kept) throws IOException {
     List<SegmentFile> segments = files.segments();
     Path snapshot = files.snapshot();
     long from = snapshot == null ? 0 : LogFiles.at(snapshot).getIndex();
@@ -67,7 +83,7 @@ public final class JournalCut {
       throw new BadJournal("cannot cut the log at entry " + to + ": its last readable entry is " + last
           + ". Choose --to " + from + " to " + last);
     }
-    Losing losing = new Losing();
+    Losing losing = new Losing(kept);
     new JournalWalk(files, losing, read -> { }).go();
     if (losing.entries == 0 && !losing.unreadable && to == last) {
       throw new BadJournal("the log already ends with entry " + to + "; there is nothing to cut off");
@@ -75,7 +91,40 @@ public final class JournalCut {
     Path copy = copy();
     journal.leaveCluster(); // first, so that no host starts there with a part of its log
     cut(segments);
-    return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable);
+    return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable, losing.numbers);
+  }
+
+  /**
+   * Adds records after the cut. They get a new term, so that no checkpoint or archive takes them for removed entries.
+   *
+   * @param numbers where incarnations and fencing tokens go on; empty to leave them
+   * @return false if there is nothing to add, or if no host could start with this log
+   */
+  public boolean append(List<StoredRecord> records, OptionalLong numbers) throws IOException {
+    boolean canStart = !keepsDamage && journal.partition() == 0 && journal.voters().size() <= 1;
+    if (!canStart || records.isEmpty() && numbers.isEmpty()) {
+      return false;
+    }
+    LogReplay replay = new LogReplay(files, record -> { }, read -> { });
+    long term;
+    try {
+      term = replay.run();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the command was interrupted");
+    } finally {
+      replay.closeRatis();
+    }
+    LogHead head = new LogHead(replay.replayed().protocol(), numbers.orElse(replay.replayed().numbers()));
+    try (SegmentWriter log = SegmentWriter.after(replay.getLastAppliedTermIndex().getIndex(), files)) {
+      for (int from = 0; from == 0 || from < records.size(); from += RECORDS_PER_ENTRY) {
+        RecordOutput entry = Entry.begin(0, term, head);
+        records.subList(from, Math.min(records.size(), from + RECORDS_PER_ENTRY))
+            .forEach(record -> Entry.record(entry, RecordCodec.encodeStored(record)));
+        log.append(term, Entry.end(entry));
+      }
+    }
+    return true;
   }
 
   private static long lastThatCanBeReached(List<SegmentFile> segments, long from) throws IOException {
@@ -153,12 +202,19 @@ public final class JournalCut {
   private final class Losing implements JournalWalk.Visitor {
     private final Map<Long, String> names = new HashMap<>();
     private final Map<String, Long> facts = new TreeMap<>();
+    private final Consumer<StoredRecord> kept;
     private long entries;
     private long records;
+    private long numbers;
     private boolean unreadable;
+
+    Losing(Consumer<StoredRecord> kept) {
+      this.kept = kept;
+    }
 
     @Override
     public void entry(Location at, Entry.Header header) {
+      numbers = Math.max(numbers, header.numbers());
       if (!at.inSnapshot() && at.index() > to) {
         entries++;
       }
@@ -170,6 +226,9 @@ public final class JournalCut {
         names.put(record.incarnation(), record.object());
       }
       if (at.inSnapshot() || at.index() <= to) {
+        if (at.counts()) {
+          kept.accept(record);
+        }
         return;
       }
       records++;
@@ -182,6 +241,7 @@ public final class JournalCut {
     @Override
     public void problem(Location at, String what) {
       unreadable |= !at.inSnapshot() && at.index() > to;
+      keepsDamage |= at.counts() && at.index() <= to;
     }
   }
 }
