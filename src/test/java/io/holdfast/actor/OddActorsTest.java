@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -28,6 +29,7 @@ class OddActorsTest {
   private static final Path ODD = Path.of("src/test/released/odd/java");
   private static final String V03 = "2fe021ff";
   private static final String V04 = "49d6d624";
+  private static final String V05 = "124251ae";
   private static final String REFUSED = "refused: ";
   /** These have an effect in a recorded function, which version 0.4 did not notice. */
   private static final Set<String> NEWLY_REFUSED = Set.of("continued", "journalled", "numbered");
@@ -101,6 +103,12 @@ class OddActorsTest {
     assertThat(reopen(V03, directory).values()).containsAll(recorded(V03, "reopened.txt").values());
   }
 
+  @Test
+  void theyGoOnWithTheDataOfVersion05(@TempDir Path directory) throws Exception {
+    assertThat(reopen(V05, directory)).isEqualTo(recorded(V05, "reopened.txt"));
+  }
+
+  @ReleaseTest
   @Test
   void theyGoOnWithTheDataOfVersion04(@TempDir Path directory) throws Exception {
     Map<String, String> today = reopen(V04, directory);

@@ -70,11 +70,11 @@ class ReleasedClusterIT {
 
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
-    open("49d6d624");
+    open("124251ae");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff"})
+  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
     open(version);
   }

@@ -47,12 +47,12 @@ class ReleasedIT {
   @LongTest
   @Test
   void whatWorkedWithTheLatestReleaseWorks() throws Exception {
-    works("49d6d624");
+    works("124251ae");
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = "49d6d624")
+  @ValueSource(strings = {"49d6d624", "124251ae"})
   void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     unpack(version);
@@ -66,7 +66,7 @@ class ReleasedIT {
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
     works(version);
   }

@@ -20,6 +20,7 @@ class ReleasedValuesIT {
   private static final Path TABLE = Path.of("src/test/released/odd/values").toAbsolutePath();
   private static final String V03 = "2fe021ff";
   private static final String V04 = "49d6d624";
+  private static final String V05 = "124251ae";
 
   @TempDir
   Path directory;
@@ -36,6 +37,12 @@ class ReleasedValuesIT {
   }
 
   @LongTest
+  @Test
+  void dataOfVersion05GivesItsAnswers() throws Exception {
+    assertThat(run(V05, "")).containsAllEntriesOf(recorded(V05));
+  }
+
+  @ReleaseTest
   @Test
   void dataOfVersion04GivesItsAnswers() throws Exception {
     assertThat(run(V04, "")).containsAllEntriesOf(recorded(V04));

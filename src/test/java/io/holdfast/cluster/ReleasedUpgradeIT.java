@@ -81,7 +81,17 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    replaceWithActors("49d6d624", List.of("pending.py", "clerks.py"), "--actors", "Postman,Clerk", "--tasks",
+    replaceWithClerks("124251ae");
+  }
+
+  @ReleaseTest
+  @Test
+  void hostsOfTheFirstReleaseWithEntriesAndTasksAreReplacedAndNoCallFails() throws Exception {
+    replaceWithClerks("49d6d624");
+  }
+
+  private void replaceWithClerks(String version) throws Exception {
+    replaceWithActors(version, List.of("pending.py", "clerks.py"), "--actors", "Postman,Clerk", "--tasks",
         "Clerk$JammedPrinter");
   }
 
@@ -142,7 +152,7 @@ class ReleasedUpgradeIT {
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624"})
+  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae"})
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);

@@ -95,7 +95,7 @@ class GoldenJournalTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae"})
   void whatWasWrittenIsReadAsItWas(String version) throws Exception {
     copy(GOLDEN.resolve(version).resolve("host"), directory.resolve("data"));
     importInto(directory.resolve("imported"), GOLDEN.resolve(version).resolve("export.jsonl"));
@@ -122,6 +122,7 @@ class GoldenJournalTest {
       }, problems::add);
     }
     assertThat(problems).isEmpty();
+    assertThat(kinds.remove("kept_until")).as("a record of protocol 5").isEqualTo(version.equals("124251ae"));
     assertThat(kinds).containsExactly("dropped", "kept", "kept_drop", "kept_facts", "made", "session_ended",
         "session_opened", "turn");
     assertThat(types.keySet()).containsAll(typesThere);

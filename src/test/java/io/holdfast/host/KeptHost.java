@@ -33,7 +33,7 @@ public final class KeptHost implements AutoCloseable {
   }
 
   /** A host whose wall clock stands at this time, so that nothing expires while stored files grow old. */
-  KeptHost(Path data, long wallMs) {
+  public KeptHost(Path data, long wallMs) {
     JournalOptions options = new JournalOptions(data.resolve("journal"));
     journal = DiskJournal.open(options,
         DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
