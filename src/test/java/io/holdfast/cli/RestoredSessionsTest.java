@@ -25,6 +25,7 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
+import io.holdfast.model.ClientId;
 import io.holdfast.model.Wait;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.types.SharedLock;
@@ -130,6 +131,8 @@ class RestoredSessionsTest {
       host.make(type, type);
       call(client, type, operation);
     });
+    host.make("rlock", "unowned", "owned", false);
+    call(client, "unowned", "acquire");
     host.make("queue", "jobs").call("jobs", "put_many", List.of("leased", "unconfirmed"));
     call(client, "jobs", "lease", LEASE_MS);
     call(client, "jobs", "get");
@@ -186,6 +189,10 @@ class RestoredSessionsTest {
         .containsExactlyInAnyOrder(Value.of("leased"), Value.of("unconfirmed"));
     assertThat(host.call("jobs", "size")).isEqualTo(Value.of(0));
     requireThatTheJobRunsOnce();
+
+    assertThat(host.call("unowned", "locked")).isEqualTo(Value.of(true));
+    host.call("", "end_session", ClientId.of(client.id()));
+    until("an operator has freed it", () -> host.call("unowned", "locked").equals(Value.of(false)));
   }
 
   @ReleaseTest

@@ -334,19 +334,21 @@ public final class HostOverview {
   public Future<EndedSession> end(String client, String by) {
     return everywhere().compose(views -> {
       Client known = OverviewBuilder.clients(views).get(client);
-      if (known == null) {
+      List<String> held = views.stream().flatMap(view -> heldBy(client, view)).toList();
+      if (known == null && (held.isEmpty() || client.isEmpty())) { // a hold with owned=false outlives its session
         throw new BadArguments("there is no client '" + HoldfastException.shortened(client)
             + "'; 'clients' lists their ids");
       }
-      List<String> held = views.stream().flatMap(view -> heldBy(client, view)).toList();
+      String name = known == null ? "" : known.name();
+      int waits = known == null ? 0 : known.waits();
       List<Future<?>> ends = new ArrayList<>();
       ends.add(endHere(client, by));
       directory.otherNodes().forEach(node -> ends.add(directory.ask(node, new End(client, by))));
       return Future.all(ends).map(ended -> {
         log.warn("{} ended the session of client {}, '{}'. It held {}, and {} of its calls waited", by, client,
-            known.name(), held, known.waits());
-        history.happened(clock.nowMs(), by + " ended the session of " + known.label());
-        return new EndedSession(client, known.name(), held, known.waits());
+            name, held, waits);
+        history.happened(clock.nowMs(), by + " ended the session of " + (known == null ? client : known.label()));
+        return new EndedSession(client, name, held, waits);
       });
     });
   }
