@@ -117,7 +117,8 @@ final class ApiTypeReader {
       boolean isHidden = isSet(its, "writeOnly");
       List<String> spellings = Stream.concat(Stream.of(its.get("x-attribute"), name),
           list(its.get("x-formerly")).stream()).filter(Objects::nonNull).map(ApiTypeReader::text).toList();
-      all.add(new Field(text(name), read(its, inModel), its.get("default"), required.contains(name),
+      Value absent = required.contains(name) ? null : its.get("default"); // that default is only for stored values
+      all.add(new Field(text(name), read(its, inModel), absent, required.contains(name),
           isHidden || isSet(its, "x-omitted"), its.get("const") != null, isSet(its, "x-keyword-only"), isHidden,
           spellings));
     });

@@ -152,7 +152,7 @@ class MissingCollectionsTest {
   void generatedClientsAndPreflightKnowTheMark() {
     ClassSchema required = schemaOf(Required.class);
     assertThat(ClassApi.of(required).operation("list").parameters().all()).hasSize(2)
-        .allMatch(field -> field.isRequired());
+        .allMatch(field -> field.isRequired() && field.absent() == null);
     for (String name : ARGUMENTS.keySet()) {
       Schema before = schemaOf(Without.class).call(name).parameters();
       assertThat(SchemaComparison.forClass(before, required.call(name).parameters())).hasSize(1);
