@@ -43,7 +43,7 @@ final class VersionSources {
   private final Subject subject;
   private final Shape shape;
 
-  private VersionSources(Subject subject, int version) {
+  VersionSources(Subject subject, int version) {
     this.subject = subject;
     shape = version == 1 ? subject.change.first() : subject.change.second();
   }
@@ -54,14 +54,14 @@ final class VersionSources {
     return Files.writeString(Files.createDirectories(directory.resolve("v" + version)).resolve("Shop.java"),
         fill("all.java", Map.of("version", "" + version,
             "additions", join(all, "\n", each -> "all = " + each.javaClass() + ".addTo(all);"),
-            "rows", join(all, "\n", each -> new VersionSources(each, version).java()))));
+            "rows", join(all, "\n", each -> fill("row.java", new VersionSources(each, version).java())))));
   }
 
   /** Returns the directory with the package {@code shop}. */
   static Path writePython(Path directory, int version, List<Subject> all) throws IOException {
     Path shop = Files.createDirectories(Files.createTempDirectory(directory, "python").resolve("shop"));
     for (Subject each : all) {
-      Files.writeString(shop.resolve(each.type() + ".py"), new VersionSources(each, version).python());
+      Files.writeString(shop.resolve(each.type() + ".py"), fill("row.py", new VersionSources(each, version).python()));
     }
     Files.writeString(shop.resolve("__init__.py"),
         fill("all.py", Map.of("version", "" + version, "ids", join(all, ", ", Subject::type))));
@@ -77,7 +77,8 @@ final class VersionSources {
         "expects", join(shape.fields(), ", ", each -> expression(each.expects()))));
   }
 
-  private String java() {
+  /** Returns what a template in Java may name. */
+  Map<String, String> java() {
     String mark = "@Formerly(\"%s\") ";
     Function<Member, String> plain = each -> JAVA_TYPES.getOrDefault(each.type(), each.type()) + " "
         + name(each.name());
@@ -93,10 +94,11 @@ final class VersionSources {
         "declarations", declarations, "mark", former(shape.operation(), mark),
         "fields", join(shape.fields(), ", ", field), "plainFields", join(shape.fields(), ", ", plain),
         "blanks", join(shape.fields(), ", ", VersionSources::blank)));
-    return fill("row.java", parts);
+    return parts;
   }
 
-  private String python() {
+  /** Returns what a template in Python may name. */
+  Map<String, String> python() {
     String mark = "@holdfast.Formerly(\"%s\")";
     String line = "\n    ";
     Function<Member, String> plain = each -> name(each.name()) + ": " + former(each.name(), "Annotated[")
@@ -116,18 +118,18 @@ final class VersionSources {
         "taskMark", former(shape.operation(), mark.formatted(subject.type() + "_%s")),
         "fields", join(shape.fields(), ", ", field), "attributes", join(shape.fields(), line, field),
         "state", join(shape.fields(), line, each -> plain.apply(each) + " = " + expression(blank(each)))));
-    return fill("row.py", parts);
+    return parts;
   }
 
   private static String blank(Member field) {
-    return field.fallback() != null ? field.fallback() : BLANKS.get(field.type());
+    return field.fallback() != null ? field.fallback() : BLANKS.getOrDefault(field.type(), field.writes());
   }
 
-  private String expression(String java) {
+  String expression(String java) {
     return subject.isJava ? java : java.replace("new ", "").replaceAll("List\\.of\\((.*)\\)", "[$1]");
   }
 
-  private static String name(String marked) {
+  static String name(String marked) {
     return marked.split("<")[0];
   }
 
@@ -139,14 +141,17 @@ final class VersionSources {
     return parts.isEmpty() ? "" : format.formatted(join(parts, separator, text));
   }
 
-  private static <T> String join(List<T> parts, String separator, Function<T, String> text) {
+  static <T> String join(List<T> parts, String separator, Function<T, String> text) {
     return parts.stream().map(text).collect(Collectors.joining(separator));
   }
 
   private static String fill(String template, Map<String, String> parts) {
+    return fill(Path.of("src/test/resources/versions", template + ".template"), parts);
+  }
+
+  static String fill(Path template, Map<String, String> parts) {
     try {
-      return Pattern.compile("\\$(\\w+)\\$")
-          .matcher(Files.readString(Path.of("src/test/resources/versions", template + ".template")))
+      return Pattern.compile("\\$(\\w+)\\$").matcher(Files.readString(template))
           .replaceAll(found -> Matcher.quoteReplacement(parts.get(found.group(1))));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

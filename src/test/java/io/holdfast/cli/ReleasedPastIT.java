@@ -1,0 +1,111 @@
+package io.holdfast.cli;
+
+import static io.holdfast.cli.PastProgram.FAILS;
+import static io.holdfast.cli.PastProgram.V04;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
+import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.ReleaseTest;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Classes that have changed under a release give the answers of that release. See {@code src/test/released/past}. */
+@LongTest
+class ReleasedPastIT {
+  private static final String V05 = "124251ae";
+  private static final String ALL = ".*";
+  private static final String USUAL = "lax_(undo_add_and_set_(model|record_in_bean)|add_(flag|optional)_raised"
+      + "|(replace|add_list|add_factory|same_time)_plain|same_optional_model)";
+
+  /** A line of {@code differences.txt}. */
+  private record Difference(String run, String cells, String was, String is) {
+    static List<Difference> of(String run) throws IOException {
+      return Files.readAllLines(PastProgram.TABLE.resolve("differences.txt")).stream()
+          .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" +; +"))
+          .map(parts -> new Difference(parts[0], parts[1], parts[2], parts[3]))
+          .filter(each -> run.matches(each.run)).toList();
+    }
+
+    boolean appliesTo(String cell, String answer) {
+      return cell.matches(cells) && Pattern.compile(was).matcher(answer).find();
+    }
+  }
+
+  @TempDir
+  Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "python"})
+  void theUsualChangesUnder04GiveItsAnswers(String language) throws Exception {
+    compare(V04, language, "", USUAL);
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "python"})
+  void classesThatChangedUnder04GiveItsAnswers(String language) throws Exception {
+    compare(V04, language, "", ALL);
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "python"})
+  void theSettingGivesTheAnswersOf04That05Contradicts(String language) throws Exception {
+    compare(V04, language, "0.4-exact", ALL);
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"java", "python"})
+  void classesThatChangedUnder05GiveItsAnswers(String language) throws Exception {
+    compare(V05, language, "", ALL);
+  }
+
+  private void compare(String release, String language, String setting, String rows) throws Exception {
+    PastProgram program = program(language, setting);
+    Map<String, String> recorded = program.recorded(release);
+    List<String> ids = program.classes(release).stream().map(PastClass::id).toList();
+    assertThat(ids.stream().filter(id -> !recorded.containsKey(id + " state")))
+        .as("classes that src/test/released/past/record has not recorded").isEmpty();
+    recorded.keySet().removeIf(cell -> !cell.split(" ")[0].matches(rows));
+    assertThat(recorded).isNotEmpty();
+    Map<String, String> answers = program.replay(release, ids.stream().filter(id -> id.matches(rows)).toList());
+    List<Difference> differences = Difference.of(String.join(" ", release, language, setting).strip());
+    List<Difference> unused = new ArrayList<>(rows.equals(ALL) ? differences : List.of());
+    List<String> faults = new ArrayList<>();
+    recorded.forEach((cell, old) -> {
+      Optional<Difference> listed = differences.stream().filter(each -> each.appliesTo(cell, old)).findFirst();
+      listed.ifPresent(unused::remove);
+      String expected = listed.map(each -> old.replaceFirst(each.was, each.is)).orElse(old);
+      String answer = answers.getOrDefault(cell, "no answer");
+      boolean mayWorkNow = old.equals(FAILS) && listed.isEmpty() && !cell.startsWith("strict_");
+      if (!mayWorkNow && !expected.equals(answer.startsWith(FAILS) ? FAILS : answer)) {
+        faults.add(cell + ": expected " + expected + ", but got " + answer);
+      }
+    });
+    unused.forEach(each -> faults.add("no answer has this difference: " + each));
+    assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+  }
+
+  private PastProgram program(String language, String setting) throws IOException {
+    if (language.equals("java")) {
+      return new PastProgram(directory, HostJvm.CLASS_PATH, null, Map.of("HOLDFAST_VALUE_FORMS", setting));
+    }
+    PythonPackage pydantic = PythonPackage.install("pydantic");
+    return new PastProgram(directory, HostJvm.CLASS_PATH, pydantic.python().program().toString(),
+        Map.of("HOLDFAST_VALUE_FORMS", setting,
+            "PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder()));
+  }
+}
