@@ -806,16 +806,16 @@ export interface SharedPool<V = any> extends SharedObject {
       object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
       Integer | null; losses?: Integer | null; then?: string | null } | null; entries?: object | null; entries_token?:
       Integer | null; versions?: { schemas: Integer; stored: Integer } | null; names?: readonly unknown[] | null;
-      takes_batches?: boolean | null; shown?: boolean | null }, args?: readonly V[], named?: object, waits?: boolean):
-      Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string;
-      at_ms: number; every_ms: number | null; op: string; args: any; names?: string[] | null })[]; cancelled: string[];
-      to_actors: boolean[]; plans?: ({ message: number | null; task: { function: string; args: any; name: string | null;
-      timeout_ms: number; attempts: number; first_pause_ms: number; longest_pause_ms: number; names?: string[] | null }
-      | null; then: { op: string; args: any; slot: any; names?: string[] | null } | null; or_else: { op: string; args:
-      any; slot: any; names?: string[] | null } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null;
-      entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[] | null; names?: string[][] | null }
-      | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?: string[] | null
-      }>;
+      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null }, args?: readonly V[],
+      named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version: number; state: any |
+      null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op: string; args: any; names?: string[]
+      | null })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: { function:
+      string; args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number;
+      longest_pause_ms: number; names?: string[] | null } | null; then: { op: string; args: any; slot: any; names?:
+      string[] | null } | null; or_else: { op: string; args: any; slot: any; names?: string[] | null } | null; dropped:
+      boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][];
+      removed: any[] })[] | null; names?: string[][] | null } | null; messages: ({ object: string; op: string; args: any
+      })[]; lacks: string | null; warnings?: string[] | null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -944,8 +944,9 @@ export interface SharedPool<V = any> extends SharedObject {
       time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean | null;
       task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null; then?:
       string | null } | null; entries?: any | null; entries_token?: number | null; versions?: { schemas: number; stored:
-      number } | null; names?: any[] | null; takes_batches?: boolean | null; shown?: boolean | null }; args: V[]; named:
-      any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      number } | null; names?: any[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?:
+      boolean | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id:
+      number })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,

@@ -1,7 +1,7 @@
 """Converts stored values for `holdfast migrate`, and downgrades all that a class stores before its rollback."""
 import copy
 from functools import partial
-from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
+from typing import Any, Callable, Dict, List, Sequence, Tuple
 
 from ..errors import Unavailable
 from .drift import DriftingConversion, steady

@@ -464,6 +464,10 @@ public final class ObjectRuntime implements SessionLedger.Member {
     return turns.isBusy();
   }
 
+  public int queuedTurns() {
+    return turns.size();
+  }
+
   /** Whether callers wait in it, also those that watch it. */
   public boolean hasWaitingCallers() {
     return parked.count() > 0;

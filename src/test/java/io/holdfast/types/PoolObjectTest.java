@@ -862,6 +862,17 @@ class PoolObjectTest {
   }
 
   @Test
+  void actorsWithABacklogTakeTurnsWithAllOthers() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    IntStream.range(0, 100).forEach(key -> act("cart", "idle", Optional.empty()));
+    List.of("x", "y").forEach(key -> kit.callAnonymously("act", Map.of("type", "cart", "key", key, "method", "add",
+        "version", 0, "state", Map.of(), "reminders", Map.of(), "now_ms", 0, "has_backlog", true)));
+    assertThat(takeAll("w1")).map(task -> ((DictValue) task.get("turn")).get("key").toString()).hasSize(102)
+        .startsWith("'x'", "'idle'", "'y'", "'idle'");
+  }
+
+  @Test
   void aMethodThatHasLostAWorkerOrHasAShortTimeLimitIsTakenAlone() {
     attach("w1");
     offerActor("cart", "add", "").result();

@@ -42,6 +42,9 @@ public interface ActorSite extends ObjectEnvironment {
 
   EntryStore entries();
 
+  /** How many turns wait behind the one that runs. */
+  int queuedTurns();
+
   /** Throws if code that runs for this cause must not call that actor, because its class is missing. */
   String requireClassOf(String actor, Activation.Cause cause);
 

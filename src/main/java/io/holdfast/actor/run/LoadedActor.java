@@ -237,6 +237,11 @@ public final class LoadedActor implements ActorSite {
   }
 
   @Override
+  public int queuedTurns() {
+    return runtime.queuedTurns();
+  }
+
+  @Override
   public Unavailable unreadable(Throwable why) {
     return table.unreadable(why);
   }

@@ -91,6 +91,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
+  private static final int LEAST_BACKLOG = 64;
   private static final int LONGEST_NAMES = 2_000;
   /** Before the label of one of Holdfast's errors that a method has raised. */
   private static final String OWN_ERROR = "holdfast.";
@@ -327,7 +328,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
             stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys(),
                 Optional.ofNullable(ahead.get(stored.name())))))),
         Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(), Optional.of(true),
-        Optional.of(true).filter(yes -> ShownResults.areWanted(call)));
+        Optional.of(true).filter(yes -> ShownResults.areWanted(call)),
+        Optional.of(true).filter(yes -> home.queuedTurns() >= LEAST_BACKLOG));
   }
 
   @Override

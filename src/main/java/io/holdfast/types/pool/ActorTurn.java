@@ -30,6 +30,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param takesBatches true if a worker may take several methods at a time, and hand in their messages together. A pool
  *     of version 0.4 drops it
  * @param shown true if the caller is to see only what the declared type shows of the result
+ * @param hasBacklog true if many calls wait for this actor. The pool then hands the method out early
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
@@ -38,7 +39,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
     @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions,
     @AbsentIfEmpty Optional<List<Value>> names, @AbsentIfEmpty Optional<Boolean> takesBatches,
-    @AbsentIfEmpty Optional<Boolean> shown) {
+    @AbsentIfEmpty Optional<Boolean> shown, @AbsentIfEmpty Optional<Boolean> hasBacklog) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -96,7 +97,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
       Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken, Optional<VersionsOfTurn> versions,
       Optional<List<Value>> names, Optional<Boolean> takesBatches) {
     this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
-        task, entries, entriesToken, versions, names, takesBatches, Optional.empty());
+        task, entries, entriesToken, versions, names, takesBatches, Optional.empty(), Optional.empty());
   }
 
   /** Without versions. */
@@ -135,14 +136,15 @@ public record ActorTurn(String type, String key, String method, long version, Di
   @ApiStatus.Internal
   public ActorTurn with(Optional<VersionsOfTurn> known) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown);
+        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown, hasBacklog);
   }
 
   /** The same turn with these names, which may be null. */
   @ApiStatus.Internal
   public ActorTurn withNames(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches, shown);
+        trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches, shown,
+        hasBacklog);
   }
 
   /** What its state and its entries weigh, but at most {@code enough} each. */

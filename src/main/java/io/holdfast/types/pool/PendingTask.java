@@ -16,6 +16,7 @@ final class PendingTask {
     WorkerTask<Value> of(int attempt, Optional<Long> timeout);
   }
 
+  long rank; // its place among the waiting calls, which the TaskBoard gives it
   private final long id;
   private Need need; // null for a method: only the thread that has the object can run it
   private final WorkerThread thread; // null for anything else
@@ -71,6 +72,10 @@ final class PendingTask {
   /** A batch that its taker could not receive says nothing about its single calls. */
   boolean goesAlone() {
     return actor != null && (refusals > 0 || actor.goesAlone());
+  }
+
+  boolean hasBacklog() {
+    return actor != null && actor.turn().hasBacklog().orElse(false);
   }
 
   PendingTask attempting(ActorTurn turn) {

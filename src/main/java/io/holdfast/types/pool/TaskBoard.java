@@ -16,6 +16,8 @@ final class TaskBoard {
   private long mostBytes;
   private final Map<Need, TreeMap<Long, PendingTask>> waiting = new LinkedHashMap<>(); // no map in it is empty
   private final Map<Long, PendingTask> taken = new HashMap<>();
+  private long latestRank; // of a call at the end of the line; even
+  private long frontRank = -1; // up to which the odd ranks are used, or have been passed
   private int unanswered;
   private long bytes;
   private int attempts; // of those, the attempts of actors' tasks
@@ -44,8 +46,14 @@ final class TaskBoard {
     }
   }
 
-  /** A call that is new. */
+  /**
+   * A call that is new. An actor has only one method here at a time. If it has a backlog, it would starve at the end of
+   * the line, so such actors get every second place from the front.
+   */
   void add(PendingTask task) {
+    latestRank += 2;
+    frontRank += task.hasBacklog() ? 2 : 0;
+    task.rank = task.hasBacklog() ? frontRank : latestRank;
     count(task, 1);
     queue(task);
   }
@@ -98,7 +106,7 @@ final class TaskBoard {
     if (task.need() == null) {
       task.thread().methods().put(task.id(), task);
     } else {
-      waiting.computeIfAbsent(task.need(), need -> new TreeMap<>()).put(task.id(), task);
+      waiting.computeIfAbsent(task.need(), need -> new TreeMap<>()).put(task.rank, task);
     }
   }
 
@@ -108,7 +116,7 @@ final class TaskBoard {
       return;
     }
     Map<Long, PendingTask> same = waiting.get(task.need());
-    same.remove(task.id());
+    same.remove(task.rank);
     if (same.isEmpty()) {
       waiting.remove(task.need());
     }
@@ -143,7 +151,7 @@ final class TaskBoard {
     }
     for (Map.Entry<Need, TreeMap<Long, PendingTask>> each : waiting.entrySet()) {
       PendingTask first = each.getValue().firstEntry().getValue();
-      if ((oldest == null || first.id() < oldest.id()) && worker.threadFor(each.getKey()) == thread
+      if ((oldest == null || first.rank < oldest.rank) && worker.threadFor(each.getKey()) == thread
           && worker.mayTake(each.getKey())) {
         oldest = first;
       }
@@ -155,6 +163,7 @@ final class TaskBoard {
 
   WorkerTask<Value> take(PendingTask task, PoolWorker worker, String session, long nowMs) {
     unqueue(task);
+    frontRank = Math.max(frontRank, (task.rank - 1) | 1);
     taken.put(task.id(), task);
     worker.running(1);
     return task.take(worker, session, nowMs);
