@@ -65,8 +65,9 @@ class MessageTest {
         layout.begin(partitions)
         layout.exchange(layout)
         messages.floor(partition, floor)
+        migration.admit(type) (name, revision, schemas[], storedVersion)
         migration.begin(type, to)
-        migration.class(type) (version, downgrades)
+        migration.class(type, onlyAdmitted) (version, downgrades)
         name.claim(name)
         name.lose(name)
         name.needed() []
