@@ -342,7 +342,7 @@ class IdempotencyKeysTest {
   }
 
   @Test
-  void anErasureRemovesTheResultsOfActorsWithoutAStateAndNoCallRunsAgain() {
+  void anErasureRemovesNamesAndResultsOfActorsWithoutAStateAndNoCallRunsAgain() {
     assertGives(5, call("a", "pay", 5));
     List<CallData> calls = new ArrayList<>();
     for (String actor : List.of("till/on-disk", "till/loaded")) {
@@ -359,6 +359,8 @@ class IdempotencyKeysTest {
     assertThat(log).as("after a second erasure").hasSize(records);
     for (List<StoredRecord> stored : List.of(List.copyOf(log), snapshot())) {
       lead(stored);
+      assertThat(snapshot()).filteredOn(Kept.class::isInstance).map(StoredRecord::object)
+          .doesNotContain("till/on-disk", "till/loaded");
       assertThat(snapshot()).filteredOn(KeptFacts.class::isInstance).flatMap(kept -> ((KeptFacts) kept).facts())
           .isNotEmpty().noneMatch(fact -> new String(fact, StandardCharsets.UTF_8).contains("secret"));
       assertThat(calls).allSatisfy(each -> assertThat(settled(start(each, "").answer()).cause())
@@ -367,6 +369,24 @@ class IdempotencyKeysTest {
     }
     pass(2 * RETENTION_SECONDS);
     assertThat(snapshot()).filteredOn(Kept.class::isInstance).map(StoredRecord::object).containsExactly("till/1");
+  }
+
+  @Test
+  void noKeyIsLostIfItsActorIsCalledDuringAnErasure() {
+    assertGives(5, call("before", "pay", 5));
+    assertGives(5, call(null, "close"));
+    Future<?> erasure = table.removeDeleted();
+    assertThat(erasure.isComplete()).isFalse();
+    assertGives(7, call("during", "pay", 7));
+    done(erasure);
+    assertThat(call("before", "pay", 5).cause()).hasMessageContaining("erased");
+    call("during", "pay", 7);
+    assertGives(7, call(null, "close"));
+
+    done(table.removeDeleted());
+    assertThat(call("during", "pay", 7).cause()).hasMessageContaining("erased");
+    assertThat(call("during", "pay", 8).cause()).isInstanceOf(BadArguments.class);
+    assertGives(1, call("after", "pay", 1));
   }
 
   @Test

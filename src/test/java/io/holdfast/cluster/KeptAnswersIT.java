@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import static io.holdfast.cluster.Calls.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Till;
 import io.holdfast.cli.HoldfastProcess;
@@ -181,6 +182,7 @@ class KeptAnswersIT {
     run("journal", "export", "export.jsonl", "--data", host.data().toString());
     run("journal", "import", "export.jsonl", "--data", copy.data().toString());
     start(copy);
+    assertThatThrownBy(till("forget-me", "a").print("a-secret-", 2)::await).hasMessageContaining("was erased");
     repeatAll();
   }
 

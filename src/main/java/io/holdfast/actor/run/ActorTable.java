@@ -82,6 +82,7 @@ public final class ActorTable {
   final ActorHost host;
   final ActorClasses classes;
   final Journal journal;
+  final ErasedKeys erasedKeys = new ErasedKeys(this);
   private final List<ActorShard> shards;
   public final Outboxes outboxes;
   final TableSenders senders = new TableSenders(this);
@@ -193,7 +194,7 @@ public final class ActorTable {
     return call.answer();
   }
 
-  private ActorShard shardOf(String name) {
+  ActorShard shardOf(String name) {
     return shards.get(Math.floorMod(name.hashCode(), shards.size()));
   }
 
@@ -323,6 +324,12 @@ public final class ActorTable {
 
   public boolean isInHeap(String name) {
     return cells.containsKey(name);
+  }
+
+  /** Whether the heap has an actor whose name begins so, even a hidden one. */
+  boolean hasInHeapBeginning(String prefix) {
+    String first = cells.ceilingKey(prefix);
+    return first != null && first.startsWith(prefix);
   }
 
   boolean isInHeap(ActorCell cell) {
@@ -469,8 +476,8 @@ public final class ActorTable {
   }
 
   /**
-   * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. An
-   * actor that has nothing but idempotency keys stays, and loses the results of their calls.
+   * Gives the journal the end of each deleted actor that it still has, unless a session may repeat a call of it. The
+   * idempotency keys of such actors move to their tombstones.
    */
   public Future<?> removeDeleted() {
     List<String> inHeap = cells.values().stream().filter(cell -> cell.isStored && cell.summary().isHidden())
@@ -502,7 +509,8 @@ public final class ActorTable {
   }
 
   /** Erases the results of those that are still hidden, a part of them at a time. */
-  private Future<?> eraseResultsOf(List<String> names) {
+  private Future<?> eraseResultsOf(List<String> hidden) {
+    List<String> names = hidden.stream().filter(name -> !ErasedKeys.isTombstone(name)).toList();
     Future<?> ended = Future.succeededFuture();
     for (int from = 0; from < names.size(); from += ERASED_AT_ONCE) {
       List<String> some = names.subList(from, Math.min(names.size(), from + ERASED_AT_ONCE));

@@ -1,62 +1,73 @@
 package io.holdfast.actor.run;
 
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.ActorFact.AnswerKept;
+import io.holdfast.actor.store.ActorFact.AnswersCounted;
 import io.holdfast.actor.store.KeptAnswers;
-import io.holdfast.actor.store.KeptAnswers.ErasedPage;
 import io.holdfast.actor.store.KeyRange;
 import io.holdfast.error.HoldfastException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * Removes the results that one actor keeps for idempotency keys. The keys stay until they expire, so no call runs a
- * second time. Each page is a turn, and the actor may serve or be unloaded between them.
+ * Erases an actor that has nothing but answers for idempotency keys. The keys move to its {@link ErasedKeys tombstone}
+ * without their results, so no call runs a second time. Each page is a turn, and the actor may serve between them.
  */
 final class AnswerErasure {
   private final ActorTable table;
   private final String name;
   private final long incarnation;
-  private final Iterator<Long> generations;
-  private final Promise<Void> done = Promise.promise();
+  private final AnswersCounted generation;
 
-  private AnswerErasure(LoadedActor actor) {
+  private AnswerErasure(LoadedActor actor, AnswersCounted generation) {
     table = actor.cell.shard.table;
     name = actor.name();
     incarnation = actor.incarnation();
-    generations = actor.data().answers().generationNumbers().iterator();
+    this.generation = generation;
   }
 
-  /** Call this on the actor's loop. Completes, on any thread, when all pages are durable. */
+  /** Call this on the actor's loop. Completes, on any thread, when all is durable. */
   static Future<Void> of(LoadedActor actor) {
-    AnswerErasure erasure = new AnswerErasure(actor);
-    erasure.nextGeneration();
-    return erasure.done.future();
-  }
-
-  private void nextGeneration() {
-    if (generations.hasNext()) {
-      erase(generations.next(), KeyRange.ALL);
-    } else {
-      done.complete();
+    Future<Void> done = Future.succeededFuture();
+    for (AnswersCounted generation : List.copyOf(actor.data().answers().generations())) {
+      AnswerErasure erasure = new AnswerErasure(actor, generation);
+      done = done.compose(earlier -> erasure.run());
     }
+    return done;
   }
 
-  private void erase(long generation, KeyRange range) {
+  /** A generation that has grown during its move stays, and loses its results in place. */
+  private Future<Void> run() {
+    Future<Void> moved = !table.erasedKeys.canTake(name) ? Future.succeededFuture()
+        : eachPage(page -> table.erasedKeys.add(name, page)).compose(copied -> change(own -> own.end(generation)));
+    return moved.compose(done -> table.withActor(name, false, actor ->
+        Future.succeededFuture(actor.data().answers().has(generation.generation()))))
+        .compose(stays -> stays ? eachPage(page -> change(own -> own.replace(page))) : Future.succeededFuture());
+  }
+
+  private Future<Void> change(Function<KeptAnswers, List<ActorFact>> facts) {
+    return table.withActor(name, null, actor -> actor.changeAnswers(own -> {
+      actor.lacksTombstone = false;
+      return actor.incarnation() == incarnation ? facts.apply(own) : List.of();
+    }));
+  }
+
+  private Future<Void> eachPage(Function<List<AnswerKept>, Future<Void>> store) {
+    return Future.future(done -> pagesOf(KeyRange.ALL, store, done));
+  }
+
+  private void pagesOf(KeyRange range, Function<List<AnswerKept>, Future<Void>> store, Promise<Void> done) {
     table.file.entries().room()
-        .compose(free -> KeptAnswers.readToErase(incarnation, generation, range, table.file.entries()))
+        .compose(free -> KeptAnswers.readErased(incarnation, generation.generation(), range, table.file.entries()))
         .recover(why -> Future.failedFuture(why instanceof HoldfastException ? why : table.unreadable(why)))
-        .compose(page -> store(page).map(page)).onComplete(page -> {
+        .compose(page -> store.apply(page.answers()).map(page)).onComplete(page -> {
           if (page.rest() == null) {
-            nextGeneration();
+            done.complete();
           } else {
-            erase(generation, page.rest());
+            pagesOf(page.rest(), store, done);
           }
         }, done::fail);
-  }
-
-  private Future<Void> store(ErasedPage page) {
-    return table.withActor(name, null, actor -> actor.changeAnswers(answers ->
-        actor.incarnation() == incarnation ? answers.replace(page.erased()) : List.of()));
   }
 }

@@ -63,6 +63,11 @@ final class CallFingerprint {
     return hash(text(key.text(), text(user, new StringBuilder())), ID_BYTES);
   }
 
+  /** Returns the id under which the tombstone of an actor keeps that key. */
+  static String idAtTombstone(String actor, String id) {
+    return hash(text(id, text(actor, new StringBuilder())), ID_BYTES);
+  }
+
   /**
    * Returns the fingerprint of a call.
    *

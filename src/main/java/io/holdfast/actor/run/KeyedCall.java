@@ -45,9 +45,12 @@ final class KeyedCall {
       return Future.failedFuture(new Unavailable(call + " did not run: idempotency keys need a later version of "
           + "Holdfast than some hosts of the cluster have; 'holdfast cluster status' lists them"));
     }
-    return home.data().answers().find(id, home.clock().wallMs(), home.incarnation(), home.entries()).compose(
-        found -> found.isPresent() ? replay(found.get()) : room(),
-        e -> Future.failedFuture(e instanceof HoldfastException known ? known : home.unreadable(e)));
+    long wallMs = home.clock().wallMs();
+    return home.data().answers().find(id, wallMs, home.incarnation(), home.entries())
+        .compose(own -> own.isPresent() ? Future.succeededFuture(own)
+            : home.cell.shard.table.erasedKeys.find(home, id, wallMs))
+        .compose(found -> found.isPresent() ? replay(found.get()) : room(),
+            e -> Future.failedFuture(e instanceof HoldfastException known ? known : home.unreadable(e)));
   }
 
   private Future<Optional<Replay>> replay(FirstAnswer first) {

@@ -55,6 +55,8 @@ public final class LoadedActor implements ActorSite {
   long usedMs;
   /** The heap of its data, as its shard has counted it. */
   long bytes;
+  /** Whether {@link ErasedKeys} is known to have nothing of it. */
+  volatile boolean lacksTombstone;
   private final ActorTable table;
   private final Loop loop;
   private final ActorClass actorClass;

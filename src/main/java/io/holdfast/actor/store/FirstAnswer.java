@@ -12,7 +12,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.List;
-import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -48,13 +47,13 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
         : HoldfastException.of(failure.code(), message));
   }
 
-  /** Returns what an erasure leaves of it: only that the call has run. Empty if it says no more than that. */
-  Optional<FirstAnswer> erased() {
+  /** Returns what an erasure leaves of it: only that the call has run. */
+  FirstAnswer erased() {
     boolean hasNoData = failure == null ? result == Value.none()
         : failure instanceof Failed failed && ERASED.equals(failed.type());
-    return hasNoData ? Optional.empty() : Optional.of(new FirstAnswer(fingerprint, null, new Failed(ERASED,
+    return hasNoData ? this : new FirstAnswer(fingerprint, null, new Failed(ERASED,
         "the call with this idempotency key has " + (failure == null ? "succeeded" : "failed") + ", and its answer "
-            + "was erased since, so nothing ran now; stop repeating it")));
+            + "was erased since, so nothing ran now; stop repeating it"));
   }
 
   private static boolean fits(Value value) {

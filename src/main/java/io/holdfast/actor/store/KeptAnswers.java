@@ -17,7 +17,6 @@ import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -115,11 +114,10 @@ public final class KeptAnswers {
 
   /** Returns the facts that end the generations whose answers have all expired at that time. */
   public List<ActorFact> expire(long wallMs) {
-    return generations.values().stream().filter(each -> each.lastMs() <= wallMs)
-        .<ActorFact>map(each -> new AnswersCounted(each.generation(), each.firstMs(), each.lastMs(), 0)).toList();
+    return generations.values().stream().filter(each -> each.lastMs() <= wallMs).map(KeptAnswers::ended).toList();
   }
 
-  Collection<AnswersCounted> generations() {
+  public Collection<AnswersCounted> generations() {
     return generations.values();
   }
 
@@ -159,30 +157,36 @@ public final class KeptAnswers {
    *
    * @param rest of their generation; null after its last page
    */
-  public record ErasedPage(AnswersStored erased, KeyRange rest) {
+  public record ErasedPage(List<AnswerKept> answers, KeyRange rest) {
   }
 
-  public List<Long> generationNumbers() {
-    return List.copyOf(generations.keySet());
+  /** Completes on any thread. */
+  public static Future<ErasedPage> readErased(long incarnation, long generation, KeyRange range, EntryStore store) {
+    return store.scan(spaceOf(incarnation, generation), new Asked(range, false, PAGE, PAGE_BYTES), List.of())
+        .map(page -> new ErasedPage(page.entries().stream().map(each -> new AnswerKept(generation,
+            new String(each.getKey(), StandardCharsets.US_ASCII), EntryBytes.versionOf(each.getValue()),
+            FirstAnswer.read(EntryBytes.valueOf(each.getValue())).erased().storable())).toList(),
+            page.hasMore() ? range.after(page.lastKey()) : null));
   }
 
-  /** Reads a page, and gives those of its answers that an erasure changes. Completes on any thread. */
-  public static Future<ErasedPage> readToErase(long incarnation, long generation, KeyRange range, EntryStore store) {
-    Asked asked = new Asked(range, false, PAGE, PAGE_BYTES);
-    return store.scan(spaceOf(incarnation, generation), asked, List.of()).map(page -> {
-      List<List<Value>> erased = new ArrayList<>();
-      for (Map.Entry<byte[], byte[]> each : page.entries()) {
-        FirstAnswer.read(EntryBytes.valueOf(each.getValue())).erased().ifPresent(answer -> erased.add(List.of(
-            Value.of(new String(each.getKey(), StandardCharsets.US_ASCII)),
-            Value.of(EntryBytes.versionOf(each.getValue())), answer.storable())));
-      }
-      return new ErasedPage(new AnswersStored(generation, erased), page.hasMore() ? range.after(page.lastKey()) : null);
-    });
+  public boolean has(long generation) {
+    return generations.containsKey(generation);
   }
 
-  /** Returns the facts that replace these answers, unless they have expired meanwhile. */
-  public List<ActorFact> replace(AnswersStored page) {
-    return page.answers().isEmpty() || !generations.containsKey(page.generation()) ? List.of() : List.of(page);
+  /** Returns the facts that end a generation early, unless it has changed since it had this count. */
+  public List<ActorFact> end(AnswersCounted seen) {
+    return seen.equals(generations.get(seen.generation())) ? List.of(ended(seen)) : List.of();
+  }
+
+  private static ActorFact ended(AnswersCounted counted) {
+    return new AnswersCounted(counted.generation(), counted.firstMs(), counted.lastMs(), 0);
+  }
+
+  /** Returns the facts that replace answers of one generation, unless that has expired meanwhile. */
+  public List<ActorFact> replace(List<AnswerKept> page) {
+    return page.isEmpty() || !has(page.get(0).generation()) ? List.of()
+        : List.of(new AnswersStored(page.get(0).generation(), page.stream()
+            .map(each -> List.of(Value.of(each.id()), Value.of(each.untilMs()), each.answer())).toList()));
   }
 
   /** Frees the answers of an actor that was dropped. */

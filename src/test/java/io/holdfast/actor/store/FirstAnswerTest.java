@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class FirstAnswerTest {
   @Test
   void anErasureLeavesNothingOfAnErrorAndKeepsAnAnswerWithoutAResult() {
-    FirstAnswer erased = new FirstAnswer("f", null, new Empty("no mail for ann")).erased().orElseThrow();
+    FirstAnswer erased = new FirstAnswer("f", null, new Empty("no mail for ann")).erased();
     assertThat(erased.storable().toString()).contains("has failed").doesNotContain("ann");
-    assertThat(new FirstAnswer("f", Value.none(), null).erased()).isEmpty();
+    assertThat(new FirstAnswer("f", Value.none(), null).erased().result()).isEqualTo(Value.none());
   }
 
   @Test
