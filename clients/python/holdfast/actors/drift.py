@@ -12,13 +12,14 @@ class DriftingConversion(TypeError):
     """The host knows this error by its name."""
 
 
-def steady(trip: Callable[[Any], Tuple[Any, Any]], data: Any) -> Any:
+def steady(trip: Callable[[Any], Tuple[Any, Any]], data: Any, what: str) -> Any:
     """The downgrade of the data. @param trip: gives the downgrade of a value, and the upgrade of that"""
     stored, once = trip(data)
     if once != data:
         stored_again, twice = trip(once)
         if stored_again != stored and (part := _drift(once, twice, trip(data)[1])):
-            raise DriftingConversion("the downgrade does not undo the upgrade: each round trip changes %.100s" % part)
+            raise DriftingConversion("the downgrade does not undo the upgrade: each round trip changes %.100s in %s"
+                                     % (part, what))
     return stored
 
 

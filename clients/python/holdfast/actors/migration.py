@@ -83,10 +83,11 @@ def downgraded(kind: Any, effects: Dict[str, Any], stored: int, others: OtherSch
     try:
         result = dict(effects, version=stored)
         if effects["state"] is not None:
-            result["state"] = steady(partial(_state, kind, stored, reader), effects["state"])
+            result["state"] = steady(partial(_state, kind, stored, reader), effects["state"], "the state")
         if "entries" in effects:
             result["entries"] = [dict(each, put=[
-                [key, steady(partial(_entry, declared(kind)[each["name"]], key, stored, reader), data)]
+                [key, steady(partial(_entry, declared(kind)[each["name"]], key, stored, reader), data,
+                             "the entries %r" % each["name"])]
                 for key, data in each["put"]]) for each in effects["entries"]]
         return result
     except Exception as error:  # whatever downgrade() does

@@ -26,8 +26,8 @@ public abstract class TaskRun extends PromisedCall {
 
     record Threw(HoldfastException error, boolean isFinal, long pauseMs) implements Completion { }
 
-    /** It has not run to its end, and does not count as an attempt. */
-    record Declined(HoldfastException reason) implements Completion { }
+    /** It has not run to its end, and does not count as an attempt. Unless it backs off, its pauses stay short. */
+    record Declined(HoldfastException reason, boolean backsOff) implements Completion { }
   }
 
   /** 1 for the first attempt. */
@@ -158,11 +158,16 @@ public abstract class TaskRun extends PromisedCall {
    * @param why with what to do about it
    */
   public final void cannotRun(String why) {
-    end(new Completion.Declined(new Unavailable(why)));
+    end(new Completion.Declined(new Unavailable(why), true));
+  }
+
+  /** As {@link #cannotRun}, for a cause that may end at any moment. */
+  public final void mustWait(String why) {
+    end(new Completion.Declined(new Unavailable(why), false));
   }
 
   /** After {@link #cancel}, or because its code has been replaced. */
   public final void stopped() {
-    end(new Completion.Declined(new Cancelled(this + " was stopped")));
+    end(new Completion.Declined(new Cancelled(this + " was stopped"), true));
   }
 }

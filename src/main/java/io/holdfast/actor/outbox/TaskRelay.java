@@ -229,7 +229,7 @@ final class TaskRelay {
       if (declined.reason() instanceof Unavailable why) {
         task.counts.waits(loop.nowMs(), "The task " + task + " waits: " + why.getMessage());
       }
-      move(task, new Pausing(null, loop.nowMs() + WITHOUT_CODE.pauseMs(task.waits++)));
+      move(task, new Pausing(null, loop.nowMs() + WITHOUT_CODE.pauseMs(declined.backsOff() ? task.waits++ : 0)));
       if (task.waits > DECLINES_BEFORE_DEFERRAL && task.losses == 0) { // only the relay knows of losses
         deferIfCrowded(task);
       }

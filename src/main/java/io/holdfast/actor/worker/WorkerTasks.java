@@ -7,6 +7,7 @@ import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
@@ -38,6 +39,8 @@ final class WorkerTasks extends TaskCode {
   private static final Pattern AFTER = Pattern.compile("after:(\\d{1,18}):(.*)");
   /** Workers are killed for many reasons. From this loss on, the task may be the cause, so each is a failed attempt. */
   private static final int FIRST_COUNTED_LOSS = 5;
+  /** A declined attempt keeps the only place for so long, which limits how often all waiting tasks ask the pool. */
+  private static final long POLL_MS = 250;
 
   private final String type;
   private final String function;
@@ -96,7 +99,7 @@ final class WorkerTasks extends TaskCode {
     run.host().deliver(inPool, false);
   }
 
-  private static void failed(TaskRun run, HoldfastException why) {
+  private void failed(TaskRun run, HoldfastException why) {
     if (run.isAnswered()) {
       return;
     }
@@ -108,6 +111,8 @@ final class WorkerTasks extends TaskCode {
     } else if (losses >= FIRST_COUNTED_LOSS) {
       run.threw(new Unknown(losses + " workers were lost while they ran " + run + ", which may have taken "
           + "effect; see the output of the workers for why they end"), true);
+    } else if (runsAlone() && why instanceof Unavailable) { // above all, beside an attempt that was given up
+      run.loop().after(POLL_MS, () -> run.mustWait(why.getMessage()));
     } else { // its worker is lost, or the pool is full or moves to the next leader
       run.cannotRun(why.getMessage());
     }
