@@ -619,12 +619,12 @@ class ActorKit(Generic[A]):
         own, names = self._planned.get(actor, {}), Counter(effects.get("cancelled_tasks", ()))
         cancelled = names - Counter(each["name"] for each in _tasks_in(effects))
         for letter in [each for each in own if effects["deleted"] or each.planned("name") in names]:
-            ended = cancelled if letter.planned("dropped") else names
-            if letter in self._tasks.open and letter.planned("name") in ended:
+            ends = letter.planned("name") in (cancelled if letter.planned("dropped") else names)
+            if ends and letter in self._tasks.open:
                 self._tasks.remove(letter)
                 self._count(letter, -1)
-            letter.plan = dict(letter.plan or {}, dropped=True)
-            if letter not in self._tasks.open or not letter.planned("name"):
+            letter.plan = dict(letter.plan or {}, dropped=True, name=None if ends else letter.planned("name"))
+            if not letter.planned("name"):
                 del own[letter]
 
 

@@ -98,6 +98,7 @@ class OddActorsTest {
     });
   }
 
+  @ReleaseTest
   @Test
   void theyGoOnWithTheDataOfVersion03(@TempDir Path directory) throws Exception {
     assertThat(reopen(V03, directory).values()).containsAll(recorded(V03, "reopened.txt").values());

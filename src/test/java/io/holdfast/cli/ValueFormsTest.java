@@ -7,7 +7,7 @@ import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ClassSchema;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.Warnings;
@@ -56,13 +56,13 @@ class ValueFormsTest {
   @TempDir
   Path directory;
 
-  @LongTest
+  @ReleaseTest
   @Test
   void withTheExactFormsOnlyASearchOfAStrictClassTakesDefaults() throws Exception {
     assertThat(run(OldSearch.class, "0.4-exact")).endsWith("true", "false");
   }
 
-  @LongTest
+  @ReleaseTest
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       0.4       | State[list=[], set=[], map={}, roles=Roles[name=ann, all=[]]]

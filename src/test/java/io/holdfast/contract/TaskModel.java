@@ -103,7 +103,12 @@ final class TaskModel {
 
     private void drop() {
       isDropped = true;
+    }
+
+    private void cancel() {
+      drop();
       name = null;
+      stage = stage == Stage.FAILED ? Stage.FAILED : Stage.ENDED;
     }
   }
 
@@ -112,7 +117,7 @@ final class TaskModel {
   final List<String> notes = new ArrayList<>();
 
   Job start(List<String> runs, String name, boolean hasOrElse) {
-    cancel(name);
+    jobs.stream().filter(earlier -> name.equals(earlier.name) && !earlier.isDropped).forEach(Job::cancel);
     Job job = new Job(runs, name, hasOrElse);
     jobs.add(job);
     job.attempt();
@@ -120,10 +125,7 @@ final class TaskModel {
   }
 
   void cancel(String name) {
-    jobs.stream().filter(job -> name.equals(job.name)).forEach(job -> {
-      job.drop();
-      job.stage = job.stage == Stage.FAILED ? Stage.FAILED : Stage.ENDED;
-    });
+    jobs.stream().filter(job -> name.equals(job.name)).forEach(Job::cancel);
   }
 
   void delete() {
