@@ -806,16 +806,19 @@ export interface SharedPool<V = any> extends SharedObject {
       object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
       Integer | null; losses?: Integer | null; then?: string | null } | null; entries?: object | null; entries_token?:
       Integer | null; versions?: { schemas: Integer; stored: Integer } | null; names?: readonly unknown[] | null;
-      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null }, args?: readonly V[],
-      named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean; version: number; state: any |
-      null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op: string; args: any; names?: string[]
-      | null })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message: number | null; task: { function:
-      string; args: any; name: string | null; timeout_ms: number; attempts: number; first_pause_ms: number;
-      longest_pause_ms: number; names?: string[] | null } | null; then: { op: string; args: any; slot: any; names?:
-      string[] | null } | null; or_else: { op: string; args: any; slot: any; names?: string[] | null } | null; dropped:
-      boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared: boolean; put: any[][];
-      removed: any[] })[] | null; names?: string[][] | null } | null; messages: ({ object: string; op: string; args: any
-      })[]; lacks: string | null; warnings?: string[] | null }>;
+      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean |
+      null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean;
+      version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op:
+      string; args: any; names?: string[] | null })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message:
+      number | null; task: { function: string; args: any; name: string | null; timeout_ms: number; attempts: number;
+      first_pause_ms: number; longest_pause_ms: number; names?: string[] | null } | null; then: { op: string; args: any;
+      slot: any; names?: string[] | null } | null; or_else: { op: string; args: any; slot: any; names?: string[] | null
+      } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared:
+      boolean; put: any[][]; removed: any[] })[] | null; names?: string[][] | null } | null; messages: ({ object:
+      string; op: string; args: any })[]; lacks: string | null; warnings?: string[] | null; error?: { type: string;
+      message: string; arguments: V[] | null; stack: string | null; instance: V | null } | null; verdict?: { unfit?:
+      string | null; code?: string | null; type?: string | null; is_final?: boolean | null; pause_ms?: number | null } |
+      null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -934,19 +937,20 @@ export interface SharedPool<V = any> extends SharedObject {
       readonly string[] | null } | null; or_else: { op: string; args: unknown; slot: unknown; names?: readonly string[]
       | null } | null; dropped: boolean })[] | null; cancelled_tasks?: readonly string[] | null; entries?: readonly ({
       name: string; cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null;
-      names?: readonly (readonly string[])[] | null } | null; warnings?: readonly string[] | null })[], most?: Integer,
-      wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[];
-      named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named:
-      any; attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[];
-      named: any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args:
-      V[]; named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string; key: string;
-      method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean | null;
-      time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean | null;
-      task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null; then?:
-      string | null } | null; entries?: any | null; entries_token?: number | null; versions?: { schemas: number; stored:
-      number } | null; names?: any[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?:
-      boolean | null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id:
-      number })[]>;
+      names?: readonly (readonly string[])[] | null } | null; warnings?: readonly string[] | null; verdict?: { unfit?:
+      string | null; code?: string | null; type?: string | null; is_final?: boolean | null; pause_ms?: Integer | null }
+      | null })[], most?: Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number;
+      function: string; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id:
+      number; code: V; args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id:
+      number; typeid: string; args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number;
+      object: string; method: string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id:
+      number; turn: { type: string; key: string; method: string; version: number; state: any; reminders: any; now_ms:
+      number; waits_for_code?: boolean | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any |
+      null; takes_plans?: boolean | null; task?: { id: string; number: number; wants_result: boolean; token?: number |
+      null; losses?: number | null; then?: string | null } | null; entries?: any | null; entries_token?: number | null;
+      versions?: { schemas: number; stored: number } | null; names?: any[] | null; takes_batches?: boolean | null;
+      shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean | null }; args: V[]; named: any } |
+      { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,

@@ -180,7 +180,7 @@ class HostedTasksTest(BuyerCase):
             with self.worker._link() as link:
                 lane = worker.Lane(self.worker._crew, link, self.fail)
                 answer = self.worker._answer(lane, {"id": 1, "turn": turn, "args": [], "named": {}}).answer
-            self.assertEqual(({"error"}, "holdfast.Unavailable"), (set(answer), answer["error"]["type"]))
+            self.assertEqual(({"error", "verdict"}, "holdfast.Unavailable"), (set(answer), answer["error"]["type"]))
             self.assertIn("upgrade the hosts", answer["error"]["message"])
 
     def test_a_task_has_log_fields_and_must_be_defined_before_its_worker(self) -> None:

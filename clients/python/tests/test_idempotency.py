@@ -2,10 +2,14 @@
 import asyncio
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
 import holdfast
 import holdfast.aio
+from holdfast.actors import links
 
+from .deployments import DeployingCase
+from .host import starts_hosts
 from .scripted_host import KEY, LATEST_S, ScriptedHost, Told
 
 
@@ -79,3 +83,40 @@ class KeysTest(unittest.TestCase):
             with self.assertRaisesRegex(holdfast.BadArguments, "batch"), m.batch() as together:
                 self.assertRaisesRegex(TypeError, "by position", together(account).pay, amount=20)
                 together(holdfast.idempotent(account, "k")).pay(20)
+
+
+@starts_hosts
+class VerdictsTest(DeployingCase):
+    def test_each_form_of_an_answer_is_enough_and_a_verdict_outranks_the_text(self):
+        module = self.load("""
+            runs = []
+
+            @holdfast.task
+            def charge():
+                raise holdfast.DoNotRetry("declined")
+
+            class Till(holdfast.Actor, type="deployed", strict=STRICT):
+                def pay(self, cents: int): return cents
+                def deny(self): raise holdfast.Denied("no")
+                def start(self): self.task(charge, or_else=self.ended)()
+                def ended(self, error): self.send("ends").put(str(error))
+                def fail(self):
+                    runs.append(1)
+                    raise TypeError("the printer is off. It did not run")
+            """)
+        both = links.with_verdict
+        forms = {"text": lambda error, **verdict: dict(both(error, **verdict), verdict=None),
+                 "verdict": lambda error, **verdict: {"error": error, "verdict": verdict}}
+        with holdfast.Manager() as m:
+            ends = m.named("ends").Queue()
+            for name, form in forms.items():
+                with self.subTest(name), mock.patch.object(links, "with_verdict", form):
+                    till = m.actor(module.Till, name)
+                    self.assertRaises(TypeError, holdfast.idempotent(till, "k").pay, "five")
+                    self.assertEqual(5, holdfast.idempotent(till, "k").pay(5))
+                    self.assertRaises(holdfast.Denied, till.deny)
+                    till.start()
+                    self.assertRegex(ends.get(timeout=LATEST_S), "^(?!.*final:).*declined")
+            for _ in range(2):
+                self.assertRaisesRegex(TypeError, "printer", holdfast.idempotent(till, "f").fail)
+            self.assertEqual([1], module.runs)

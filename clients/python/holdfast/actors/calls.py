@@ -36,6 +36,10 @@ UNKNOWN: Any = object()  # stands for an outcome that has not come yet, and fits
 class Mismatch(Exception):
     """The arguments of a call do not fit this version of the class. The method has not begun."""
 
+    def __init__(self, why: str, cure: str = "") -> None:
+        super().__init__("%s. It did not run; %s" % (why, cure) if cure else why)  # hosts of 0.5 look for these words
+        self.why = why
+
 
 class Method:
     """Converts by the annotations of one method, or of the function of a task."""
@@ -193,12 +197,12 @@ class Method:
                 args, named = self._read(args, named, reader, is_own)
         except Exception as error:
             why = error if type(error) in (TypeError, ValueError, Misfit) else repr(error)
-            raise Mismatch("%s cannot take these arguments: %s. It did not run; pass what its signature says"
-                           % (self.name, why)) from error
+            raise Mismatch("%s cannot take these arguments: %s" % (self.name, why),
+                           "pass what its signature says") from error
         unknown = (named or not PLAIN.issuperset(map(type, args))) and StandIn.within((args, named))
         if unknown:
-            raise Mismatch("%s cannot take an instance of %s, because the worker cannot unpickle that class. It did "
-                           "not run; name the class in the annotation, or pass plain data" % (self.name, unknown))
+            raise Mismatch("%s cannot take an instance of %s, because the worker cannot unpickle that class"
+                           % (self.name, unknown), "name the class in the annotation, or pass plain data")
         return args, named
 
     def _matched(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,

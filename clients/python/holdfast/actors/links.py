@@ -45,14 +45,26 @@ class Link(Protocol):
         """Ends the session. The host gives its tasks to others."""
 
 
-def described_error(link: Link, error: BaseException, keeps_code: bool = True) -> Dict[str, Any]:
-    """As the pool takes it. @param keeps_code: whether one of Holdfast's errors stays that"""
+def failed(link: Link, error: BaseException, keeps_code: bool = True, **verdict: Any) -> Dict[str, Any]:
+    """The answer for an error. @param keeps_code: whether one of Holdfast's errors stays that"""
     if type(error) in BY_CODE.values() and keeps_code:
-        return {"type": "holdfast." + type(error).__name__, "message": str(error)}
+        return with_verdict({"type": type(error).__name__, "message": str(error)}, code=type(error).__name__, **verdict)
     described = link.error(error)
     if all(type(each) in worker.PLAIN for each in error.args):
         described["arguments"] = list(error.args)
-    return described
+    return with_verdict(described, **verdict)
+
+
+def with_verdict(error: Dict[str, Any], **verdict: Any) -> Dict[str, Any]:
+    """Hosts up to version 0.5 drop the verdict, and read the same from the beginning of the error's type."""
+    retry = "final:" if verdict.get("is_final") else "after:%(pause_ms)d:" % verdict if verdict.get("pause_ms") else ""
+    return {"error": dict(error, type=retry + "holdfast." * ("code" in verdict) + error["type"]),
+            "verdict": dict(verdict, type=error["type"])}
+
+
+def declined(lacks: str, unfit: str = "call") -> Dict[str, Any]:
+    """Hosts up to version 0.5 blame the actor, unless what a method lacks begins with "code that can read"."""
+    return {"lacks": lacks, "verdict": {"unfit": unfit}}
 
 
 class _Reader(pickle.Unpickler):

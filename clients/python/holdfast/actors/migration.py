@@ -44,7 +44,7 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
     except TypeError as error:
         if turn["method"] == MEND:
             raise
-        raise Unfit("code that can read and store these values (%s)" % error) from error
+        raise Unfit("code that can read and store these values (%s)" % error, "call") from error
 
 
 def version_to_store(kind: Any, stored: int) -> int:

@@ -80,7 +80,7 @@ class NewCode:
 def _reason(error: Exception) -> str:
     """Without what only concerns a call that was really made."""
     if isinstance(error, Mismatch):
-        return str(error).partition(". It did not run")[0]
+        return error.why
     if isinstance(error, turns.Unfit):
         return "each needs %s" % error
     return str(error).replace("the entry ''", "an entry", 1) if isinstance(error, Unavailable) else repr(error)

@@ -9,7 +9,7 @@ from typing import Any, Awaitable, Callable, ContextManager, Dict, List, Optiona
 from ..outages import tell
 from .calls import Mismatch
 from .failure_log import FailureLog
-from .links import REFUSALS, Link, described_error, worker
+from .links import REFUSALS, Link, declined, failed, with_verdict, worker
 from .reading import Reader
 from .rules import rules_of
 from .tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
@@ -17,8 +17,6 @@ from .tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final,
 from .turns import by_any_name
 
 THREAD = "tasks"  # the pool hands out attempts only under this name
-FINAL = "final:"  # before the type of an error after which the host does not try again
-AFTER = "after:%d:"  # before the type of an error that names the next pause
 GIVEN_UP_PER_PLACE = 10
 PAUSE_S = 0.2  # before an answer is handed in again
 
@@ -86,15 +84,15 @@ class TaskRunner:
             late = sum(each.is_stopped for each in running) if len(running) >= most else 0
             running.add(attempt)
         if late >= most:  # no thread can be stopped, so their number would have no limit
-            return self._end(attempt, {"lacks": "a free place (%d attempts were given up and still run: give their "
-                                                "calls a timeout, and restart %s)" % (late, self._name)})
+            return self._end(attempt, declined("a free place (%d attempts were given up and still run: give their "
+                                               "calls a timeout, and restart %s)" % (late, self._name)))
         try:
             reader = self._reader(attempt.turn, link)
             attempt.kind = reader.kind
             args, named = task.method.received(*link.arguments(given), reader, attempt.turn.get("names"))
         except Exception as unfit:  # another version of the function may have made it
-            why = str(unfit).partition(". It did not")[0] if isinstance(unfit, Mismatch) else repr(unfit)
-            return self._end(attempt, {"lacks": "code that can read these arguments (%s)" % why})
+            why = unfit.why if isinstance(unfit, Mismatch) else repr(unfit)
+            return self._end(attempt, declined("code that can read these arguments (%s)" % why))
         call = functools.partial(task.function, *args, **named)
         try:
             if inspect.iscoroutinefunction(task.function):
@@ -102,7 +100,7 @@ class TaskRunner:
             else:
                 threading.Thread(target=self._call, args=(attempt, call), name="holdfast-task", daemon=True).start()
         except RuntimeError:
-            self._end(attempt, {"lacks": "a thread for it (the system has no more: let fewer tasks run at once)"})
+            self._end(attempt, declined("a thread for it (the system has no more: let fewer tasks run at once)"))
 
     def _call(self, attempt: _Attempt, call: Callable[[], Any]) -> None:
         try:
@@ -137,10 +135,8 @@ class TaskRunner:
     def _raised(self, attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
         if not attempt.is_stopped:
             self._failures.raised(attempt.turn, error)
-        described = described_error(attempt.link, deciding(error))
         pause_ms = named_pause_ms(error) if attempt.turn["task"].get("token") is not None else None  # else a 0.4 host
-        prefix = FINAL if is_final(error) else AFTER % pause_ms if pause_ms else ""
-        return {"error": dict(described, type=prefix + described["type"])}
+        return failed(attempt.link, deciding(error), is_final=is_final(error), pause_ms=pause_ms or None)
 
     def _stop(self, attempt: _Attempt) -> None:
         with self._lock:
@@ -155,7 +151,7 @@ class TaskRunner:
             if not attempt.is_stopped:
                 self._answers.put((attempt, answer))
             elif attempt.runs_alone:
-                self._answers.put((attempt, {"lacks": "the time to finish it"}))
+                self._answers.put((attempt, declined("the time to finish it")))
 
     def _hand_in(self, worker_id: str, answers: "queue.SimpleQueue[Any]") -> None:
         """An answer that does not get through goes to the end, until its time limit ends its attempt."""
@@ -187,7 +183,8 @@ class TaskRunner:
             except REFUSALS as error:
                 why = worker.refused("the task has run, but the host cannot take its answer or report: %s" % error)
                 self._stop(attempt)
-                link.call("take", worker_id, [{"id": attempt.id, "error": dict(why, type=FINAL + "TypeError")}], 0, 0)
+                final = with_verdict(dict(why, type="TypeError"), is_final=True)
+                link.call("take", worker_id, [dict(final, id=attempt.id)], 0, 0)
             self._open.pop(attempt.id, None)
 
 

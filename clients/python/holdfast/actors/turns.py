@@ -43,6 +43,11 @@ _UNTIMED = contextlib.nullcontext()
 class Unfit(Exception):
     """This class cannot run the call, and another version of it may. The text says what that needs."""
 
+    def __init__(self, needs: str, what: str = "actor") -> None:
+        """@param what: "call" if other calls of the actor may run"""
+        super().__init__(needs)
+        self.what = what
+
 
 class Outcome(NamedTuple):
     """`result` is as it travels. `effects` is None if the method has only read."""
@@ -182,7 +187,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         changes = [] if entries is None else entries.end(True)
     except Exception:
         if entries is not None and entries.unfit is not None:
-            raise Unfit("code that can read its entries (%s)" % entries.unfit) from entries.unfit
+            raise Unfit("code that can read its entries (%s)" % entries.unfit, "call") from entries.unfit
         raise
     finally:
         effects.end()

@@ -27,7 +27,7 @@ from .crews import Crew
 from .failure_log import FailureLog
 from .known_schemas import KnownSchemas
 from .lanes import Answer, Done, Lane, Watchdog
-from .links import REFUSALS, BridgeLink, Link, ListenerLink, described_error, worker
+from .links import REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, worker
 from .reading import Reader
 from .rules import rules_of
 from .sends import by_type
@@ -206,7 +206,7 @@ class ActorWorker:
                 self._classes[turn["type"]], turn["method"])
             if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
                 self._failures.raised(turn, error)
-            return {"error": described_error(link, error, keeps_code=not is_refusal or bool(unread))}
+            return failed(link, error, keeps_code=not is_refusal or bool(unread))
 
         sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
         others = self._schemas.of(turn, lane.schemas)
@@ -233,11 +233,11 @@ class ActorWorker:
             if warnings := self._warnings_due(kind):
                 answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
-            answer = {"lacks": str(unfit)}
+            answer = declined(str(unfit), unfit.what)
         except Mismatch as mismatch:  # another worker may have the version of the class that the caller has
-            answer = {"lacks": "code that can read these arguments (%s)" % str(mismatch).partition(". It did not")[0]}
+            answer = declined("code that can read these arguments (%s)" % mismatch.why)
             if not turn.get("waits_for_code"):
-                answer["error"] = described_error(link, TypeError(str(mismatch)))
+                answer.update(failed(link, TypeError(str(mismatch)), unfit="call"))
         except BaseException as error:  # sys.exit() too: the caller has to know
             answer = failure(error)
         if troubles:

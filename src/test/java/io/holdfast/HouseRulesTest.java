@@ -156,6 +156,21 @@ class HouseRulesTest {
         .containsExactlyInAnyOrder("Actors", "ActorDeployment", "ObjectDeployment", "ObjectVerticle");
   }
 
+  /** The exceptions read what older versions or other libraries say, or which object an error is about. */
+  @Test
+  void noCodeReadsMeaningFromTheTextOfAnError() throws IOException {
+    Predicate<String> reads = Pattern.compile("(getMessage|lacks|(error|failed|failure|raised)\\.type)\\(\\)\\)?"
+        + "(\\.get\\(\\))?\\.(contains|startsWith|endsWith|matches)\\(|matcher\\(\\w+\\.(getMessage|type)\\(\\)"
+        + "| in str\\(error\\)|[A-Z]\\.(match|search|test)\\((str\\(error\\)|(error\\.)?message)\\)"
+        + "|str\\((error|unfit|mismatch)\\)\\.(partition|startswith|endswith)").asPredicate();
+    assertThat(linesThat(line -> (line.contains("essage") || line.contains("str(") || line.contains("lacks")
+        || line.contains(".type()")) && reads.test(line))).as("give the error a field, as ActorVerdict does")
+        .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
+        .allMatch(place -> place.matches(".*/(OlderAnswers|OlderHost|versions|StateService"
+            + "|S3Store|LinkSocket|Endpoint|DurableFiles|hints|workers/pickles|workers/calls|holdfast/worker"
+            + "|Reference|errors|BusCall|together)\\.\\w+:\\d+"));
+  }
+
   /** Finds a pause that is assigned a multiple of itself, or that is shifted, scaled or raised by a count. */
   @Test
   void pausesGrowOnlyByTheBackoffOfTheirLanguage() throws IOException {

@@ -110,6 +110,7 @@ final class WorkerAdapters {
         parts.put(ERROR, new DictValue(known));
       }
     } catch (MalformedPickle | HoldfastException | StackOverflowError refused) {
+      parts.remove(Value.of("verdict"));
       parts.put(ERROR, DictValue.of("type", "ValueError", "message", "the call has run, but the host cannot read what "
           + "it returned: " + refused.getMessage()));
     }

@@ -63,6 +63,11 @@ public interface ActorCode {
     default void end(boolean tookEffect) {
     }
 
+    /** Whether its error only refuses the arguments. Where Java has {@code BadArguments}, Python has a TypeError. */
+    default boolean wasDeclined() {
+      return false;
+    }
+
     /** False while the operation waits for a place to run. */
     default boolean looksTaken(long ageMs) {
       return true;

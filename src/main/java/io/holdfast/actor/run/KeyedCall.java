@@ -88,13 +88,7 @@ final class KeyedCall {
 
   /** Whether the error is the operation's own answer. Other errors may pass, so a repeat runs the operation again. */
   static boolean isKept(HoldfastException failure) {
-    return failure instanceof Failed failed ? !refusesArguments(failed)
-        : failure instanceof Empty || failure instanceof Full;
-  }
-
-  /** Where Java answers {@code BadArguments}, a Python worker raises a {@code TypeError} before the method begins. */
-  private static boolean refusesArguments(Failed failure) {
-    return failure.type().equals("TypeError") && String.valueOf(failure.getMessage()).contains(". It did not run");
+    return failure instanceof Failed || failure instanceof Empty || failure instanceof Full;
   }
 
   /** Returns the fact that keeps the error. */

@@ -32,6 +32,7 @@ import io.holdfast.types.pool.ActorEffects.NewEntries;
 import io.holdfast.types.pool.ActorOutcome;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.types.pool.ActorVerdict;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -112,7 +113,7 @@ public final class WorkerClass implements ActorClass {
     router.accept(question);
     return question.answer().map(WorkerTurn::outcomeIn).compose(outcome -> {
       if (outcome.lacks().isPresent()) {
-        return Future.succeededFuture(outcome.lacks().get().equals("the actor type '" + name() + "'") ? null : known);
+        return Future.succeededFuture(OlderAnswers.verdictOf(outcome).declines(ActorVerdict.TYPE) ? null : known);
       }
       ClassVersion later = JavaValues.toJava((Value) outcome.result(), ClassVersion.class);
       return later.version() > known.version() ? above(later, router, deadlineMs) : Future.succeededFuture(known);

@@ -17,14 +17,14 @@ import io.holdfast.model.TraceContext;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.AttemptOfTask;
+import io.holdfast.types.pool.ActorVerdict;
+import io.holdfast.types.pool.TaskError;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A function that the workers of one type of actors run as a task. The pool gives each attempt to a worker, and keeps
@@ -33,10 +33,6 @@ import java.util.regex.Pattern;
 final class WorkerTasks extends TaskCode {
   /** The operation in the messages of such tasks. */
   static final String RUN = "run";
-  /** Before the type of an error after which the task is not tried again. */
-  private static final String FINAL = "final:";
-  /** The type of an error that names the next pause, in milliseconds. */
-  private static final Pattern AFTER = Pattern.compile("after:(\\d{1,18}):(.*)");
   /** Workers are killed for many reasons. From this loss on, the task may be the cause, so each is a failed attempt. */
   private static final int FIRST_COUNTED_LOSS = 5;
   /** A declined attempt keeps the only place for so long, which limits how often all waiting tasks ask the pool. */
@@ -89,12 +85,13 @@ final class WorkerTasks extends TaskCode {
         run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
         Optional.of(attempt)).with(WorkerTurn.versionsOf(run.classes(), type));
-    PromisedCall inPool = WorkerTurn.act(turn.withNames(ParameterNames.of(run.arguments())),
+    PromisedCall inPool = WorkerTurn.act(turn.ofCall(ParameterNames.of(run.arguments())),
         ParameterNames.strip(run.arguments()), false, Call.NO_DEADLINE, null);
     run.answer().onComplete(ended -> inPool.cancel());
     inPool.answer().map(WorkerTurn::outcomeIn)
-        .onSuccess(outcome -> run.loop().run(() -> outcome.lacks().ifPresentOrElse(ifDeclined,
-            () -> run.returned((Value) outcome.result()))))
+        .onSuccess(outcome -> run.loop().run(() -> outcome.error().ifPresentOrElse(
+            error -> raised(run, TaskError.failure(error), outcome.verdict().orElseThrow()),
+            () -> outcome.lacks().ifPresentOrElse(ifDeclined, () -> run.returned((Value) outcome.result())))))
         .onFailure(e -> run.loop().run(() -> failed(run, Call.errorOf(e))));
     run.host().deliver(inPool, false);
   }
@@ -105,7 +102,7 @@ final class WorkerTasks extends TaskCode {
     }
     int losses = why instanceof Unknown ? run.countLoss() : 0;
     if (why instanceof Failed raised) {
-      raised(run, raised);
+      raised(run, raised, OlderAnswers.verdictOf(raised));
     } else if (why instanceof TooLarge) {
       run.threw(why, false);
     } else if (losses >= FIRST_COUNTED_LOSS) {
@@ -118,21 +115,14 @@ final class WorkerTasks extends TaskCode {
     }
   }
 
-  private static HoldfastException withType(String type, Failed error) {
-    return WorkerTurn.errorOf(new Failed(type, error.getMessage(), error.arguments(), error.remoteStack(),
-        error.instance()));
-  }
-
-  private static void raised(TaskRun run, Failed error) {
-    Matcher after = AFTER.matcher(error.type());
+  private static void raised(TaskRun run, Failed error, ActorVerdict verdict) {
+    boolean isFinal = verdict.isFinal().orElse(false);
     if (error.type().equals(ActorTurn.TOO_LONG)) {
       run.tookTooLong();
-    } else if (error.type().startsWith(FINAL)) {
-      run.threw(withType(error.type().substring(FINAL.length()), error), false);
-    } else if (after.matches()) {
-      run.retryAfter(withType(after.group(2), error), Long.parseLong(after.group(1)));
+    } else if (!isFinal && verdict.pauseMs().isPresent()) {
+      run.retryAfter(WorkerTurn.errorOf(error, verdict), verdict.pauseMs().get());
     } else {
-      run.threw(WorkerTurn.errorOf(error), true);
+      run.threw(WorkerTurn.errorOf(error, verdict), !isFinal);
     }
   }
 }

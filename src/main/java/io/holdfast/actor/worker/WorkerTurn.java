@@ -60,7 +60,9 @@ import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
 import io.holdfast.types.pool.ActorTurn.EntryAhead;
 import io.holdfast.types.pool.ActorTurn.VersionsOfTurn;
+import io.holdfast.types.pool.ActorVerdict;
 import io.holdfast.types.pool.SharedPool;
+import io.holdfast.types.pool.TaskError;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.StateJson;
@@ -93,10 +95,6 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private static final long LONGEST_LOOK_PAUSE_MS = 8_000;
   private static final int LEAST_BACKLOG = 64;
   private static final int LONGEST_NAMES = 2_000;
-  /** Before the label of one of Holdfast's errors that a method has raised. */
-  private static final String OWN_ERROR = "holdfast.";
-  /** How a worker begins what it lacks if only the arguments of one call are unfit, and the actor is not. */
-  private static final String LACKS_READER = "code that can read";
   /** A state is encoded as deep as in a task, so that a worker can get what is stored. */
   private static final int DEPTH_IN_TASK = 3;
   /** An attribute counts for at most so many bytes more than it has in the JSON of the state; see {@link #sizeOf}. */
@@ -120,6 +118,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private long nextLookMs;
   private boolean isGivenUp; // its caller does not wait any more
   private boolean isAbandoned;
+  private boolean isDeclined;
 
   WorkerTurn(ActorSite home, Activation activation, ReadAhead readAhead) {
     this.home = home;
@@ -266,7 +265,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       storedVersion = home.classes().storedVersion(type);
       List<Value> names = activation.cause().isTriedAgain() ? ParameterNames.of(call.arguments()) : null;
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
-      attempt = act(turn().withNames(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
+      attempt = act(turn().ofCall(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
           attemptDeadlineMs(), activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
       home.host().deliver(attempt, false);
@@ -343,15 +342,27 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   }
 
   /** What code in a worker has raised. One of Holdfast's errors keeps its code. */
-  static HoldfastException errorOf(Failed raised) {
-    return Arrays.stream(ErrorCode.values()).filter(code -> raised.type().equals(OWN_ERROR + code.label()))
-        .findFirst().map(code -> HoldfastException.of(code, raised.getMessage())).orElse(raised);
+  static HoldfastException errorOf(Failed raised, ActorVerdict verdict) {
+    return Arrays.stream(ErrorCode.values()).filter(code -> verdict.code().equals(Optional.of(code.label())))
+        .findFirst().map(code -> HoldfastException.of(code, raised.getMessage()))
+        .orElseGet(() -> new Failed(verdict.type().orElse(raised.type()), raised.getMessage(), raised.arguments(),
+            raised.remoteStack(), raised.instance()));
+  }
+
+  private void raised(Failed error, ActorVerdict verdict) {
+    isDeclined = verdict.unfit().isPresent();
+    result.tryFail(errorOf(error, verdict));
+  }
+
+  @Override
+  public boolean wasDeclined() {
+    return isDeclined;
   }
 
   private void failed(HoldfastException why) {
     long leftMs = call.deadlineMs() == Call.NO_DEADLINE ? Long.MAX_VALUE : call.deadlineMs() - home.clock().nowMs();
     if (why instanceof Failed raised) {
-      result.tryFail(errorOf(raised));
+      raised(raised, OlderAnswers.verdictOf(raised));
     } else if (why instanceof Timeout || leftMs <= 0) {
       giveUp(tooLate());
     } else if (why instanceof TooLarge || why instanceof BadArguments) {
@@ -364,12 +375,15 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private void answered(Value answer) {
     try {
       ActorOutcome<?> outcome = outcomeIn(answer);
-      if (isForAnotherVersion(outcome)) {
+      if (outcome.error().isPresent()) {
+        home.run(() -> raised(TaskError.failure(outcome.error().get()), outcome.verdict().orElseThrow()));
+        return;
+      } else if (isForAnotherVersion(outcome)) {
         home.run(this::send);
         return;
       }
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
-      home.stateIsUnfit(outcome.lacks().filter(what -> what.startsWith(LACKS_READER)).isPresent() ? null : unfit);
+      home.stateIsUnfit(unfit == null || OlderAnswers.verdictOf(outcome).declines(ActorVerdict.CALL) ? null : unfit);
       if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
       }

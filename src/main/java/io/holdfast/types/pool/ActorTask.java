@@ -11,7 +11,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
-import io.holdfast.model.Warnings;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.DictValue;
@@ -161,14 +160,13 @@ final class ActorTask {
         Arguments.positional(new DictValue(read)), Caller.anonymous(), nowMs + LONGEST_ASK_MS, null, null);
   }
 
-  ActorOutcome<Value> outcome(TaskAnswer<Value> answer) {
+  List<ObjectCall> messagesFor(TaskAnswer<Value> answer) {
     int announced = messagesOf(answer);
     if (announced != messages.size()) {
       throw new Failed("ValueError", "the worker has sent " + messages.size() + " messages, but 'to_actors' has "
           + announced + " entries; correct the worker. The call had no effect");
     }
-    return new ActorOutcome<>(answer.result(), answer.effects(), messages, answer.lacks(),
-        answer.warnings().map(all -> all.stream().limit(Warnings.MOST).toList()));
+    return messages;
   }
 
   /** How many messages the answer says that its method has sent. */
@@ -177,6 +175,7 @@ final class ActorTask {
   }
 
   static ActorOutcome<Value> lacking(String what) {
-    return new ActorOutcome<>(Value.none(), Optional.empty(), List.of(), Optional.of(what));
+    return new ActorOutcome<>(Value.none(), Optional.empty(), List.of(), Optional.of(what), Optional.empty(),
+        Optional.empty(), Optional.of(ActorVerdict.declining(ActorVerdict.TYPE)));
   }
 }

@@ -31,6 +31,7 @@ import org.jetbrains.annotations.ApiStatus;
  *     of version 0.4 drops it
  * @param shown true if the caller is to see only what the declared type shows of the result
  * @param hasBacklog true if many calls wait for this actor. The pool then hands the method out early
+ * @param takesVerdicts true if the host of the actor reads an error in the outcome
  */
 public record ActorTurn(String type, String key, String method, long version, DictValue state,
     Map<String, Long> reminders, long nowMs, @AbsentIfEmpty Optional<Boolean> waitsForCode,
@@ -39,7 +40,8 @@ public record ActorTurn(String type, String key, String method, long version, Di
     @AbsentIfEmpty Optional<AttemptOfTask> task, @AbsentIfEmpty Optional<Map<String, EntriesOfTurn>> entries,
     @AbsentIfEmpty Optional<Long> entriesToken, @AbsentIfEmpty Optional<VersionsOfTurn> versions,
     @AbsentIfEmpty Optional<List<Value>> names, @AbsentIfEmpty Optional<Boolean> takesBatches,
-    @AbsentIfEmpty Optional<Boolean> shown, @AbsentIfEmpty Optional<Boolean> hasBacklog) {
+    @AbsentIfEmpty Optional<Boolean> shown, @AbsentIfEmpty Optional<Boolean> hasBacklog,
+    @AbsentIfEmpty Optional<Boolean> takesVerdicts) {
   /** The key of {@link #entriesToken} in a read of entries. */
   @ApiStatus.Internal
   public static final String TOKEN = "token";
@@ -90,6 +92,17 @@ public record ActorTurn(String type, String key, String method, long version, Di
   public record VersionsOfTurn(long schemas, long stored) {
   }
 
+  /** For a host that takes no verdicts. */
+  public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
+      long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
+      Optional<Map<String, String>> trace, Optional<Boolean> takesPlans, Optional<AttemptOfTask> task,
+      Optional<Map<String, EntriesOfTurn>> entries, Optional<Long> entriesToken, Optional<VersionsOfTurn> versions,
+      Optional<List<Value>> names, Optional<Boolean> takesBatches, Optional<Boolean> shown,
+      Optional<Boolean> hasBacklog) {
+    this(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly, trace, takesPlans,
+        task, entries, entriesToken, versions, names, takesBatches, shown, hasBacklog, Optional.empty());
+  }
+
   /** For a caller that sees the whole result. */
   public ActorTurn(String type, String key, String method, long version, DictValue state, Map<String, Long> reminders,
       long nowMs, Optional<Boolean> waitsForCode, Optional<Long> timeLimitMs, Optional<Boolean> dataOnly,
@@ -136,15 +149,15 @@ public record ActorTurn(String type, String key, String method, long version, Di
   @ApiStatus.Internal
   public ActorTurn with(Optional<VersionsOfTurn> known) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
-        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown, hasBacklog);
+        trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown, hasBacklog, takesVerdicts);
   }
 
-  /** The same turn with these names, which may be null. */
+  /** The same turn for a call of the user's code, which takes verdicts. @param stored its names, or null */
   @ApiStatus.Internal
-  public ActorTurn withNames(List<Value> stored) {
+  public ActorTurn ofCall(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
         trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches, shown,
-        hasBacklog);
+        hasBacklog, Optional.of(true));
   }
 
   /** What its state and its entries weigh, but at most {@code enough} each. */

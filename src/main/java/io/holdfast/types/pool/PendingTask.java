@@ -3,9 +3,11 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
+import io.holdfast.model.Warnings;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** A call for a worker, for as long as its caller waits. */
@@ -237,6 +239,15 @@ final class PendingTask {
       throw TaskError.failure(error);
     });
     return answer;
+  }
+
+  /** As {@link #answer()}, for a method or a task of an actor. */
+  ActorOutcome<Value> outcome(ActorTurn turn) {
+    boolean takesError = failure == null && answer.verdict().isPresent() && turn.takesVerdicts().orElse(false);
+    TaskAnswer<Value> said = takesError ? answer : answer();
+    return new ActorOutcome<>(said.result(), said.effects(),
+        actor == null || said.error().isPresent() ? List.of() : actor.messagesFor(said), said.lacks(),
+        said.warnings().map(all -> all.stream().limit(Warnings.MOST).toList()), said.error(), said.verdict());
   }
 
   /** The reason why the caller leaves says that the call had no effect. */

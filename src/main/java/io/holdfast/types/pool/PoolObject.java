@@ -554,7 +554,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     long id = newToken();
     return ask(task(id, need, ActorTask.TRIES, weight(args, named) + turn.weight(mostBytes),
         (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named))
-        .of(new ActorTask(turn, originOfCall()), nowMs()), task -> task.actor().outcome(task.answer()));
+        .of(new ActorTask(turn, originOfCall()), nowMs()), task -> task.outcome(turn));
   }
 
   /** It runs once, and does not wait for a worker to come: the host of its actor tries it again. */
@@ -575,7 +575,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     long id = newToken();
     return ask(task(id, need, 1, weight(args, named),
         (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)).attempting(turn),
-        task -> new ActorOutcome<>(task.answer().result(), Optional.empty(), List.of(), task.answer().lacks()));
+        task -> task.outcome(turn));
   }
 
   @Override

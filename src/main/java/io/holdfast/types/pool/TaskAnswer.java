@@ -16,10 +16,18 @@ import java.util.Optional;
  *     another worker. Hosts before version 0.3 ignore this and take the error
  * @param effects of a method of an actor; empty if it has none
  * @param warnings what the class of that actor does that may lose data. Hosts before version 0.5 ignore them
+ * @param verdict what the error or the decline of an actor's code means
  */
 public record TaskAnswer<V>(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
     Optional<Boolean> unstarted, @AbsentIfEmpty Optional<String> lacks, @AbsentIfEmpty Optional<ActorEffects> effects,
-    @AbsentIfEmpty Optional<List<String>> warnings) {
+    @AbsentIfEmpty Optional<List<String>> warnings, @AbsentIfEmpty Optional<ActorVerdict> verdict) {
+
+  /** An answer without a verdict. */
+  public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,
+      Optional<Boolean> unstarted, Optional<String> lacks, Optional<ActorEffects> effects,
+      Optional<List<String>> warnings) {
+    this(id, result, error, object, unstarted, lacks, effects, warnings, Optional.empty());
+  }
 
   /** An answer without warnings. */
   public TaskAnswer(long id, V result, Optional<TaskError<V>> error, Optional<HostedObject> object,

@@ -5,6 +5,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An exception of a worker's code.
@@ -22,7 +23,8 @@ public record TaskError<V>(String type, String message, Optional<List<V>> argume
   private static final long HEAVIEST_ARGUMENTS = 1 << 20;
 
   /** What the caller gets. It has to fit any frame, so long texts are cut; the instance has them in full. */
-  static Failed failure(TaskError<Value> error) {
+  @ApiStatus.Internal
+  public static Failed failure(TaskError<Value> error) {
     String message = error.message.length() <= LONGEST_MESSAGE ? error.message
         : error.message.substring(0, LONGEST_MESSAGE) + "…";
     List<Value> arguments = error.arguments.filter(all ->

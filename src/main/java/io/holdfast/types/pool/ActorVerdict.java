@@ -1,0 +1,31 @@
+package io.holdfast.types.pool;
+
+import io.holdfast.model.AbsentIfEmpty;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * What an error or a decline of an actor's code means for the host, which so need not read any text.
+ *
+ * @param unfit why the code has not begun: it cannot take this "call", or this "actor", or no worker has the "type"
+ * @param code of the error, if that is one of Holdfast's
+ * @param type of the error, if the error's own has a prefix for older hosts
+ * @param isFinal true if the task is not to be tried again
+ * @param pauseMs before the next attempt of the task
+ */
+@ApiStatus.Internal
+public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty Optional<String> code,
+    @AbsentIfEmpty Optional<String> type, @AbsentIfEmpty Optional<Boolean> isFinal,
+    @AbsentIfEmpty Optional<Long> pauseMs) {
+  public static final String CALL = "call";
+  public static final String ACTOR = "actor";
+  public static final String TYPE = "type";
+
+  public static ActorVerdict declining(String what) {
+    return new ActorVerdict(Optional.of(what), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  public boolean declines(String what) {
+    return unfit.equals(Optional.of(what));
+  }
+}
