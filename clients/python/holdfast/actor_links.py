@@ -1,2 +1,2 @@
-"""The released name of actors.links."""
-from .actors.links import *  # noqa: F403
+"""The released name of actors.worker.links."""
+from .actors.worker.links import *  # noqa: F403

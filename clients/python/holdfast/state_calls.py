@@ -102,7 +102,7 @@ def entry_reader(kind: Any, name: str) -> Callable[..., Tuple[Any, Any]]:
     if isinstance(kind, str):
         return lambda stored, _=tuple: (stored["key"], stored["value"])
     from .actors.entries import declared
-    from .actors.reading import Reader
+    from .actors.data.reading import Reader
     forms = declared(kind)
     if name not in forms:
         raise TypeError("%s declares no entries '%s'; it has %s" % (kind.__name__, name, ", ".join(forms) or "none"))
@@ -142,7 +142,7 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
     if isinstance(change, Mapping):
         changes = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
         if not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
-            from .actors.reading import Reader
+            from .actors.data.reading import Reader
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)

@@ -9,8 +9,8 @@ from unittest import mock
 
 from holdfast import actor_names
 from holdfast.actors.calls import Mismatch, method_of
-from holdfast.actors.pickles import opened
-from holdfast.actors.reading import Reader
+from holdfast.actors.data.pickles import opened
+from holdfast.actors.data.reading import Reader
 from holdfast.actors.schemas import schema_of
 from holdfast.values import Opener
 

@@ -11,7 +11,7 @@ from unittest import mock
 
 from holdfast import ActorKit
 from holdfast.actors.calls import Mismatch, method_of
-from holdfast.actors.reading import Reader
+from holdfast.actors.data.reading import Reader
 from holdfast.actors.turns import described
 
 from .deployments import DeployingCase

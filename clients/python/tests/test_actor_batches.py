@@ -7,9 +7,9 @@ from unittest import mock
 
 import holdfast
 from holdfast import Actor, Entries
-from holdfast.actors import crews
-from holdfast.actors.links import BridgeLink
+from holdfast.actors.worker import crews
 from holdfast.actors.worker import ActorWorker
+from holdfast.actors.worker.links import BridgeLink
 
 from .host import starts_hosts
 

@@ -13,12 +13,13 @@ from typing import Any, Callable, Generic, Literal, NamedTuple, Optional, Sequen
 from unittest import mock
 
 from holdfast import Actor, ActorKit, reads
-from holdfast.actors import originals, turns, values
-from holdfast.actors.originals import LEAST_RECORDS
-from holdfast.actors.own_data import load_own
-from holdfast.actors.state_forms import exact
-from holdfast.actors.unset import every_unset
-from holdfast.actors.values import Writer, from_state
+from holdfast.actors import turns
+from holdfast.actors.data import originals, values
+from holdfast.actors.data.originals import LEAST_RECORDS
+from holdfast.actors.data.own_data import load_own
+from holdfast.actors.data.state_forms import exact
+from holdfast.actors.data.unset import every_unset
+from holdfast.actors.data.values import Writer, from_state
 
 from .seeds import SEED
 

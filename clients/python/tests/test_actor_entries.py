@@ -8,8 +8,9 @@ from unittest import mock
 
 import holdfast
 from holdfast import Actor, ActorKit, BadArguments, Entries, TooLarge, Unavailable
-from holdfast.actors import entry_drafts, worker
-from holdfast.actors.kit_entries import KitEntries
+from holdfast.actors import worker
+from holdfast.actors.entries import entry_drafts
+from holdfast.actors.kit.kit_entries import KitEntries
 
 from .seeds import SEED
 from .shelves import Book, Shelf, compare, do, steps

@@ -8,8 +8,8 @@ from unittest import mock
 import holdfast
 from holdfast import Actor, ActorKit, Message
 from holdfast.actors import kit as actor_kit
-from holdfast.actors.links import BridgeLink
 from holdfast.actors.worker import ActorWorker
+from holdfast.actors.worker.links import BridgeLink
 
 from .host import FULL, starts_hosts
 

@@ -6,7 +6,7 @@ from unittest import mock
 
 import holdfast
 from holdfast import Actor
-from holdfast.actors import crews, lanes
+from holdfast.actors.worker import crews, lanes
 from holdfast.actors.worker import ActorWorker
 
 LATEST_S = 60

@@ -14,7 +14,8 @@ from unittest import mock
 import holdfast
 from holdfast import Actor, ActorKit, actor_names
 from holdfast._operations import ObjectOperations
-from holdfast.actors import guards, late, rules
+from holdfast.actors import guards, late
+from holdfast.actors.data import rules
 
 
 @dataclasses.dataclass

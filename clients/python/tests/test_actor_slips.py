@@ -17,7 +17,8 @@ from unittest import mock
 import holdfast
 from holdfast import ActorKit, Failed
 from holdfast.actor_names import defined, defined_tasks
-from holdfast.actors import rules, tasks, worker
+from holdfast.actors import tasks, worker
+from holdfast.actors.data import rules
 from holdfast.actors.own_errors import ORIGIN, error_in
 
 from .buyers import heard, steps

@@ -270,5 +270,5 @@ class OnAHostTest(Everywhere, unittest.TestCase):
             self.assertEqual([42] * count, self.crowd(count))
 
     def test_questions_beyond_the_limit_fail_at_once(self) -> None:
-        with mock.patch("holdfast.actors.crews.MOST_ASKING", 2):
+        with mock.patch("holdfast.actors.worker.crews.MOST_ASKING", 2):
             self.assertEqual({42, True}, set(self.crowd(20)))

@@ -6,7 +6,7 @@ from unittest import mock
 
 import holdfast
 import holdfast.aio
-from holdfast.actors import links
+from holdfast.actors.worker import links
 
 from .deployments import DeployingCase
 from .host import starts_hosts

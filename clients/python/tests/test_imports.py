@@ -58,6 +58,20 @@ class ImportsTest(unittest.TestCase):
         self.assertEqual({"workers", "backoff"}, {name.split(".")[1] for name in needed})
         self.assertEqual([], list(imported_by("holdfast.backoff")))
 
+    def test_the_packages_of_actors_are_layers(self) -> None:
+        parts = {module: (module + ".").split(".")[2] for module in FILES if module.startswith("holdfast.actors")}
+        uses = {(part, parts[name]) for module, part in parts.items() for name in parts.keys() & imported_by(module)
+                if parts[name] != part}
+        self.assertEqual({("entries", "data")}, {each for each in uses if each[0] in ("data", "entries")})
+        self.assertEqual({("preflight", "worker")}, {each for each in uses if each[1] in ("kit", "worker")})
+
+    def test_pickles_find_the_public_classes_where_they_were(self) -> None:
+        for module, names in (("entries", "Entries"), ("formerly", "Formerly"), ("kit", "ActorKit"),
+                              ("tasks", "DoNotRetry RetryAfter TaskAttempt TaskContext")):
+            for name in names.split():
+                pickled = "choldfast.actors.%s\n%s\n." % (module, name)
+                self.assertIs(getattr(holdfast, name), pickle.loads(pickled.encode()))
+
     def test_released_names_stay(self) -> None:
         for module, name in RELEASED.items():
             self.assertTrue(callable(getattr(importlib.import_module("holdfast." + module), name)))

@@ -13,8 +13,8 @@ from zoneinfo import ZoneInfo
 import holdfast
 from holdfast.actors import turns
 from holdfast.actors.calls import Mismatch, method_of
-from holdfast.actors.pickles import opened
-from holdfast.actors.values import from_call
+from holdfast.actors.data.pickles import opened
+from holdfast.actors.data.values import from_call
 from holdfast.values import Opener
 
 from .attached import attached

@@ -16,16 +16,16 @@ from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import ERROR, RESULT, Method, ProxyMethod, method_of, packed, through_proxy
 from .context import log_filter as log_filter
 from .continuations import LEFT_OUT, continuation
+from .data.formerly import Formerly as Formerly
+from .data.forms import PLAIN
+from .data.rules import Rules, rules_of
+from .data.state_forms import restore, state_of
+from .data.values import register_conversion as register_conversion
 from .entries import Entries as Entries
-from .formerly import Formerly as Formerly
-from .forms import PLAIN
 from .names import Yielding, keywords_of
-from .rules import Rules, rules_of
 from .sends import by_signature, call_of
-from .state_forms import restore, state_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .uses import Use, require_called, use_of_attribute, use_of_result
-from .values import register_conversion as register_conversion
 
 A = TypeVar("A", bound="Actor")
 P = TypeVar("P", bound=Proxy)

@@ -11,20 +11,20 @@ from ..errors import Failed
 from ..proxy import HOST
 from ..remembered_schemas import OtherSchemas, schemas_from, with_schemas
 from ..values import encoded
-from .arguments import argument, has_rules_within, require_repeatable
 from .context import running_class
-from .formerly import former_names, marks_in, successors
-from .forms import LeftOut
-from .hints import hints_of, signature_of
+from .data.arguments import argument, has_rules_within, require_repeatable
+from .data.formerly import former_names, marks_in, successors
+from .data.forms import LeftOut
+from .data.hints import hints_of, signature_of
+from .data.pickles import StandIn, classes_in, opened, own_error
+from .data.places import FIELD, ITEM, VALUE, section
+from .data.reading import Misfit, Reader, names_by_position
+from .data.rules import rules_of
+from .data.shapes import MISSING, Field, Record, field_of
+from .data.shown import with_shown
+from .data.unset import left_out_of_calls
+from .data.values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 from .own_errors import error_in
-from .pickles import StandIn, classes_in, opened, own_error
-from .places import FIELD, ITEM, VALUE, section
-from .reading import Misfit, Reader, names_by_position
-from .rules import rules_of
-from .shapes import MISSING, Field, Record, field_of
-from .shown import with_shown
-from .unset import left_out_of_calls
-from .values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 
 Arguments = Tuple[Sequence[Any], Dict[str, Any]]  # by position, and by name
 # A call has its arguments either by position or by name. Under these names, one by name has those by position, and

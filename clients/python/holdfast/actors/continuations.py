@@ -7,7 +7,7 @@ import typing
 from typing import Any, Callable, Dict, Optional, Tuple
 
 from .calls import ARGS, ERROR, RESULT, Method, method_of, packed
-from .values import is_shared
+from .data.values import is_shared
 
 _UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
 _WIDER = {float: (int,), complex: (int, float), bytes: (bytearray,)}  # as type checkers see them

@@ -9,9 +9,9 @@ import types
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from ..outages import tell
-from .hints import annotations_of
-from .rules import rules_of
-from .values import COLLECTIONS, PLAIN, attributes, cached, converts, is_mutable
+from .data.hints import annotations_of
+from .data.rules import rules_of
+from .data.values import COLLECTIONS, PLAIN, attributes, cached, converts, is_mutable
 
 MOST_WATCHED = 500  # items of one attribute that every call compares
 THOROUGH_CALLS = 20  # of each method, which compare larger attributes, too

@@ -9,10 +9,10 @@ import enum
 import weakref
 from typing import Any, Callable, Deque, Dict, NoReturn, Tuple
 
+from .data.rules import rules_of
+from .data.state_forms import exact, values_of, written
+from .data.values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, is_mutable
 from .guards import members_of
-from .rules import rules_of
-from .state_forms import exact, values_of, written
-from .values import COLLECTIONS, DEEPEST, PLAIN, attributes, cached, is_mutable
 
 MOST_FOLLOWED = 16  # instances of one class. One that refers to itself stays alive while it is followed
 _ABSENT = object()

@@ -4,13 +4,13 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Sequence, Tuple
 
 from ..errors import Unavailable
-from .drift import DriftingConversion, steady
+from .data.drift import DriftingConversion, steady
+from .data.places import OtherSchemas
+from .data.reading import Reader, reason
+from .data.state_forms import exact
 from .entries import declared, has_downgrade
-from .entry_forms import EntryForm
-from .entry_pages import Stored
-from .places import OtherSchemas
-from .reading import Reader, reason
-from .state_forms import exact
+from .entries.entry_forms import EntryForm
+from .entries.entry_pages import Stored
 from .turns import MEND, Outcome, Unfit, load, unknown_in
 
 MIGRATE = "$migrate"  # the method by which the host has a state and some entries converted

@@ -1,8 +1,8 @@
 """Keeps the names that `Actor` has gained since version 0.3 from hiding those of a program's other base classes."""
 from typing import Any, Callable, Dict, Sequence
 
-from .hints import signature_of
-from .rules import rules_of
+from .data.hints import signature_of
+from .data.rules import rules_of
 
 
 class Yielding:

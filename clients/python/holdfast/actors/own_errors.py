@@ -8,7 +8,7 @@ from typing import Any, Dict, Iterator, List, Optional, cast
 from ..actor_names import defined
 from ..errors import Failed, error_of
 from .context import running_class
-from .rules import rules_of
+from .data.rules import rules_of
 
 # Among the attributes of a reply: the module and the name of the class. Earlier workers skip it, as every error has it.
 ORIGIN = "__class__"

@@ -15,11 +15,11 @@ from ..errors import Unavailable
 from ..values import PROTOCOL, from_json
 from . import Actor, split, turns
 from .calls import UNKNOWN, Mismatch
+from .data.reading import Reader
+from .data.rules import rules_of
 from .entries import declared
-from .links import unpickled
-from .reading import Reader
-from .rules import rules_of
 from .worker import classes_of
+from .worker.links import unpickled
 
 Data = Dict[str, Any]
 

@@ -9,16 +9,16 @@ from typing import Any, Dict, Iterable, List, Optional, Tuple
 
 from . import is_marked_internal
 from .calls import Method, new_method
-from .defaults import fixed_default
+from .data.defaults import fixed_default
+from .data.formerly import former_names
+from .data.forms import PLAIN
+from .data.places import Schema
+from .data.rules import rules_of
+from .data.shapes import MISSING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
+from .data.shapes import is_named_tuple, is_typed_dict, serialized_by, shape_of, state_shape
+from .data.values import TAG, Writer
 from .entries import declared
-from .formerly import former_names
-from .forms import PLAIN
-from .places import Schema
-from .rules import rules_of
-from .shapes import MISSING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
-from .shapes import is_named_tuple, is_typed_dict, serialized_by, shape_of, state_shape
 from .tasks import Task
-from .values import TAG, Writer
 
 MOST_BYTES, DEEPEST = 256 << 10, 32  # the limits of a host
 _MOST_DEFINITIONS = 2_000  # a generic class can expand without end

@@ -9,11 +9,11 @@ import uuid
 from typing import Any, Callable, Dict, Mapping, Optional, Tuple
 
 from . import turns
-from .places import OtherSchemas
-from .reading import Reader
-from .rules import rules_of
-from .unset import left_out_by
-from .values import Writer, attributes
+from .data.places import OtherSchemas
+from .data.reading import Reader
+from .data.rules import rules_of
+from .data.unset import left_out_by
+from .data.values import Writer, attributes
 
 _COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
 

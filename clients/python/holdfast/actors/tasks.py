@@ -17,11 +17,11 @@ from ..times import Span, in_ms, interval_ms
 from ..values import encoded
 from .calls import ARGS, Method, method_of
 from .context import entered, is_in_method
-from .formerly import former_names
-from .hints import signature_of
-from .rules import Rules, rules_of
+from .data.formerly import former_names
+from .data.hints import signature_of
+from .data.rules import Rules, rules_of
+from .data.unset import left_out_of_calls
 from .unawaited import Unawaited
-from .unset import left_out_of_calls
 from .uses import require_called, use_of_attribute
 
 if sys.version_info >= (3, 10):

@@ -12,23 +12,23 @@ from ..errors import TooLarge
 from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, method_of, renamed_methods
 from .context import entered
+from .data.formerly import former_names, successors
+from .data.originals import originals_of
+from .data.places import OtherSchemas, section
+from .data.reading import Reader, reason
+from .data.rules import rules_of
+from .data.state_forms import exact, require_readable, restore, state_of as state_of, values_of, written
+from .data.values import attributes, cached
 from .entries import declared
-from .entry_drafts import EntryEffects
-from .entry_pages import Fetch
-from .formerly import former_names, successors
+from .entries.entry_drafts import EntryEffects
+from .entries.entry_pages import Fetch
 from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
 from .late import Remains
-from .originals import originals_of
 from .own_errors import error_in as error_in
 from .own_errors import error_of_question as error_of_question
-from .places import OtherSchemas, section
-from .reading import Reader, reason
-from .rules import rules_of
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
-from .state_forms import exact, require_readable, restore, state_of as state_of, values_of, written
 from .tasks import Task
 from .unawaited import Unawaited, require_awaited
-from .values import attributes, cached
 from .version_marks import check_marks
 
 T = TypeVar("T")

@@ -9,7 +9,7 @@ import os
 import warnings
 from typing import Any, Callable, Optional
 
-from .rules import Rules
+from .data.rules import Rules
 
 _REPORT = "_warn_unawaited_coroutine"
 _OWN_CODE = os.path.dirname(__file__) + os.sep

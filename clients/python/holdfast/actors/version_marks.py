@@ -4,11 +4,11 @@ from typing import Any
 from .._operations import ObjectOperations
 from . import Actor
 from .calls import renamed_methods
+from .data.formerly import former_names, marks_in
+from .data.hints import hints_of_class
+from .data.rules import rules_of
+from .data.values import attributes
 from .entries import declared, has_downgrade
-from .formerly import former_names, marks_in
-from .hints import hints_of_class
-from .rules import rules_of
-from .values import attributes
 
 
 def check_marks(kind: Any) -> None:

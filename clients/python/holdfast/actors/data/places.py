@@ -1,7 +1,7 @@
 """Says where a value is in a class, and finds the same place in the schemas of the class's other versions."""
 from typing import Any, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
-from ..remembered_schemas import OtherSchemas as OtherSchemas
+from ...remembered_schemas import OtherSchemas as OtherSchemas
 from .values import TAG
 
 Schema = Dict[str, Any]

@@ -2,12 +2,12 @@
 import copy
 from typing import Any, Dict, Iterator, Optional, Tuple
 
-from ..errors import BadArguments
-from .drift import DriftingConversion
+from ...errors import BadArguments
+from ..data.drift import DriftingConversion
+from ..data.places import OtherSchemas
+from ..data.state_forms import exact
+from ..migration import downgrades, migrated
 from .kit_entries import KitEntries
-from .migration import downgrades, migrated
-from .places import OtherSchemas
-from .state_forms import exact
 
 PAGE = 512  # entries that one step stores
 

@@ -10,14 +10,14 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Callable, Coroutine, Deque, Dict, Iterator, List, NamedTuple, Optional, Tuple, cast
 from urllib.parse import unquote
 
-from ..backoff import backoff_pause
-from ..errors import Unavailable, Unknown
-from . import Message, split
-from .calls import Mismatch
+from ...backoff import backoff_pause
+from ...errors import Unavailable, Unknown
+from .. import Message, split
+from ..calls import Mismatch
+from ..data.reading import Reader
+from ..tasks import Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done, result_sent
+from ..turns import task_for
 from .letters import Letter
-from .reading import Reader
-from .tasks import Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done, result_sent
-from .turns import task_for
 
 End = Tuple[Letter, Any]  # a task, and its result unless it has an error
 

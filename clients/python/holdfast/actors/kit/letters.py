@@ -3,7 +3,7 @@ import traceback
 from dataclasses import dataclass
 from typing import Any, Dict, List, Optional
 
-from . import Message
+from .. import Message
 from .kit_loads import Load
 
 

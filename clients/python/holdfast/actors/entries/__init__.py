@@ -5,14 +5,14 @@ import typing
 from typing import (Any, Callable, Dict, ItemsView, Iterator, KeysView, MutableMapping, NoReturn, Optional, Tuple,
                     TypeVar, ValuesView, cast, overload)
 
-from ..errors import BadArguments
+from ...errors import BadArguments
+from ..data.hints import hints_of_class
+from ..data.rules import rules_of
+from ..data.unset import left_out_by
+from ..data.values import cached, is_entries
 from .entry_drafts import EntryEffects
 from .entry_forms import EntryForm
 from .entry_pages import Range
-from .hints import hints_of_class
-from .rules import rules_of
-from .unset import left_out_by
-from .values import cached, is_entries
 
 K = TypeVar("K")
 V = TypeVar("V")

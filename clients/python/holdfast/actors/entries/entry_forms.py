@@ -10,12 +10,12 @@ import math
 import uuid
 from typing import Any, Callable, NamedTuple, Optional, Tuple
 
-from ..errors import BadArguments, TooLarge, Unavailable
+from ...errors import BadArguments, TooLarge, Unavailable
+from ..data.forms import PLAIN, LeftOut, plain_number
+from ..data.places import section
+from ..data.reading import Misfit, Reader, reason
+from ..data.values import Writer
 from .entry_pages import Stored
-from .forms import PLAIN, LeftOut, plain_number
-from .places import section
-from .reading import Misfit, Reader, reason
-from .values import Writer
 
 LONGEST_KEY, LARGEST_VALUE, DEEPEST_JSON = 1_024, 1 << 20, 64
 _MOST_EXACT = 2 ** 53 - 1  # of JSON's numbers

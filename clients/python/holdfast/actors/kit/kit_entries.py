@@ -4,9 +4,9 @@ import copy
 import itertools
 from typing import Any, Dict, List
 
-from ..errors import TooLarge
-from .entries import MOST_NAMES
-from .entry_pages import Range, Stored
+from ...errors import TooLarge
+from ..entries import MOST_NAMES
+from ..entries.entry_pages import Range, Stored
 
 HEAVIEST_CHANGE = 16 << 20  # of an item for changes_to
 

@@ -1,9 +1,9 @@
 """The versions of classes and tasks that a test kit has seen. A host remembers their schemas in the same way."""
 from typing import Any, Dict, List
 
-from .places import Schema
-from .schemas import schema_of
-from .tasks import Task
+from ..data.places import Schema
+from ..schemas import schema_of
+from ..tasks import Task
 
 
 class KitSchemas:

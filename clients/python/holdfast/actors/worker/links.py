@@ -7,13 +7,13 @@ from multiprocessing import AuthenticationError
 from multiprocessing.managers import RemoteError
 from typing import Any, Dict, Protocol, Sequence, Tuple
 
-from .. import workers
-from ..errors import BY_CODE, Denied
-from ..protocol import Settings, prefix_of
-from ..proxy import pinned, proxy_of
-from ..sync import Connection
-from ..values import Find, Opener, encoded
-from .pickles import WithAttributes, opened
+from ... import workers
+from ...errors import BY_CODE, Denied
+from ...protocol import Settings, prefix_of
+from ...proxy import pinned, proxy_of
+from ...sync import Connection
+from ...values import Find, Opener, encoded
+from ..data.pickles import WithAttributes, opened
 
 worker: Any = workers  # which has no types
 LEASE_S = 5.0  # for so long, the calls of a killed worker wait before another one gets them

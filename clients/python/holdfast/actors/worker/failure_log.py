@@ -4,7 +4,7 @@ import threading
 import time
 from typing import Any, Dict, Tuple
 
-from ..actor_names import actor_at
+from ...actor_names import actor_at
 
 MOST_STACKS, PERIOD_S = 10, 60.0  # for each method or task, so that an outage does not flood the log
 

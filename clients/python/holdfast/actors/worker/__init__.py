@@ -13,24 +13,24 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing.managers import RemoteError
 from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
 
-from ..actor_names import defined, defined_tasks
-from ..backoff import backoff_pause
-from ..errors import Denied, NoSuchObject, Unavailable
-from ..outages import tell
-from ..processes import forget, stop_at_exit
-from ..protocol import Settings, addresses_of
-from ..proxy import classes as proxy_classes
-from . import Actor, Effects, Message, migration
-from . import turns as actor_turns
-from .calls import Mismatch
+from ...actor_names import defined, defined_tasks
+from ...backoff import backoff_pause
+from ...errors import Denied, NoSuchObject, Unavailable
+from ...outages import tell
+from ...processes import forget, stop_at_exit
+from ...protocol import Settings, addresses_of
+from ...proxy import classes as proxy_classes
+from .. import Actor, Effects, Message, migration
+from .. import turns as actor_turns
+from ..calls import Mismatch
+from ..data.reading import Reader
+from ..data.rules import rules_of
+from ..sends import by_type
 from .crews import Crew
 from .failure_log import FailureLog
 from .known_schemas import KnownSchemas
 from .lanes import Answer, Done, Lane, Watchdog
 from .links import REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, worker
-from .reading import Reader
-from .rules import rules_of
-from .sends import by_type
 from .task_runner import TaskRunner
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type

@@ -5,10 +5,10 @@ import marshal
 import threading
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
-from ..errors import TooLarge, Unavailable
+from ...errors import TooLarge, Unavailable
+from ..data.reading import Reader
 from .entry_forms import EntryForm, is_immutable
 from .entry_pages import Fetch, Pages, Range, Stored
-from .reading import Reader
 
 MOST_CHANGES, MOST_BYTES = 100_000, 8 << 20  # of one call
 MOST_WATCHED_BYTES = 16 << 20  # of the values that it has read, and could change in place

@@ -10,7 +10,7 @@ import secrets
 import threading
 from typing import Any, Callable, Dict, Tuple
 
-from ..errors import Unavailable
+from ...errors import Unavailable
 
 MOST_ASKING = 2_000  # each has a thread and a connection
 MOST_TURNS = 32  # of one batch

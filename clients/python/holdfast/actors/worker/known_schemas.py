@@ -2,8 +2,8 @@
 import contextlib
 from typing import Any, Callable, Dict, List, Tuple
 
+from ..data.places import OtherSchemas, Schema
 from .links import REFUSALS
-from .places import OtherSchemas, Schema
 
 
 class KnownSchemas:

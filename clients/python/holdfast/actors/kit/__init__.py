@@ -12,31 +12,32 @@ from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Option
 from urllib.parse import unquote
 from uuid import NAMESPACE_OID, UUID, uuid3
 
-from .._operations import ObjectOperations
-from ..actor_names import Key, actor_at
-from ..errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
+from ..._operations import ObjectOperations
+from ...actor_names import Key, actor_at
+from ...errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
                       Unknown)
-from ..outages import tell
-from ..times import Span, in_ms
-from ..values import encoded
-from . import Actor, Effects, Message, Recorder, kit_migration, migration, split
-from . import turns as actor_turns
-from .calls import Method, Mismatch
-from .entries import declared
-from .entry_drafts import EntryEffects
-from .formerly import former_names
+from ...outages import tell
+from ...times import Span, in_ms
+from ...values import encoded
+from .. import Actor, Effects, Message, Recorder, migration, split
+from .. import turns as actor_turns
+from ..calls import Method, Mismatch
+from ..data.formerly import former_names
+from ..data.places import OtherSchemas
+from ..data.reading import Reader
+from ..data.rules import rules_of
+from ..data.values import COLLECTIONS, PLAIN
+from ..entries import declared
+from ..entries.entry_drafts import EntryEffects
+from ..own_errors import ORIGIN, origin_of
+from ..states import changed
+from ..tasks import Task
+from . import kit_migration
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
 from .kit_loads import Load, weight
 from .kit_schemas import KitSchemas
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
-from .own_errors import ORIGIN, origin_of
-from .places import OtherSchemas
-from .reading import Reader
-from .rules import rules_of
-from .states import changed
-from .tasks import Task
-from .values import COLLECTIONS, PLAIN
 
 A = TypeVar("A", bound=Actor)
 B = TypeVar("B", bound=Actor)

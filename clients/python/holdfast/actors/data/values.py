@@ -18,7 +18,7 @@ import typing
 import uuid
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVar
 
-from ..outages import tell
+from ...outages import tell
 from .columns import Column, of_types, replaced, set_in_each, types_in
 from .formerly import QUALIFIERS
 from .forms import PLAIN as PLAIN, Convert as Convert, Form, LeftOut, library_form, lost, mismatch, plain_number

@@ -14,8 +14,8 @@ import sys
 import typing
 from typing import Any, Callable, Dict, Iterator, Optional, Set, Tuple
 
-from ..errors import Failed, RemoteTraceback
-from ..values import PROTOCOL, Find, Getattr, Opener
+from ...errors import Failed, RemoteTraceback
+from ...values import PROTOCOL, Find, Getattr, Opener
 from .hints import hints_of, hints_of_class
 
 Load = Callable[[Find], Any]  # opens one pickle, and finds its classes with this function

@@ -8,7 +8,7 @@ import functools
 import os
 from typing import Any, Callable, Dict, Iterator, List, Optional, TypeVar
 
-from ..outages import tell
+from ...outages import tell
 
 T = TypeVar("T")
 VALUE_FORMS = "HOLDFAST_VALUE_FORMS"

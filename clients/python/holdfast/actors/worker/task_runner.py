@@ -6,15 +6,15 @@ import queue
 import threading
 from typing import Any, Awaitable, Callable, ContextManager, Dict, List, Optional, Set, Tuple
 
-from ..outages import tell
-from .calls import Mismatch
+from ...outages import tell
+from ..calls import Mismatch
+from ..data.reading import Reader
+from ..data.rules import rules_of
 from .failure_log import FailureLog
 from .links import REFUSALS, Link, declined, failed, with_verdict, worker
-from .reading import Reader
-from .rules import rules_of
-from .tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
+from ..tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
                     result_sent)
-from .turns import by_any_name
+from ..turns import by_any_name
 
 THREAD = "tasks"  # the pool hands out attempts only under this name
 GIVEN_UP_PER_PLACE = 10

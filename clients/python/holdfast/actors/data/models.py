@@ -12,7 +12,7 @@ import typing
 from collections import deque
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
-from ..outages import tell
+from ...outages import tell
 from .columns import Column, joined, of_types, types_in
 from .forms import PLAIN, Convert, Form, LeftOut, lost
 from .pickles import StandIn

@@ -2,7 +2,7 @@
 from dataclasses import dataclass, fields, is_dataclass
 from typing import Any, Iterable
 
-from .values import COLLECTIONS
+from ..data.values import COLLECTIONS
 
 
 def weight(data: Any) -> int:
