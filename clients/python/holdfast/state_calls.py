@@ -8,6 +8,7 @@ from .actor_names import actor_at
 from .backoff import backoff_pause
 from .calls import within
 from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
+from .notes import like_stored, without_notes
 from .remembered_schemas import OtherSchemas
 from .times import Time, in_seconds
 
@@ -92,7 +93,7 @@ class _Unfit:
 def typed(kind: Any, stored: Mapping[str, Any], schemas: OtherSchemas = tuple) -> Any:
     """An instance of the class, or for the name of a type the data. None if there is no state."""
     if isinstance(kind, str) or stored["state"] is None:
-        return stored["state"]
+        return without_notes(stored["state"])
     from .actors import states
     return states.instance(kind, stored, schemas)
 
@@ -100,7 +101,7 @@ def typed(kind: Any, stored: Mapping[str, Any], schemas: OtherSchemas = tuple) -
 def entry_reader(kind: Any, name: str) -> Callable[..., Tuple[Any, Any]]:
     """Makes a key and a value of a stored entry. With a class, the value has its type, and is upgraded."""
     if isinstance(kind, str):
-        return lambda stored, _=tuple: (stored["key"], stored["value"])
+        return lambda stored, _=tuple: (stored["key"], without_notes(stored["value"]))
     from .actors.entries import declared
     from .actors.data.reading import Reader
     forms = declared(kind)
@@ -146,10 +147,10 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
-        return dict(asked, changes=changes) if changes else None
+        return like_stored(dict(asked, changes=changes), stored) if changes else None
     from .actors import states
     mended = states.changed(None if isinstance(kind, str) else kind, stored, change, schemas)
-    return mended and dict(asked, **mended)
+    return mended and like_stored(dict(asked, **mended), stored)
 
 
 class Reading:

@@ -18,7 +18,7 @@ from holdfast.actors.data import originals, values
 from holdfast.actors.data.originals import LEAST_RECORDS
 from holdfast.actors.data.own_data import load_own
 from holdfast.actors.data.state_forms import exact
-from holdfast.actors.data.unset import every_unset
+from holdfast.actors.data.unset import NOTED, every_unset
 from holdfast.actors.data.values import Writer, from_state
 
 from .seeds import SEED
@@ -145,7 +145,7 @@ class ColumnsCase(unittest.TestCase):
         seen: "collections.Counter[str]" = collections.Counter()
         for number in range(rounds):
             hint, make = chance.pair()
-            chance.slips, left_out = chance.choice((0, 0, 0.05)), chance.choice((None, every_unset))
+            chance.slips, left_out = chance.choice((0, 0, 0.05)), chance.choice((None, every_unset, NOTED))
             value, where = make(), "round %d: %s" % (number, hint)
             with mock.patch.object(values, "_LEAST_COLUMN", 1 << 30):
                 plain = written(value, hint, left_out)

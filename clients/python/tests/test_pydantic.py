@@ -288,10 +288,10 @@ class StrictVersionsTest(DeployingCase):
             else:
                 self.assertEqual(given, take(given))
 
-    def test_a_waiting_task_keeps_a_default_that_changes_unless_the_class_is_strict(self) -> None:
+    def test_a_waiting_task_keeps_a_default_that_changes(self) -> None:
         module = self.load(PATCHES)
         (data,), _ = method_of(module.Desk, "file").as_data([module.Ticket()], {})
-        self.assertEqual(None if self.strict else 1, data.get("level"))
+        self.assertEqual(1, data.get("level"))
 
     def test_an_unset_field_is_stored_if_its_value_would_not_come_back(self) -> None:
         module = self.load(PATCHES)

@@ -29,9 +29,7 @@ if HAS_PYDANTIC:
         from .profiles import ANN, CASES, SECRET
 
 
-@starts_hosts
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
-class ShownTest(unittest.TestCase):
+class HttpCase(unittest.TestCase):
     def setUp(self) -> None:
         self.stack = contextlib.ExitStack()
         self.addCleanup(self.stack.close)
@@ -78,6 +76,10 @@ class ShownTest(unittest.TestCase):
         self.ask("session", json.dumps({"op": "prove", "challenge": challenge, "nonce": nonce, "proof": proof},
                                        default=lambda data: base64.b64encode(data).decode()))
 
+
+@starts_hosts
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class ShownTest(HttpCase):
     def over_http(self, actor: str, name: str, query: str = "") -> Any:
         answer = self.ask("actors/%s/get_%s%s" % (actor, name, query), "", name)
         self.assertIn("result", answer)

@@ -4,7 +4,7 @@ import functools
 import inspect
 import pickle
 from types import CoroutineType
-from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
 from .._operations import HostOperations
 from ..errors import Failed
@@ -20,9 +20,9 @@ from .data.pickles import StandIn, classes_in, opened, own_error
 from .data.places import FIELD, ITEM, VALUE, section
 from .data.reading import Misfit, Reader, names_by_position
 from .data.rules import rules_of
-from .data.shapes import MISSING, Field, Record, field_of
+from .data.shapes import MISSING, Field, Record, field_of, is_model
 from .data.shown import with_shown
-from .data.unset import left_out_of_calls
+from .data.unset import left_out_of_calls, within_limit
 from .data.values import PLAIN, Convert, cached, converts, dependent_caches, from_call, to_call
 from .own_errors import error_in
 
@@ -108,10 +108,11 @@ class Method:
     def _classes(self) -> Set[Any]:
         return classes_in(*self._by_position, self._more)
 
-    def left_out_of_outcome(self, model: Any) -> Iterable[str]:
+    def left_out_of_outcome(self, hint: Any) -> LeftOut:
         """A continuation that does not name the model gets a dict, in which nothing fills in the unset fields."""
-        is_named = not self._classes.isdisjoint(type(model).__mro__)
-        return left_out_of_calls(self._is_strict)(model) if is_named or self._is_strict else ()
+        if self._is_strict:
+            return left_out_of_calls(True, not self._classes.isdisjoint(filter(is_model, classes_in(hint))))
+        return lambda model: () if self._classes.isdisjoint(type(model).__mro__) else left_out_of_calls(False)(model)
 
     @property
     def needs_args_key(self) -> bool:
@@ -145,14 +146,14 @@ class Method:
         """Any if a decorator may pass other arguments than it gets."""
         return Any if self._is_wrapped else (self._by_position[position:] or [self._more])[0]
 
-    def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool) -> Arguments:
+    def sent(self, args: Sequence[Any], named: Dict[str, Any], as_user: bool, is_stored: bool = False) -> Arguments:
         """The arguments as they travel. Workers of 0.3 would give data to the method as it is. So they stay instances
         where they can, and `received` does not depend on the names of their classes."""
         if not self._converts or self.has_forms_of_0_3:
             return args, named
         can_be_pickled = not as_user and _can_be_pickled((args, named))
-        send = functools.partial(to_call, can_be_pickled=can_be_pickled, needs_names=self._is_strict,
-                                 left_out=left_out_of_calls(self._is_strict))
+        send = functools.partial(_to_call, left_out_of_calls(self._is_strict, is_stored),
+                                 can_be_pickled=can_be_pickled, needs_names=self._is_strict)
 
         def repeatable(value: Any, hint: Any) -> Any:
             data = send(value, hint)
@@ -171,7 +172,7 @@ class Method:
         is_strict = kind is not None and rules_of(kind).is_strict
         if is_strict and self._has_rules:
             args, named = self._checked(args, named, kind, False)
-        store = functools.partial(to_call, left_out=left_out_of_calls(is_strict))
+        store = functools.partial(_to_call, left_out_of_calls(is_strict))
         return self._each(args, named, store) if self._converts else (args, named)
 
     def received(self, args: Sequence[Any], named: Dict[str, Any], reader: Reader,
@@ -266,7 +267,7 @@ class Method:
         @param left_out: of the result of a task. Any other result is whole, because its caller may lack a model"""
         if type(result) in PLAIN or self.has_forms_of_0_3 or not data_only and not converts(self.result):
             return result
-        return to_call(result, self.result, not data_only and _can_be_pickled(result), left_out=left_out)
+        return _to_call(left_out, result, self.result, can_be_pickled=not data_only and _can_be_pickled(result))
 
     def result_shown(self, result: Any) -> Any:
         """For a caller over HTTP."""
@@ -291,6 +292,10 @@ class Method:
         hints = self._by_position + [self._more] * len(args)
         return ([convert(each, hint) for each, hint in zip(args, hints)],
                 {name: convert(each, self._by_name.get(name, self._more_named)) for name, each in named.items()})
+
+
+def _to_call(left_out: Optional[LeftOut], value: Any, hint: Any, **options: bool) -> Any:
+    return within_limit(lambda without: to_call(value, hint, left_out=without, **options), left_out)
 
 
 def new_method(kind: Any, name: str) -> Method:

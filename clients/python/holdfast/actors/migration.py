@@ -4,6 +4,7 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Sequence, Tuple
 
 from ..errors import Unavailable
+from ..notes import behind_notes
 from .data.drift import DriftingConversion, steady
 from .data.places import OtherSchemas
 from .data.reading import Reader, reason
@@ -101,7 +102,7 @@ def _state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tu
     """The downgrade of the state, and the upgrade of that."""
     unknown = unknown_in(kind, state)
     known = {name: each for name, each in state.items() if name not in unknown}
-    earlier = _plain(kind.downgrade(version, copy.deepcopy(known)))
+    earlier = _plain(behind_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
     if not isinstance(earlier, dict):
         raise TypeError("downgrade() must return a dict")
     whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
@@ -114,7 +115,7 @@ def _state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tu
 
 def _entry(form: EntryForm, key: Any, version: int, reader: Reader, data: Any) -> Tuple[Any, Any]:
     if form.downgrade is not None:
-        data = _plain(form.downgrade(version, copy.deepcopy(data)))
+        data = _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data)))
     form.weigh(key, data)
     return data, form.data(key, form.value({"key": key, "version": version, "value": copy.deepcopy(data)}, reader)[0])
 

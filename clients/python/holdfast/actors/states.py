@@ -8,6 +8,7 @@ import inspect
 import uuid
 from typing import Any, Callable, Dict, Mapping, Optional, Tuple
 
+from ..notes import behind_notes
 from . import turns
 from .data.places import OtherSchemas
 from .data.reading import Reader
@@ -46,7 +47,7 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
     if kind is None and not isinstance(value, enum.Enum) and not dataclasses.is_dataclass(value):
         return value
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
-    return Writer(left_out=kind and left_out_by(rules_of(kind))).write(
+    return Writer(left_out=None if is_compared else kind and left_out_by(rules_of(kind))).write(
         value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
 
 
@@ -57,7 +58,7 @@ def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object
     data: Callable[[Any], Any] = (lambda same: same) if kind is None else (
         lambda actor: {**whole, **turns.state_of(actor)})
     before = repr(data(state))  # in which 1, 1.0 and True differ
-    returned = change(state)
+    state, returned = behind_notes(lambda own: (own, change(own)), state)
     if inspect.iscoroutine(returned):
         returned.close()
     for name in vars(state) if kind is not None else ():

@@ -285,7 +285,8 @@ def result_sent(of: Task[Any, Any], result: Any, kind: Any, then: Optional[str])
 
     @param then: the method of this class of actors that takes it; None if the host does not say"""
     taker = method_of(kind, then or "")
-    left_out = taker.left_out_of_outcome if taker else left_out_of_calls(rules_of(kind).is_strict)
+    left_out = (taker.left_out_of_outcome(of.method.result) if taker
+                else left_out_of_calls(rules_of(kind).is_strict, is_stored=False))
     try:
         data = of.method.result_sent(result, True, left_out)
         size = len(encoded((data,)))

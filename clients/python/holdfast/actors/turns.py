@@ -9,6 +9,7 @@ from typing import Tuple, Type, TypeVar
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
+from ..notes import behind_notes
 from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, method_of, renamed_methods
 from .context import entered
@@ -126,7 +127,7 @@ def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> M
     """The call as it travels."""
     if method is None:
         return call
-    args, named = method.sent(*split(call.args), as_user)
+    args, named = method.sent(*split(call.args), as_user, is_stored=True)
     return call._replace(args=named or list(args))
 
 
@@ -291,7 +292,9 @@ def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Rea
         if version > actor._version:
             raise TypeError("this one has version %d" % actor._version)
         is_old = 0 < version < actor._version
-        read = restore(actor, actor.upgrade(version, state) if is_old else state, reader, is_old)
+        if is_old:
+            state = behind_notes(lambda old: actor.upgrade(version, old), state)
+        read = restore(actor, state, reader, is_old)
         values = values_of(actor)  # a property may give other values than it has got
         known = {name: data for name, data in read.verbatim.items() if may_share and values[name] is read.values[name]
                  and not hasattr(type(getattr(type(actor), name, None)), "__set__")}

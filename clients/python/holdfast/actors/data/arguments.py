@@ -12,6 +12,7 @@ import operator
 import re
 from typing import Any, Callable, Dict, List, Optional, Set
 
+from ...notes import without_notes
 from . import values
 from .constructors import built, has_constructor, input_shape
 from .instances import class_name, comparable
@@ -39,6 +40,8 @@ def argument(reader: Reader, data: Any, hint: Any, place: Place, is_own: bool = 
     @raises Misfit: names the path of the part that does not fit"""
     field: Optional[Field] = place[2] if place[1] == FIELD else None
     shape = field.shape if field else shape_of(hint)
+    if not reader.has_caller and not converts(hint):  # it may have been stored for a model
+        data = without_notes(data)
     value = data
     if converts(hint) or shape is not ANYTHING and not _is_plainly_right(data, shape):
         value = reader.fitted(_OwnInput if is_own else _Input, data, shape, hint, place, from_call)

@@ -12,6 +12,7 @@ import typing
 from collections import deque
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
+from ...notes import IN_BYTES, taken_apart, without_notes, without_unset
 from ...outages import tell
 from .columns import Column, joined, of_types, types_in
 from .forms import PLAIN, Convert, Form, LeftOut, lost
@@ -42,6 +43,19 @@ def _invalid(name: str, error: Any) -> Invalid:
     invalid = Invalid("%s: %s" % (name, "; ".join("%s: %s" % (".".join(path), why) for path, why in problems)))
     invalid.problems = problems
     return invalid
+
+
+@dataclasses.dataclass(frozen=True)
+class Noting:
+    """A LeftOut that stores unset fields with a note where it can."""
+
+    otherwise: LeftOut
+    # Takes models, their whole data, and whether that has aliases. Removes what is not to be stored, and returns each
+    # record that needs a note, with that note.
+    prepare: Callable[[Column, Column, bool], List[Tuple[Dict[str, Any], str]]]
+
+    def __call__(self, model: Any) -> Any:
+        return self.otherwise(model)
 
 
 class Constraints:
@@ -112,18 +126,45 @@ class _Model:
     def write_all(self, values: Column, _: Any, left_out: Optional[LeftOut]) -> Optional[Column]:
         if self._of_lists is None:
             return None
-        excluded = _excluded(values, left_out) if left_out and not _are_all_set(values) else None
+        excluded = None
+        if left_out and not _are_all_set(values):
+            if isinstance(left_out, Noting):
+                return self._noted(values, left_out, True)
+            excluded = _excluded(values, left_out)
         with contextlib.suppress(TypeError, ValueError):
             data: Column = self._dumped(values, True, self._of_lists, exclude=excluded or None)
             if None in data:  # such a model would come back as None, which the writer reports
                 return None
-            again = self._validated(data, self._of_lists)
-            if self._kind.__eq__ is importlib.import_module("pydantic").BaseModel.__eq__ and all(
-                    map(operator.eq, map(_COMPARED, again), map(_COMPARED, values))) or again == values:
+            if self._are_equal(self._validated(data, self._of_lists), values):
                 return data
         return None
 
+    def _are_equal(self, again: Column, values: Column) -> bool:
+        return self._kind.__eq__ is importlib.import_module("pydantic").BaseModel.__eq__ and all(
+            map(operator.eq, map(_COMPARED, again), map(_COMPARED, values))) or again == values
+
+    def _noted(self, values: Column, noting: Noting, by_alias: bool) -> Optional[Column]:
+        """None if the models would not come back, as when a validator refuses or changes a default."""
+        with contextlib.suppress(Exception):  # whatever a validator does with a default, which it has never got
+            data: Column = self._dumped(values, by_alias, self._of_lists)
+            notes = noting.prepare(values, data, by_alias)
+            again = self._validated(data, self._of_lists)
+            if None in data or not (self._are_equal(again, values) or _differ_only_in_zones(again, values)):
+                return None
+            if self._dumped(again, by_alias, self._of_lists, exclude_unset=True) != data:  # as for `cost: Decimal = 0`
+                data = self._dumped(again, by_alias, self._of_lists)
+                notes = noting.prepare(values, data, by_alias)
+            for record, note in notes:
+                record[note] = None
+            return data
+        return None
+
     def write_without(self, value: Any, left_out: LeftOut) -> Any:
+        if isinstance(left_out, Noting) and self._of_lists is not None:
+            if not has_unset(value):
+                return self.write(value, None)
+            if noted := self._noted([value], left_out, True) or self._noted([value], left_out, False):
+                return noted[0]
         if excluded := _excluded(value, left_out):
             with contextlib.suppress(TypeError):  # a validator or a union may need a field
                 return self.write(value, None, excluded)
@@ -164,7 +205,7 @@ class _Model:
 
     def load(self, data: Any, _: Convert) -> Any:
         """By default a model ignores what it does not know, such as a field of its next version. It also coerces."""
-        value = self._validated(data)
+        value, data = self._validated(data), without_notes(data)
         part = lost(data, self.write(value, _))
         if part and lost(data, self._dumped(value, False)):
             raise TypeError("%s would lose or change %s" % (self._kind.__name__, part))
@@ -174,12 +215,28 @@ class _Model:
         if None in column:
             raise ValueError
         if self._of_lists is None:
-            return [self._own(each, self._adapter) for each in column], False
-        values = self._own(column, self._of_lists)
+            return [self._own(each, self._adapter, self._json(each)) for each in column], False
+        text = self._json(column)
+        if IN_BYTES in text:
+            return self._own_with_notes(column)
+        values = self._own(column, self._of_lists, text)
         return values, types_in(values) == {self._kind} and _are_all_set(values)
 
-    def _own(self, data: Any, adapter: Any) -> Any:
-        value = self._validated(data, adapter)
+    def _own_with_notes(self, column: Column) -> Tuple[Column, bool]:
+        """While the defaults are the stored values, pydantic can fill them in, which leaves the fields unset."""
+        found: List[Tuple[Dict[Any, Any], List[str]]] = []
+        data = taken_apart(column, found)
+        unset = [{name: record.pop(name, None) for name in names} for record, names in found]
+        values: Column = self._own(data, self._of_lists, self._json(data))
+        for (record, _), fields in zip(found, unset):
+            record.update(fields)
+        whole = self._dumped(values, True, self._of_lists)
+        if not (is_whole := whole == data) and lost(data, whole):
+            raise ValueError
+        return values, is_whole and types_in(values) == {self._kind}
+
+    def _own(self, data: Any, adapter: Any, text: bytes) -> Any:
+        value = self._parsed(text, adapter)
         if marshal.dumps(self._dumped(value, True, adapter, exclude_unset=True), 2) != marshal.dumps(data, 2):
             raise ValueError
         return value
@@ -189,8 +246,20 @@ class _Model:
                                                       warnings=False, **options)
 
     def _validated(self, data: Any, adapter: Any = None) -> Any:
+        text = self._json(data)
+        if IN_BYTES not in text:
+            return self._parsed(text, adapter)
+        value = self._parsed(self._json(taken_apart(data, [])), adapter)
+        with contextlib.suppress(Exception):  # a validator may refuse the present defaults
+            _unset_as_in(self._parsed(self._json(without_unset(data)), adapter), value)
+        return value
+
+    def _json(self, data: Any) -> Any:
+        return self._core.to_json(data, fallback=_parts)
+
+    def _parsed(self, text: bytes, adapter: Any) -> Any:
         try:
-            return (adapter or self._adapter).validate_json(self._core.to_json(data, fallback=_parts), **self._options)
+            return (adapter or self._adapter).validate_json(text, **self._options)
         except self._core.ValidationError as error:
             raise _invalid(self._kind.__name__, error) from None
 
@@ -230,6 +299,24 @@ def _are_all_set(values: Column) -> bool:
             return True
         values = inner
     return False
+
+
+def _not_given(model: Any) -> Any:
+    return vars(model).keys() - _FIELDS_SET(model)
+
+
+def has_unset(value: Any) -> bool:
+    return bool(_excluded(value, _not_given))
+
+
+def _unset_as_in(pattern: Any, value: Any) -> None:
+    kind: Any = type(value)
+    if (parts_of := _opener(kind)) is not None and type(pattern) is kind:
+        if parts_of is vars:
+            _FIELDS_SET(value).intersection_update(_FIELDS_SET(pattern))
+        others = parts_of(pattern)
+        for key, part in parts_of(value).items():
+            _unset_as_in(others.get(key), part)
 
 
 def _excluded(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:

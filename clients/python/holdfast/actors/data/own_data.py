@@ -10,6 +10,7 @@ import math
 import operator
 from typing import Any, Callable, Collection, Dict, NoReturn, Tuple
 
+from ...notes import is_note
 from .columns import Column, divided, joined, of_types, replaced, set_in_each, types_in
 from .forms import PLAIN, Form
 from .shapes import ANYTHING, Alias, Choice, Constants, Described, Items, Pairs, Record, Scalar, Shape
@@ -131,6 +132,8 @@ def _of_plain(shape: Any, inner: Tuple[Any, ...]) -> Load:
             _differs()
         keys, of_keys = _column(joined(column), inner[0])
         values, of_values = _column(joined(map(dict.values, column)), inner[-1])
+        if _NONE in map(type, values) and any(map(is_note, set(keys))):  # it was stored as a model
+            _differs()
         loaded = divided(zip(keys, values), column, dict)
         return loaded, 1 + max(of_keys, of_values) if sum(map(len, loaded)) == len(keys) else _UNSURE
 

@@ -12,6 +12,7 @@ import enum
 import operator
 from typing import Any, Callable, Dict, FrozenSet, List, NamedTuple, Optional, Sequence, Tuple, Type
 
+from ...notes import names_in, note_in, note_of, without_note
 from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
@@ -339,6 +340,8 @@ class Fitting:
         if type(data) is not dict:
             return self._other_than_dict(data, shape, place)
         if data.keys() != shape.fields.keys():
+            if note := note_in(data):
+                return self._noted(without_note(data), names_in(note), shape, place)
             data = self.names(data, shape, place, instance)
         fitted, fields, passing = data, shape.spellings, self._passing
         for name, part in data.items():
@@ -348,6 +351,21 @@ class Fitting:
                 if new is not part:
                     fitted = {**fitted, name: new}
         return fitted
+
+    def _noted(self, data: Dict[Any, Any], unset: List[str], shape: Record, place: Place) -> Any:
+        """Nobody has given an unset field, so a version that does not know it loses nothing."""
+        whole, parts, names = {**data, **{name: data.get(name) for name in unset}}, {}, []
+        for (stored, part), name in zip(whole.items(), self._reader.renamed(whole, shape, place)):
+            field = shape.spellings.get(name)
+            if stored not in unset:
+                parts[name] = part
+            elif field is not None and (stored in data or type(None) in field.shape.accepts):
+                if stored in data or field.default is not None:
+                    parts[name] = part
+                if is_model(shape.kind) and not field.is_required:
+                    names.append(name)
+        fitted = self._record(parts, shape, place)
+        return {**fitted, note_of(names): None} if names else fitted
 
     def _other_than_dict(self, data: Any, shape: Record, place: Place) -> Any:
         items = data.args if isinstance(data, StandIn) and data.args else data
@@ -470,6 +488,7 @@ class Fitting:
         return collected(type(data), items)
 
     def _pairs(self, data: Any, shape: Pairs, place: Place) -> Any:
+        data = without_note(data)
         is_listed = type(data) is list and not isinstance(shape.keys, Scalar) and shape.keys is not ANYTHING and bool(
             data) and all(type(each) in (list, tuple) and len(each) == 2 for each in data)  # its keys are records
         if not is_listed and not isinstance(data, dict):

@@ -6,7 +6,7 @@ from . import forms_0_3
 from .originals import Originals
 from .reading import Misfit, Reader, ReadState
 from .rules import rules_of
-from .unset import left_out_by
+from .unset import left_out_by, within_limit
 from .values import Writer, attributes, fill
 
 
@@ -47,8 +47,9 @@ def written(kind: Any, values: Dict[str, Any], known: Optional[Dict[str, Any]] =
     if known is not None and len(known) == len(values):
         return {name: known[name] for name in values}
     rules = rules_of(kind)
-    write = forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out_by(rules)).write
-    return rules.apply(_written, kind, values, write, known or {}, originals or {})
+    return within_limit(lambda left_out: rules.apply(
+        _written, kind, values, forms_0_3.write if rules.has_forms_of_0_3 else Writer(left_out=left_out).write,
+        known or {}, originals or {}), left_out_by(rules))
 
 
 def _written(kind: Any, values: Dict[str, Any], write: Any, known: Dict[str, Any],

@@ -18,6 +18,7 @@ import typing
 import uuid
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple, Type, TypeVar
 
+from ...notes import without_note
 from ...outages import tell
 from .columns import Column, of_types, replaced, set_in_each, types_in
 from .formerly import QUALIFIERS
@@ -642,4 +643,4 @@ def _items(data: Any, outer: Any, inner: Tuple[Any, ...], read: Convert) -> Any:
             return members if len(members) == len(items) or read is from_call else items  # 0.3 stored any list
         if read is from_call or all(type(each) in (list, tuple) and len(each) == 2 for each in data):
             return {read(key, inner[0]): read(item, inner[-1]) for key, item in data}
-    return _each(data, inner, read)
+    return _each(without_note(data), inner, read)

@@ -5,15 +5,18 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import functools
 import json
 import math
 import uuid
 from typing import Any, Callable, NamedTuple, Optional, Tuple
 
 from ...errors import BadArguments, TooLarge, Unavailable
+from ...notes import behind_notes
 from ..data.forms import PLAIN, LeftOut, plain_number
 from ..data.places import section
 from ..data.reading import Misfit, Reader, reason
+from ..data.unset import within_limit
 from ..data.values import Writer
 from .entry_pages import Stored
 
@@ -65,9 +68,12 @@ class EntryForm(NamedTuple):
         if value is None:
             raise TypeError("%s cannot be None; to remove it, use del or pop()" % self.entry(key))
         try:
-            return Writer(left_out=self.left_out).write(value, self.values)
+            return self._written(value)
         except TypeError as error:
             raise TypeError("%s cannot be stored: %s" % (self.entry(key), error)) from None
+
+    def _written(self, value: Any) -> Any:
+        return within_limit(lambda left_out: Writer(left_out=left_out).write(value, self.values), self.left_out)
 
     def weigh(self, key: Any, data: Any) -> int:
         """What a change counts for. @param data: None to remove the entry; @raises TooLarge: if it cannot be stored"""
@@ -100,11 +106,11 @@ class EntryForm(NamedTuple):
             if stored["version"] > self.version:
                 raise TypeError("this class has version %d" % self.version)
             if stored["version"] < self.version and self.upgrade is not None:
-                data = self.upgrade(stored["version"], copy.deepcopy(data))
+                data = behind_notes(functools.partial(self.upgrade, stored["version"]), copy.deepcopy(data))
             value = reader.read(data, self.values, section("entries", self.name))
             if value is None:
                 raise TypeError("it has become None")
-            return value, None if is_immutable(value) else Writer(left_out=self.left_out).write(value, self.values)
+            return value, None if is_immutable(value) else self._written(value)
         except Exception as error:  # whatever the class does
             raise Unavailable("%s has version %d, and cannot be read (%s); run the class that has stored it, or "
                               "raise the version and convert it with Entries.upgrade_with(). It is unchanged"

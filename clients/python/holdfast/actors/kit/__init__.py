@@ -16,6 +16,7 @@ from ..._operations import ObjectOperations
 from ...actor_names import Key, actor_at
 from ...errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
                       Unknown)
+from ...notes import without_notes
 from ...outages import tell
 from ...times import Span, in_ms
 from ...values import encoded
@@ -524,9 +525,9 @@ class ActorKit(Generic[A]):
                 raise TooLarge("the changes of this call do not fit into one item for '%s', so it had no effect; "
                                "change fewer entries at once" % queue)
             self._changes += 1
-            messages.append(_Change(queue, "put", [{
+            messages.append(_Change(queue, "put", [without_notes({
                 "actor": name, "key": unquote(key), "number": self._changes,
-                "version": 0 if state is None else effects["version"], "state": copy.deepcopy(state), **of_entries}]))
+                "version": 0 if state is None else effects["version"], "state": copy.deepcopy(state), **of_entries})]))
             effects["to_actors"].append(False)
 
     def _check(self, name: str, effects: Dict[str, Any], messages: List[Message]) -> None:

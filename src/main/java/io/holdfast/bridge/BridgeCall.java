@@ -67,6 +67,11 @@ final class BridgeCall extends Call {
   }
 
   @Override
+  public boolean readsPickles() {
+    return connection.pickles() != null;
+  }
+
+  @Override
   public Source source() {
     return new Source("bridge", caller().session());
   }

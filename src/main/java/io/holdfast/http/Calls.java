@@ -70,7 +70,7 @@ final class Calls {
     Caller caller = caller(request, known, object);
     ClassApi api = apis.here(object);
     boolean isStrict = api.schema() != null && api.schema().isStrict(); // else a caller could ask for tags to see more
-    boolean isShown = isStrict || api.schema() != null && ObjectPaths.isPlain(request);
+    boolean isShown = isStrict || (api.schema() != null || object.isEmpty()) && ObjectPaths.isPlain(request);
     CallData data = new CallData(CallTarget.of(object), operation, arguments,
         isShown ? ShownResults.wantedBy(caller) : caller,
         host.clock().nowMs() + timeoutMs(request), null, null, TraceContext.of(

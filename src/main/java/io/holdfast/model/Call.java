@@ -120,6 +120,12 @@ public abstract class Call {
     return sender;
   }
 
+  /** Whether Holdfast's Python client has made it. */
+  @ApiStatus.Internal
+  public boolean readsPickles() {
+    return false;
+  }
+
   /** Null unless an entrance has made the call. */
   public Source source() {
     return null;

@@ -2,6 +2,7 @@ package io.holdfast.overview;
 
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.ParameterNames;
+import io.holdfast.value.UnsetNotes;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -23,7 +24,8 @@ public record FailedMessage(String actor, String id, boolean waits, Optional<Str
 
   /** Shows the arguments as their sender gave them. */
   public FailedMessage {
-    call = call == null ? null : ParameterNames.strip(call);
+    call = call == null ? null
+        : new ObjectCall(call.object(), call.op(), UnsetNotes.hidden(ParameterNames.strip(call).args(), false));
   }
 
   /** Where it stands in a listing: by actor, then by number. */

@@ -86,6 +86,14 @@ class PythonClientIT extends ContractHost {
 
   @ReleaseTest
   @Test
+  void unsetFieldsAreStoredWithTheirValues() throws IOException {
+    PythonPackage pydantic = PythonPackage.install("pydantic");
+    PythonScript.unittest(pydantic.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",
+        pydantic.folder().toString()), SECONDS, "tests.test_unset");
+  }
+
+  @ReleaseTest
+  @Test
   void httpShowsOnlyWhatAnAnnotationShows() throws IOException {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     PythonScript.unittest(pydantic.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",

@@ -40,6 +40,11 @@ public interface ActorClass {
   /** Gives the latest version of the code that runs now, or null if none runs. Workers are asked through the router. */
   Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs);
 
+  /** Whether its values may have {@code UnsetNotes}. */
+  default boolean writesNotes() {
+    return false;
+  }
+
   default String name() {
     return type().name();
   }

@@ -5,6 +5,7 @@ import io.holdfast.overview.PastValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
@@ -74,6 +75,8 @@ public final class Differences {
 
   /** Either value is null if that part is missing. */
   private void compare(String path, Value before, Value after, int depth) {
+    before = UnsetNotes.hidden(before, false);
+    after = UnsetNotes.hidden(after, false);
     if (before instanceof DictValue one && after instanceof DictValue other && depth < DEEPEST) {
       Set<Value> keys = new LinkedHashSet<>(one.entries().keySet());
       keys.addAll(other.entries().keySet());
@@ -112,7 +115,7 @@ public final class Differences {
   }
 
   private static String text(Value value) {
-    String text = ValueJson.toText(value);
+    String text = ValueJson.toText(UnsetNotes.hidden(value, false));
     return text.codePointCount(0, text.length()) <= LONGEST_VALUE ? text
         : text.substring(0, text.offsetByCodePoints(0, LONGEST_VALUE)) + "…";
   }

@@ -14,6 +14,8 @@ import io.holdfast.object.Loop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.system.OwnThreads;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -67,6 +69,7 @@ public final class StateSearch {
   private final ActorTable table;
   private final StateQuery query;
   private final List<StateCondition> conditions;
+  private final boolean hidesNotes;
   private final int mostActors;
   private final int callsBefore;
   private final NavigableMap<String, Future<Supplier<NumberedState>>> inHeap = new TreeMap<>();
@@ -85,6 +88,7 @@ public final class StateSearch {
     ActorClass code = table.classes.find(query.type);
     conditions = StateCondition.of(query.where, code == null ? ClassView.NONE : new ClassView(query.type,
         code.schema().orElse(null), table.classes.schemas().of(query.type), code.warnings()));
+    hidesNotes = !conditions.isEmpty() && (code == null || code.writesNotes());
     mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
     last = query.after;
     callsBefore = table.calls();
@@ -241,7 +245,9 @@ public final class StateSearch {
     return true;
   }
 
-  private boolean matches(StateSet state) {
+  private boolean matches(StateSet stored) {
+    StateSet state = !hidesNotes ? stored
+        : new StateSet(stored.version(), (DictValue) UnsetNotes.hidden(stored.state(), true));
     if (query.checks && components.size() < MOST_COMPONENTS) {
       components.addAll(state.state().entries().keySet());
     }

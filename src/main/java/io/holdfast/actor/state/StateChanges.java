@@ -19,6 +19,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import java.util.Collection;
 import java.util.List;
@@ -41,8 +42,9 @@ public final class StateChanges {
   /** @param state null after a deletion */
   public static ObjectCall call(ActorSite actor, long number, StateSet state, Collection<EntriesCounted> entries,
       List<ChangedEntries> changed) {
+    Value item = JavaValues.toValue(new NumberedState(0, number, state, entries, 0).shown(actor.name(), changed));
     return new ObjectCall(queueOf(actor), PUT,
-        Value.list(JavaValues.toValue(new NumberedState(0, number, state, entries, 0).shown(actor.name(), changed))));
+        Value.list(actor.actorClass().writesNotes() ? UnsetNotes.hidden(item, false) : item));
   }
 
   /** The call that these facts will cause, without its number; null for none. */

@@ -17,6 +17,7 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -250,6 +251,7 @@ final class StatePath {
       Value key = child.value != null ? keyIn(dict, schema, depth)
           : hasNumbers ? step.get(1) : keysFor(schema, depth).get(0);
       entries.compute(key, (same, before) -> next);
+      UnsetNotes.forget(entries, key);
       return new DictValue(entries);
     }
     List<Value> items = new ArrayList<>(items(parent));

@@ -92,6 +92,11 @@ public final class WorkerClass implements ActorClass {
   }
 
   @Override
+  public boolean writesNotes() {
+    return true;
+  }
+
+  @Override
   public Warnings warnings() {
     return warnings;
   }

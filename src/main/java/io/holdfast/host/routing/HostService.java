@@ -56,6 +56,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.ShownResults;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.object.Clock;
@@ -78,6 +79,7 @@ import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
@@ -100,6 +102,7 @@ public final class HostService implements HostOperations {
   private static final String ANONYMOUS_PREFIX = "~";
   private static final int LONGEST_PAGE = 1000;
   private static final int TRIES = 5;
+  private static final List<String> READS_OF_ACTORS = List.of("actor_state", "actor_states", "actor_entries");
   private static final TypeModel MODEL = TypeModel.of(HostOperations.class);
 
   private final HostOptions settings;
@@ -206,7 +209,9 @@ public final class HostService implements HostOperations {
       call.fail(Call.errorOf(e));
       return;
     }
-    future.onSuccess(result -> call.succeed(operation.resultValue(result))).onFailure(e -> {
+    boolean hidesNotes = READS_OF_ACTORS.contains(operation.name()) && !call.readsPickles();
+    future.onSuccess(result -> call.succeed(!hidesNotes ? operation.resultValue(result)
+        : UnsetNotes.hidden(operation.resultValue(result), ShownResults.areWanted(call)))).onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
         remote.notHere(null); // the caller asks the next owner
       } else if (e == NodeLink.DEPOSED && call instanceof NodeCall remote) {

@@ -1,0 +1,193 @@
+"""An unset field of a model is stored with its value, and stays unset."""
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any
+from unittest import mock
+
+import holdfast
+from holdfast._operations import HostOperations
+from holdfast.actors import turns
+from holdfast.actors.calls import method_of
+from holdfast.actors.data import unset
+from holdfast.actors.data.state_forms import restore, state_of
+from holdfast.proxy import HOST
+from holdfast.state_calls import mending
+
+from .deployments import DeployingCase
+from .host import PYTHONPATH, starts_hosts
+from .programs import LATEST_S
+from .test_shown_results import HAS_PYDANTIC, RELEASE_0_5, HttpCase
+
+TERMS = """
+from pydantic import BaseModel, Field, RootModel, field_validator, model_validator
+class Terms(BaseModel):
+    days: int = 7
+    limit: Optional[int] = None
+    rate: int = 1
+"""
+LATER = TERMS.replace("= 7", "= 3").replace("= None", "= 100")
+AROUND = """
+class Other(BaseModel): other: int
+class Root(RootModel[list[Terms]]): pass
+class Cell(NamedTuple): it: Terms
+@dataclass
+class Bag: it: Terms
+class Box(BaseModel): it: %s = Field(alias="It")
+HINT = %s
+seen = []
+
+@holdfast.task
+def echo(given: HINT) -> HINT:
+    return given
+
+class Deal(holdfast.Actor, type="deal", strict=STRICT, changes_to="changes"):
+    kept: Optional[HINT] = None
+    all: holdfast.Entries[int, HINT]
+    def keep(self, given: HINT): self.kept = self.all[1] = given
+    def pass_on(self): self.task(echo, then=partial(self.arrive, self.kept))(self.kept)
+    def arrive(self, given: HINT, outcome: HINT): seen.extend([given, outcome])
+"""
+PLAIN = AROUND % ("int", "Terms")
+# An annotation, a value, and the way from that value to its model.
+PLACES = [("Terms", "T", ""), ("list[Terms]", "[T] * 9", "[8]"), ("dict[int, Terms]", "{1: T}", "[1]"),
+          ("tuple[int, Terms]", "(1, T)", "[1]"), ("Union[Other, Terms]", "T", ""), ("Bag", "Bag(T)", ".it"),
+          ("Cell", "Cell(T)", ".it"), ("Root", "Root([T])", ".root[0]")]
+CASES = [*((AROUND % ("int", hint), made, way) for hint, made, way in PLACES),
+         *((AROUND % (hint, "Box"), "Box(It=%s)" % made, ".it" + way) for hint, made, way in PLACES)]
+AGREED = {"days": 7, "limit": None, "rate": 1}
+READ_BY_0_5 = """
+import json, sys, types
+from holdfast.actor_state import restore
+for source, state, way in json.load(sys.stdin):
+    module = sys.modules["shop"] = types.ModuleType("shop")
+    exec(source, vars(module))
+    restore(deal := module.Deal(), eval(state))
+    print(eval("deal.kept" + way).model_dump(exclude_unset=True))
+"""
+
+
+def stored(module: Any, made: str = "T") -> Any:
+    deal = module.Deal()
+    deal.kept = eval(made, dict(vars(module), T=module.Terms(rate=1)))
+    return state_of(deal)
+
+
+def read(module: Any, state: Any) -> Any:
+    """After this version has stored it again."""
+    for _ in range(2):
+        restore(deal := module.Deal(), state)
+        state = state_of(deal)
+    return deal.kept
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class UnsetTest(DeployingCase):
+    def assert_agreed(self, terms: Any, fields: Any = AGREED) -> None:
+        self.assertEqual((fields, {"rate"}), (terms.model_dump(), terms.model_fields_set))
+
+    def test_a_new_default_changes_no_state_entry_task_or_continuation(self) -> None:
+        for around, made, way in CASES:
+            with self.subTest(made):
+                old = self.load(TERMS, around)
+                kit = holdfast.ActorKit(old.Deal, 1)
+                kit.actor.keep(eval(made, dict(vars(old), T=old.Terms(rate=1))))
+                kit.stub(old.echo, mock.Mock(side_effect=OSError))
+                kit.actor.pass_on()
+                before, new = kit.state.kept, self.load(LATER, around)
+                kit.restart(new.Deal).stub(new.echo, new.echo)
+                kit.migrate().advance(60)
+                self.assertEqual(2, len(new.seen))
+                for each in before, kit.state.kept, kit.state.all[1], *new.seen:
+                    self.assert_agreed(eval("it" + way, {"it": each}))
+
+    def test_a_message_has_the_values_and_the_call_of_a_client_stays_as_in_0_5(self) -> None:
+        old = self.load(TERMS, PLAIN)
+        keep, given = method_of(old.Deal, "keep"), [old.Terms(rate=1)]
+        self.assertEqual(([{"rate": 1}], {}), keep.sent(given, {}, True))
+        message = turns.as_sent(holdfast.Message("deal/1", "keep", given), keep, True)
+        kit = holdfast.ActorKit(self.load(LATER, PLAIN).Deal, 1)
+        kit.actor.keep(*message.args)
+        self.assert_agreed(kit.state.kept)
+
+    def test_version_0_5_reads_the_values_and_takes_no_none_as_given(self) -> None:
+        cases = [(self.source(TERMS, around), repr(stored(self.load(TERMS, around), made)), way)
+                 for around, made, way in CASES]
+        for more in ('model_config = {"extra": "allow"}',
+                     '@model_validator(mode="before")\n    def v(cls, x): return x',
+                     '@field_validator("days")\n    def v(cls, x): return 2 * x'):
+            parts = TERMS + "    " + more, PLAIN
+            cases.append((self.source(*parts), repr(stored(self.load(*parts))), ""))
+        with tempfile.TemporaryDirectory() as directory:
+            subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", directory, "./clients/python/holdfast"], check=True)
+            said = subprocess.check_output([sys.executable, "-c", READ_BY_0_5], input=json.dumps(cases), text=True,
+                                           cwd=directory + "/clients/python",
+                                           env=dict(os.environ, PYTHONPATH=PYTHONPATH))
+        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(CASES) + ["{'rate': 1}"] * 3, said.splitlines())
+
+    def test_an_edit_brings_no_note_to_workers_that_have_written_none(self) -> None:
+        state = {"actor": "deal/1", "number": 1, "version": 1, "state": {"kept": {}}}
+        edit = mending(self.load(TERMS, PLAIN).Deal, state, lambda deal: setattr(deal.kept, "rate", 2))
+        self.assertEqual({"kept": {"rate": 2}}, edit["state"])
+
+    def test_the_next_version_may_rename_remove_or_retype(self) -> None:
+        state = stored(self.load(TERMS, PLAIN))
+        renamed = LATER.replace("days: int", "span: Annotated[int, holdfast.Formerly('days')]")
+        self.assert_agreed(read(self.load(renamed, PLAIN), state), {"span": 7, "limit": None, "rate": 1})
+        self.assert_agreed(read(self.load(LATER.replace("days: int = 3", ""), PLAIN), state),
+                           {"limit": None, "rate": 1})
+        record = LATER.replace("class Terms(BaseModel)", "@dataclass\nclass Terms")
+        self.assertEqual(AGREED, vars(read(self.load(record, PLAIN), state)))
+        for hint in "Any", "dict[str, int]":
+            self.assertEqual({"days": 7, "rate": 1}, read(self.load(TERMS, AROUND % ("int", hint)), state))
+
+    def test_a_default_of_another_type_is_stored_as_its_field_has_it(self) -> None:
+        state = stored(self.load(TERMS.replace("days: int", "days: Decimal"), PLAIN))
+        self.assert_agreed(read(self.load(LATER.replace("days: int", "days: Decimal"), PLAIN), state))
+
+    def test_an_upgrade_sees_no_note_and_sets_what_it_changes(self) -> None:
+        kit = holdfast.ActorKit(self.load(TERMS, PLAIN).Deal, 1)
+        kit.actor.keep({})
+        new = self.load(LATER, PLAIN.replace("STRICT", "STRICT, version=2") + """
+    @classmethod
+    def upgrade(cls, version, state):
+        state["kept"]["rate"] = sum(state["kept"].values())
+        return state""")
+        self.assert_agreed(kit.restart(new.Deal).state.kept, dict(AGREED, rate=8))
+
+    def test_what_fits_only_without_its_unset_fields_is_still_stored(self) -> None:
+        with mock.patch.object(unset, "_MOST_BYTES", 200):
+            self.assertEqual({"kept": [{"rate": 1}] * 9}, stored(self.load(TERMS, CASES[1][0]), "[T] * 9"))
+
+
+@starts_hosts
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class UnsetAtHostTest(HttpCase, DeployingCase):
+    def test_a_migration_fills_in_the_values_and_only_the_class_sees_the_note(self) -> None:
+        DeployingCase.setUp(self)
+        m, changes = self.m, self.m.named("changes").Queue()
+        with mock.patch.object(unset, "NOTED", unset.every_unset):  # as version 0.5
+            m.run_actors(self.load(TERMS, PLAIN).Deal)
+            m.actor("deal", 1).keep({"rate": 1})
+        self.assertEqual({"kept": {"rate": 1}}, changes.get(timeout=LATEST_S)["state"])
+        old = self.load(TERMS, PLAIN)
+        m.run_actors(old.Deal)
+        for _ in "before", "after":
+            self.assertEqual(1, len(list(m.states(old.Deal, where={"kept": old.Terms()}))))
+            HostOperations(m._line, HOST).migrate_actor("deal/1", 1)
+        deal = self.load(LATER, PLAIN).Deal
+        m.run_actors(deal)
+        for seen in (changes.get(timeout=LATEST_S)["state"]["kept"], m.state("deal", 1)["kept"],
+                     dict(m.entries("deal", 1, "all"))[1],
+                     self.ask("states?prefix=deal")["states"][0]["state"]["kept"]):
+            self.assertEqual({"days": 7, "rate": 1}, seen)
+        self.assertEqual(AGREED, self.ask("actors/deal/1/state")["state"]["kept"])
+        self.assertEqual(AGREED, self.ask("actors/deal/1/entries?name=all")["entries"][0]["value"])
+        self.assertEqual(1, len(list(m.states("deal", where=["kept.days=7", "kept.limit=null"]))))
+        m.mend("deal", 1, lambda state: state["kept"].update(rate=2))
+        self.assertEqual({"rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
+        m.mend(deal, 1, {"kept.limit": 5})
+        self.assertEqual({"limit": 5, "rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
