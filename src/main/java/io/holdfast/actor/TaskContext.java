@@ -13,7 +13,7 @@ import io.holdfast.actor.scope.Recorder;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.Strictness;
+import io.holdfast.schema.Strictness;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,14 +1,17 @@
 package io.holdfast.api;
 
-import io.holdfast.api.ApiType.Constants;
-import io.holdfast.api.ApiType.Field;
-import io.holdfast.api.ApiType.Fields;
-import io.holdfast.api.ApiType.Items;
-import io.holdfast.api.ApiType.Mapping;
-import io.holdfast.api.ApiType.Named;
-import io.holdfast.api.ApiType.Positions;
-import io.holdfast.api.ApiType.Scalar;
-import io.holdfast.api.ApiType.Union;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Scalar;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Mapping;
+import io.holdfast.schema.Type.Named;
+import io.holdfast.schema.Type.Positions;
+import io.holdfast.schema.Union;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.StringValue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Writes the schemas of OpenAPI 3.1 for the {@link ApiJson} of one class. Not thread-safe. */
+/** Writes the schemas of OpenAPI 3.1 for the plain JSON of one class. Not thread-safe. */
 @ApiStatus.Internal
 public final class JsonSchemas {
   private static final String COMPONENTS = "#/components/schemas/";
@@ -38,7 +41,7 @@ public final class JsonSchemas {
     this.components = components;
   }
 
-  public JsonObject of(ApiType type) {
+  public JsonObject of(Type type) {
     JsonObject schema = describe(type);
     while (!undefined.isEmpty()) {
       Named next = undefined.pop();
@@ -47,7 +50,8 @@ public final class JsonSchemas {
     return schema;
   }
 
-  private JsonObject describe(ApiType type) {
+  private JsonObject describe(Type declared) {
+    Type type = declared instanceof Union union ? union.shown() : declared;
     if (type instanceof Named named) {
       return new JsonObject().put("$ref", reference(named));
     } else if (type instanceof Scalar scalar) {
@@ -68,7 +72,7 @@ public final class JsonSchemas {
     } else if (type instanceof Union union) {
       return union(union);
     }
-    return type == ApiType.NULL ? typed("null") : new JsonObject();
+    return type == Type.NULL ? typed("null") : new JsonObject();
   }
 
   private String reference(Named named) {
@@ -78,7 +82,7 @@ public final class JsonSchemas {
     });
   }
 
-  private JsonArray all(List<ApiType> types) {
+  private JsonArray all(List<Type> types) {
     return new JsonArray(types.stream().map(this::describe).toList());
   }
 
@@ -87,16 +91,17 @@ public final class JsonSchemas {
   }
 
   private static JsonObject scalar(Scalar scalar) {
-    JsonObject schema = typed(scalar.kind().jsonType);
-    if (scalar.kind().format != null) {
-      schema.put("format", scalar.kind().format);
+    JsonObject schema = typed(scalar.kind().jsonType());
+    if (scalar.plainFormat() != null) {
+      schema.put("format", scalar.plainFormat());
     }
-    return scalar.kind().isText() && !scalar.equals(ApiType.TEXT) ? schema.put("description", scalar.words()) : schema;
+    return scalar.kind().isText() && scalar.kind() != ScalarKind.TEXT ? schema.put("description", scalar.plainForm())
+        : schema;
   }
 
   private static JsonObject constants(Constants constants) {
     List<Object> values = new ArrayList<>();
-    constants.values().forEach(value -> values.add(ApiJson.write(value, ApiType.ANYTHING)));
+    constants.values().forEach(value -> values.add(Encoder.plain(value, Type.ANYTHING)));
     JsonObject schema = constants.areText() ? typed("string")
         : values.stream().allMatch(Long.class::isInstance) ? typed("integer") : new JsonObject();
     return schema.put("enum", new JsonArray(values));
@@ -104,13 +109,13 @@ public final class JsonSchemas {
 
   private JsonObject mapping(Mapping map) {
     JsonObject schema = typed("object").put("additionalProperties", describe(map.values()));
-    if (map.keys().equals(ApiType.TEXT) || map.keys() == ApiType.ANYTHING) {
+    if (map.shownKeys().equals(Scalar.TEXT) || map.shownKeys().core() == Type.ANYTHING) {
       return schema;
-    } else if (map.keys().isText()) {
-      return schema.put("propertyNames", describe(map.keys()));
+    } else if (map.shownKeys().isText()) {
+      return schema.put("propertyNames", describe(map.shownKeys()));
     }
     return schema.put("propertyNames", typed("string").put("contentMediaType", "application/json")
-        .put("contentSchema", describe(map.keys())));
+        .put("contentSchema", describe(map.shownKeys())));
   }
 
   private JsonObject fields(Fields fields) {
@@ -120,21 +125,21 @@ public final class JsonSchemas {
       if (field.isHidden()) {
         its.put("writeOnly", true);
       }
-      properties.put(field.name(), field.absent() == null ? its
-          : its.put("default", ApiJson.write(field.absent(), field.type())));
+      properties.put(field.name().value(), field.absent() == null || field.mustBeGiven() ? its
+          : its.put("default", Encoder.plain(field.absent(), field.type())));
     }
     JsonObject schema = typed("object").put("properties", properties);
     // Arguments and results share the schema, and generated clients refuse a result without a required field.
-    List<String> required = fields.all().stream().filter(each -> each.isRequired() && !each.isHidden())
-        .map(Field::name).toList();
+    List<String> required = fields.all().stream().filter(each -> each.mustBeGiven() && !each.isHidden())
+        .map(each -> each.name().value()).toList();
     if (!required.isEmpty()) {
       schema.put("required", new JsonArray(required));
     }
-    return fields.isOpen() ? schema.put("additionalProperties", true) : schema;
+    return fields.owner().keepsUnknown() ? schema.put("additionalProperties", true) : schema;
   }
 
   private JsonObject union(Union union) {
-    List<ApiType> present = union.members().stream().filter(member -> member != ApiType.NULL).toList();
+    List<Type> present = union.members().stream().filter(member -> member != Type.NULL).toList();
     if (present.size() == 1) { // Generators make the best code of a list of two types.
       JsonObject only = describe(present.get(0));
       if (only.getValue("type") instanceof String type && !only.containsKey("enum")) {
@@ -150,13 +155,13 @@ public final class JsonSchemas {
   private JsonObject discriminator(Union union) {
     String property = null;
     JsonObject mapping = new JsonObject();
-    for (ApiType member : union.members()) {
+    for (Type member : union.members()) {
       if (!(member instanceof Named named && named.target() instanceof Fields fields && fields.tag() != null
-          && fields.tag().type() instanceof Constants tag && tag.values().get(0) instanceof StringValue text)
-          || property != null && !property.equals(fields.tag().name()) || mapping.containsKey(text.value())) {
+          && fields.tagValue() instanceof StringValue text)
+          || property != null && !property.equals(fields.tag().name().value()) || mapping.containsKey(text.value())) {
         return null;
       }
-      property = fields.tag().name();
+      property = fields.tag().name().value();
       mapping.put(text.value(), reference(named));
     }
     return new JsonObject().put("propertyName", property).put("mapping", mapping);

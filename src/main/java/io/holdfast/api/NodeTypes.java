@@ -1,15 +1,17 @@
 package io.holdfast.api;
 
-import io.holdfast.api.ApiType.Constants;
-import io.holdfast.api.ApiType.Field;
-import io.holdfast.api.ApiType.Fields;
-import io.holdfast.api.ApiType.Items;
-import io.holdfast.api.ApiType.Mapping;
-import io.holdfast.api.ApiType.Named;
-import io.holdfast.api.ApiType.Positions;
-import io.holdfast.api.ApiType.Scalar;
-import io.holdfast.api.ApiType.Tagged;
-import io.holdfast.api.ApiType.Union;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Scalar;
+import io.holdfast.schema.Scalar.Tagged;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Mapping;
+import io.holdfast.schema.Type.Named;
+import io.holdfast.schema.Type.Positions;
+import io.holdfast.schema.Union;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.IntValue;
@@ -33,22 +35,23 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
   /** One type has up to three forms: Node may pass more than it gets, and Python stores others than it returns. */
   enum View { RESULT, INPUT, STORED }
 
-  String of(ApiType type) {
+  String of(Type type) {
     return members(type).distinct().collect(Collectors.joining(" | "));
   }
 
   /** The members of a record, each as {@code name: type}. */
   List<String> properties(Fields fields) {
     return Stream.concat(fields.all().stream().map(this::property),
-        fields.isOpen() ? Stream.of("[other: string]: unknown") : Stream.empty()).toList();
+        fields.owner().keepsUnknown() ? Stream.of("[other: string]: unknown") : Stream.empty()).toList();
   }
 
   private String property(Field field) {
-    boolean isOptional = view == View.INPUT ? !field.isRequired() : field.mayBeOmitted();
-    return TypeScriptText.property(field.name()) + (isOptional ? "?: " : ": ") + of(field.type());
+    boolean isOptional = view == View.INPUT ? !field.mustBeGiven() : field.mayBeOmitted() || field.isHidden();
+    return TypeScriptText.property(field.name().value()) + (isOptional ? "?: " : ": ") + of(field.type());
   }
 
-  private Stream<String> members(ApiType type) {
+  private Stream<String> members(Type declared) {
+    Type type = declared instanceof Union union ? union.shown() : declared;
     if (type instanceof Named named) {
       return Stream.of(names.apply(named));
     } else if (type instanceof Union union) {
@@ -67,7 +70,7 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
       List<String> properties = properties(fields);
       return Stream.of(properties.isEmpty() ? "Record<string, never>" : "{ " + String.join("; ", properties) + " }");
     }
-    return Stream.of(type == ApiType.NULL ? "null" : anything());
+    return Stream.of(type == Type.NULL ? "null" : anything());
   }
 
   private String anything() {
@@ -86,10 +89,10 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
   private Stream<String> scalar(Scalar scalar) {
     return switch (scalar.kind()) {
       case FLAG -> Stream.of("boolean");
-      case INT32, FLOAT, REAL -> Stream.of("number");
-      case WHOLE -> Stream.of(imported("Integer"));
+      case REAL -> Stream.of("number");
+      case WHOLE -> Stream.of(scalar.format().equals("int32") ? "number" : imported("Integer"));
       case BYTES -> Stream.of(view == View.INPUT ? "Uint8Array" : "Buffer");
-      case MOMENT, ANY_TIME, LOCAL -> spelled(scalar, false);
+      case MOMENT, LOCAL -> spelled(scalar, false);
       default -> spelled(scalar, true);
     };
   }
@@ -100,7 +103,7 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
       return Stream.of(scalar.isCounted() ? imported("Integer") : "string");
     }
     String tagged = isLiteral ? imported("Literal") : "Date";
-    return view != View.INPUT ? Stream.of(tagged) : scalar.kind() == ApiScalar.DECIMAL
+    return view != View.INPUT ? Stream.of(tagged) : scalar.kind() == ScalarKind.DECIMAL
         ? Stream.of("string", "number", tagged) : Stream.of("string", tagged);
   }
 
@@ -133,27 +136,27 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
   private Stream<String> mapping(Mapping map) {
     String values = of(map.values());
     String object = "{ " + readonly() + "[key: string]: " + values + " }";
-    List<ApiType> keys = map.keys().alternatives();
+    List<Type> keys = map.shownKeys().alternatives();
     if (keys.stream().allMatch(each -> each instanceof Constants constants && constants.areText())) {
-      return Stream.of("{ " + readonly() + "[key in " + of(map.keys()) + "]?: " + values + " }");
+      return Stream.of("{ " + readonly() + "[key in " + of(map.shownKeys()) + "]?: " + values + " }");
     }
     long texts = keys.stream().filter(this::takesText).count();
-    if (texts == keys.size() && !keys.contains(ApiType.ANYTHING)) {
+    if (texts == keys.size() && !keys.contains(Type.ANYTHING)) {
       return Stream.of(object);
     }
     String asMap = (view == View.INPUT ? "ReadonlyMap<" : "Map<")
-        + (map.keys().hasParts() ? imported("Tuple") : of(map.keys())) + ", " + values + ">";
+        + (map.shownKeys().hasParts() ? imported("Tuple") : of(map.shownKeys())) + ", " + values + ">";
     String asObject = texts > 0 ? object : "Record<string, undefined>";
     return !map.takesPairs() ? Stream.of(asMap, asObject) : Stream.of(asMap, asObject,
-        of(new Items(new Positions(List.of(map.keys(), map.values())), false, false)));
+        of(new Items(new Positions(List.of(map.shownKeys(), map.values()), ""), false, false, "")));
   }
 
-  private boolean takesText(ApiType key) {
+  private boolean takesText(Type key) {
     if (key instanceof Scalar scalar) {
-      return scalar.kind().isText() && scalar.kind() != ApiScalar.BYTES
+      return scalar.kind().isText() && scalar.kind() != ScalarKind.BYTES
           && (view == View.INPUT || !isTagged(scalar) && !scalar.isCounted());
     }
-    return key == ApiType.ANYTHING || key instanceof Constants constants && constants.areText();
+    return key == Type.ANYTHING || key instanceof Constants constants && constants.areText();
   }
 
   private boolean isTagged(Scalar scalar) {

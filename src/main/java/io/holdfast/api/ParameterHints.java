@@ -1,14 +1,17 @@
 package io.holdfast.api;
 
-import io.holdfast.api.ApiType.Constants;
-import io.holdfast.api.ApiType.Field;
-import io.holdfast.api.ApiType.Fields;
-import io.holdfast.api.ApiType.Items;
-import io.holdfast.api.ApiType.Mapping;
-import io.holdfast.api.ApiType.Named;
-import io.holdfast.api.ApiType.Positions;
-import io.holdfast.api.ApiType.Scalar;
-import io.holdfast.api.ApiType.Union;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Scalar;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Mapping;
+import io.holdfast.schema.Type.Named;
+import io.holdfast.schema.Type.Positions;
+import io.holdfast.schema.Union;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.Json;
@@ -35,41 +38,49 @@ public final class ParameterHints {
   }
 
   private static Value of(Field parameter) {
-    List<ApiType> types = parameter.type().alternatives();
+    List<Type> types = shown(parameter.type()).alternatives();
     return DictValue.of("name", parameter.name(), "expects", words(parameter.type()),
-        "required", parameter.isRequired(),
-        "default", parameter.absent() == null ? Value.none() : json(parameter.absent(), parameter.type()),
+        "required", parameter.mustBeGiven(),
+        "default", parameter.absent() == null || parameter.mustBeGiven() ? Value.none()
+            : json(parameter.absent(), parameter.type()),
         "choices", types.stream().flatMap(ParameterHints::choices).toList(),
         "text", !types.isEmpty() && parameter.type().isText());
   }
 
-  private static String json(Value value, ApiType type) {
-    return Json.encode(ApiJson.write(value, type));
+  private static String json(Value value, Type type) {
+    return Json.encode(Encoder.plain(value, type));
   }
 
-  private static Stream<String> choices(ApiType type) {
+  private static Stream<String> choices(Type type) {
     return type instanceof Constants constants ? constants.values().stream().map(each -> json(each, type))
-        : type instanceof Scalar scalar && scalar.kind() == ApiScalar.FLAG ? Stream.of("true", "false")
+        : type instanceof Scalar scalar && scalar.kind() == ScalarKind.FLAG ? Stream.of("true", "false")
         : Stream.empty();
   }
 
-  private static String words(ApiType type) {
-    String words = joined(type.alternatives().stream().map(each -> each instanceof Scalar scalar ? scalar.words()
+  private static Type shown(Type type) {
+    return type instanceof Union union ? union.shown()
+        : type.alternatives().contains(Type.ANYTHING) ? Type.ANYTHING : type;
+  }
+
+  private static String words(Type declared) {
+    Type type = shown(declared);
+    String words = joined(type.alternatives().stream().map(each -> each instanceof Scalar scalar ? scalar.plainForm()
         : each instanceof Constants ? "one of " + joined(choices(each), ", ")
-        : each == ApiType.ANYTHING ? "any value" : "JSON: " + outline(each, 0)).distinct(), "; or ");
-    return type instanceof Union union && union.members().contains(ApiType.NULL) ? words + "; or null" : words;
+        : each == Type.ANYTHING ? "any value" : "JSON: " + outline(each, 0)).distinct(), "; or ");
+    return type instanceof Union union && union.members().contains(Type.NULL) ? words + "; or null" : words;
   }
 
   /** Such as <code>[{"sku": text, "count": integer}, …]</code>. */
-  private static String outline(ApiType type, int depth) {
+  private static String outline(Type type, int depth) {
     if (type instanceof Scalar scalar) {
-      return scalar.kind().isText() ? scalar.words().replaceAll("^an? |,.*| with.*", "") : scalar.kind().jsonType;
+      return scalar.kind().isText() ? scalar.plainForm().replaceAll("^an? |,.*| with.*", "")
+          : scalar.kind().jsonType();
     } else if (type instanceof Constants) {
       return joined(choices(type), " | ");
-    } else if (depth >= DEEPEST || type == ApiType.ANYTHING) {
+    } else if (depth >= DEEPEST || type == Type.ANYTHING) {
       return "…";
     } else if (type instanceof Named || type instanceof Union) {
-      return joined(type.alternatives().stream().map(each -> outline(each, depth)), " | ");
+      return joined(shown(type).alternatives().stream().map(each -> outline(each, depth)), " | ");
     } else if (type instanceof Items items) {
       return "[" + outline(items.item(), depth + 1) + ", …]";
     } else if (type instanceof Positions tuple) {
@@ -77,7 +88,7 @@ public final class ParameterHints {
     } else if (type instanceof Mapping map) {
       return "{\"key\": " + outline(map.values(), depth + 1) + ", …}";
     } else if (type instanceof Fields fields) {
-      return "{" + joined(fields.all().stream().map(each -> Json.encode(each.name()) + ": "
+      return "{" + joined(fields.all().stream().map(each -> Json.encode(each.name().value()) + ": "
           + outline(each.type(), depth + 1)), ", ") + "}";
     }
     return "null";

@@ -1,12 +1,13 @@
 package io.holdfast.api;
 
-import io.holdfast.api.ApiType.Field;
-import io.holdfast.api.ApiType.Fields;
-import io.holdfast.api.ApiType.Named;
-import io.holdfast.api.ClassApi.Signature;
 import io.holdfast.api.NodeTypes.View;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorDescription.OperationDescription;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Named;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -86,9 +87,9 @@ public final class TypeScript {
   // ---------------------------------------------------------------- operations
 
   private String operation(OperationDescription operation, ClassApi api) {
-    Signature signature = api.operation(operation.name());
+    CallSchema signature = api.operation(operation.name());
     String name = TypeScriptText.property(operation.name());
-    if (signature.parameters().all().stream().anyMatch(each -> each.isKeywordOnly() && each.isRequired())) {
+    if (signature.parameters().all().stream().anyMatch(each -> each.isKeywordOnly() && each.mustBeGiven())) {
       return TypeScriptText.comment("Node cannot call this, because it needs an argument by name.", "    ")
           + "    " + name + ": never;\n";
     }
@@ -100,13 +101,13 @@ public final class TypeScript {
   /** Only the last arguments can be left out. */
   private String parameters(List<Field> parameters) {
     int needed = parameters.size();
-    while (needed > 0 && !parameters.get(needed - 1).isRequired()) {
+    while (needed > 0 && !parameters.get(needed - 1).mustBeGiven()) {
       needed--;
     }
     UniqueNames own = new UniqueNames();
     List<String> all = new ArrayList<>();
     for (Field each : parameters) {
-      all.add(own.take(TypeScriptText.parameter(each.name()), "_") + (all.size() < needed ? ": " : "?: ")
+      all.add(own.take(TypeScriptText.parameter(each.name().value()), "_") + (all.size() < needed ? ": " : "?: ")
           + types(View.INPUT).of(each.type()));
     }
     return String.join(", ", all);
@@ -144,7 +145,7 @@ public final class TypeScript {
       return part.name();
     };
     while (!open.isEmpty()) {
-      ApiType next = open.pop().target();
+      Type next = open.pop().target();
       if (!new NodeTypes(declared.view, noting, new HashSet<>()).of(next)
           .equals(new NodeTypes(View.RESULT, noting, new HashSet<>()).of(next))) {
         return false;

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
 import io.holdfast.host.HostOperations;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.TypedReads;
+import io.holdfast.schema.ClassSchema;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

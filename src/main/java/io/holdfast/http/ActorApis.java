@@ -6,7 +6,6 @@ import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.ActorDescription;
@@ -16,15 +15,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the types of the actors that requests are for. Thread-safe. */
 final class ActorApis {
-  private static final int MOST_CACHED = 2_000;
-
   private final Host host;
-  private final Map<String, ClassApi> byType = new ConcurrentHashMap<>();
 
   ActorApis(Host host) {
     this.host = host;
@@ -48,19 +42,7 @@ final class ActorApis {
 
   /** Gives {@link ClassApi#UNKNOWN} unless this host has a class for the actor. */
   ClassApi here(String actor) {
-    ClassSchema schema = host.schemaOf(actor).orElse(null);
-    if (schema == null) {
-      return ClassApi.UNKNOWN;
-    }
-    ClassApi api = byType.get(ActorNames.type(actor));
-    if (api == null || api.schema() != schema) {
-      if (byType.size() >= MOST_CACHED) { // Workers may offer ever new types.
-        byType.clear();
-      }
-      api = ClassApi.of(schema);
-      byType.put(ActorNames.type(actor), api);
-    }
-    return api;
+    return ClassApi.of(host.schemaOf(actor).orElse(null));
   }
 
   /** What the user may see of these types, or of all. The call takes none of the request's headers. */

@@ -1,13 +1,13 @@
 package io.holdfast.http;
 
-import io.holdfast.api.ApiType;
 import io.holdfast.api.ClassApi;
-import io.holdfast.api.ClassApi.Signature;
 import io.holdfast.api.JsonSchemas;
 import io.holdfast.api.UniqueNames;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorDescription.OperationDescription;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Type;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class ActorOpenApi {
     for (int i = 0; i < calls.size(); i++) {
       call(calls.get(i), description.operations().get(i), api, schemas);
     }
-    if (api.state() != ApiType.ANYTHING) {
+    if (api.state() != Type.ANYTHING) {
       state(type, schemas.of(api.state()));
       entries(type, api.entries(), schemas);
     }
@@ -82,14 +82,14 @@ final class ActorOpenApi {
   }
 
   private void call(JsonObject route, OperationDescription operation, ClassApi api, JsonSchemas schemas) {
-    Signature signature = api.operation(operation.name());
+    CallSchema signature = api.operation(operation.name());
     if (!operation.reads()) {
       route.getJsonArray("parameters").add(IDEMPOTENCY_KEY);
     }
     route.getJsonArray("parameters").add(OpenApi.TIMEOUT);
-    if (signature.parameters().isOpen() || !signature.parameters().all().isEmpty()) {
+    if (signature.parameters().owner().keepsUnknown() || !signature.parameters().all().isEmpty()) {
       JsonObject arguments = schemas.of(signature.parameters())
-          .put("additionalProperties", signature.parameters().isOpen());
+          .put("additionalProperties", signature.parameters().owner().keepsUnknown());
       route.put("requestBody", new JsonObject().put("required", arguments.containsKey("required"))
           .put("content", content("application/json", arguments)));
     }
@@ -119,7 +119,7 @@ final class ActorOpenApi {
         "text/event-stream", typed("string"));
   }
 
-  private void entries(String type, Map<String, ApiType> entries, JsonSchemas schemas) {
+  private void entries(String type, Map<String, Type> entries, JsonSchemas schemas) {
     JsonObject route = route(type, "get", "entries", "list_" + type + "_entries", "Returns a page of entries.");
     route.getJsonArray("parameters")
         .add(parameter("name", "query", typed("string"), "The name of the entries"

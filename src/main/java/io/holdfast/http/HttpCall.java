@@ -1,7 +1,5 @@
 package io.holdfast.http;
 
-import io.holdfast.api.ApiJson;
-import io.holdfast.api.ApiType;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
@@ -9,6 +7,8 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.ShownResults;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
@@ -31,8 +31,8 @@ final class HttpCall extends Call {
   private final Promise<Value> answer = Promise.promise();
   private volatile boolean clientHasGone;
   private volatile boolean revoked;
-  private ApiType plainResult; // null if the answer has tags
-  private ApiType taggedResult; // null unless the answer has only what this type shows
+  private Type plainResult; // null if the answer has tags
+  private Type taggedResult; // null unless the answer has only what this type shows
 
   /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
   String session;
@@ -86,13 +86,13 @@ final class HttpCall extends Call {
     }
   }
 
-  /** From now on, the answer is {@link ApiJson} of this type. Call it on the event loop of the request. */
-  void answerPlainly(ApiType result) {
+  /** From now on, the answer is plain JSON of this type. Call it on the event loop of the request. */
+  void answerPlainly(Type result) {
     plainResult = result;
   }
 
   /** As {@link #answerPlainly}, but the answer keeps its tags. */
-  void answerWithin(ApiType result) {
+  void answerWithin(Type result) {
     taggedResult = result;
   }
 
@@ -105,10 +105,18 @@ final class HttpCall extends Call {
   /** The answer as JSON. Throws what {@link HttpAnswers#encoded} does. */
   Buffer encoded(Value result) {
     if (plainResult == null) {
-      return tagged(taggedResult == null ? result : ApiJson.taggedResult(result, taggedResult));
+      return tagged(taggedResult == null ? result : shown(result));
     }
     requireFit(ShownResults.shown(result));
-    return new JsonObject().put("result", ApiJson.result(result, plainResult)).toBuffer();
+    return new JsonObject().put("result", Encoder.plain(ShownResults.shown(result), plainResult, Encoder.Shown.RESULT))
+        .toBuffer();
+  }
+
+  /** The whole form is preferred if it hides nothing, because its caller can send that back. */
+  private Value shown(Value result) {
+    Value whole = ShownResults.whole(result);
+    Value shown = Encoder.tagged(whole, taggedResult);
+    return shown == whole || whole == result ? shown : Encoder.tagged(ShownResults.shown(result), taggedResult);
   }
 
   private Buffer tagged(Value result) {

@@ -1,7 +1,5 @@
 package io.holdfast.http;
 
-import io.holdfast.api.ApiJson;
-import io.holdfast.api.ApiType;
 import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -10,6 +8,8 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.model.Arguments;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -125,7 +125,7 @@ final class StateRoutes {
     return !ObjectPaths.isPlain(request) ? tagged(page) : apis.ofEntries(request, request.pathParam("name"), name)
         .map(api -> new JsonObject().put("entries", ((ListValue) page.get("entries")).items().stream()
             .map(entry -> plainWith("value", (DictValue) entry, name, api)).toList())
-            .put("next", ApiJson.write(page.get("next"), ApiType.ANYTHING)).toBuffer());
+            .put("next", Encoder.plain(page.get("next"), Type.ANYTHING)).toBuffer());
   }
 
   /** Writes a record that has a version, and in this part a state or the value of one of these entries. */
@@ -133,7 +133,7 @@ final class StateRoutes {
     JsonObject plain = new JsonObject();
     record.entries().forEach((key, value) -> plain.put(((StringValue) key).value(), key.equals(Value.of(part))
         ? api.stored(entries, ((IntValue) record.get("version")).value(), value)
-        : ApiJson.write(value, ApiType.ANYTHING)));
+        : Encoder.plain(value, Type.ANYTHING)));
     return plain;
   }
 

@@ -1,17 +1,17 @@
 package io.holdfast.http;
 
-import io.holdfast.api.ApiJson;
 import io.holdfast.api.ClassApi;
-import io.holdfast.api.ClassApi.Signature;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.Host;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.ClassSchema;
-import io.holdfast.model.ClassSchema.CallSchema;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.TypedInput;
+import io.holdfast.model.ParameterNames;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.forms.Decoder;
+import io.holdfast.schema.forms.UntaggedJson;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
@@ -29,7 +29,7 @@ import java.util.Set;
 /**
  * Reads the bodies of requests for actors by the schemas of their classes. Decimals always keep their digits. With
  * {@code ?convert=true}, the body is read as what a person has typed. Below {@code api/actors/}, arguments and results
- * are {@link ApiJson}. Thread-safe.
+ * are {@link UntaggedJson}. Thread-safe.
  */
 final class TypedBodies {
   static final Set<String> MENDS = Set.of("mend_state", "mend_entry");
@@ -39,7 +39,7 @@ final class TypedBodies {
   private final Calls calls;
 
   /** A call that was made, with what has read its arguments. */
-  private record TypedCall(HttpCall call, TypedInput input) {
+  private record TypedCall(HttpCall call, Decoder input) {
     Future<Buffer> encoded() {
       return call.answer().recover(e -> Future.failedFuture(input.explained(e))).map(result -> {
         try {
@@ -69,11 +69,11 @@ final class TypedBodies {
     return flag(request, CONVERT);
   }
 
-  private static TypedInput input(RoutingContext request, ExactJson json, ClassSchema schema) {
-    return converts(request) ? TypedInput.ofPerson(json, schema) : TypedInput.ofProgram(json);
+  private static Decoder input(RoutingContext request, ExactJson json, ClassSchema schema) {
+    return converts(request) ? Decoder.ofPerson(json, schema) : Decoder.ofProgram(json);
   }
 
-  /** Makes a call of an actor. Returns false, and does nothing, if a schema would change nothing. */
+  /** Makes a call of an actor. Returns false, and does nothing, if no schema describes it. */
   boolean call(RoutingContext request, String object, String operation) {
     if (ObjectPaths.isPlain(request)) {
       calls.apis().of(request, object).map(api -> {
@@ -84,12 +84,12 @@ final class TypedBodies {
       return true;
     }
     ClassSchema schema = host.schemaOf(object).orElse(null);
-    CallSchema declared = schema == null ? null : schema.operations().get(operation);
-    if (declared == null || !converts(request) && !declared.parameters().hasDecimals()) {
+    CallSchema declared = schema == null ? null : schema.call(operation);
+    if (declared == null) {
       return false;
     }
     ExactJson json = new ExactJson();
-    TypedInput input = inputOfCall(request, object, operation, json, schema);
+    Decoder input = inputOfCall(request, object, operation, json, schema);
     answer(request, input, calls.call(request, object, operation,
         typed(Calls.arguments(Requests.body(request), json::noting), declared, input)));
     return true;
@@ -107,28 +107,26 @@ final class TypedBodies {
   }
 
   private TypedCall callPlainly(RoutingContext request, String actor, String operation, ClassApi api, byte[] body) {
-    Signature signature = api.operation(operation);
+    CallSchema signature = api.operation(operation);
     ExactJson json = new ExactJson();
-    Arguments given = ApiJson.read(Calls.arguments(body, in -> json.noting(ApiJson.withoutTags(in, 1))),
-        signature.parameters());
-    CallSchema declared = api.schema() == null ? null : api.schema().operations().get(operation);
-    TypedInput input = inputOfCall(request, actor, operation, json, api.schema());
-    boolean isAsGiven = declared == null || !converts(request) && !declared.parameters().hasDecimals();
-    HttpCall call = calls.call(request, actor, operation, isAsGiven ? given : typed(given, declared, input));
+    Arguments given = Calls.arguments(body, in -> json.noting(UntaggedJson.withoutTags(in, 1)));
+    Decoder input = inputOfCall(request, actor, operation, json, api.schema()).withoutTags();
+    HttpCall call = calls.call(request, actor, operation, typed(given, signature, input));
     call.answerPlainly(signature.result());
     return new TypedCall(call, input);
   }
 
   /** A refusal shows the types, so it is only for users who may make the call. */
-  private TypedInput inputOfCall(RoutingContext request, String actor, String operation, ExactJson json,
+  private Decoder inputOfCall(RoutingContext request, String actor, String operation, ExactJson json,
       ClassSchema schema) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
     return known.who().may(actor, ActorNames.type(actor), operation, reads(actor, operation))
-        ? input(request, json, schema) : TypedInput.ofProgram(json);
+        ? input(request, json, schema) : Decoder.ofProgram(json);
   }
 
-  private static Arguments typed(Arguments given, CallSchema declared, TypedInput input) {
-    return TypedInput.arguments(given, declared.parameters(), (each, its, name) -> input.value(each, its, null, name));
+  private static Arguments typed(Arguments given, CallSchema declared, Decoder input) {
+    return ParameterNames.readEach(given, declared.parameters(),
+        (each, its) -> its == null ? each : input.value(each, its.type(), null, its.name().value()));
   }
 
   private boolean reads(String actor, String operation) {
@@ -153,7 +151,7 @@ final class TypedBodies {
     ClassSchema schema = host.schemaOf(actor.value())
         .filter(its -> !(named.get("version") instanceof IntValue version) || version.value() == its.version())
         .orElse(null);
-    TypedInput input = input(request, json, schema);
+    Decoder input = input(request, json, schema);
     if (converts(request) && request.request().getHeader(Calls.NUMBER) != null) {
       throw new BadArguments("an edit with '" + CONVERT + "' reads the state first, so it cannot have a request id; "
           + "leave out " + Calls.NUMBER + ", because 'number' already lets it take effect only once");
@@ -169,7 +167,7 @@ final class TypedBodies {
     }).onFailure(request::fail);
   }
 
-  private static void answer(RoutingContext request, TypedInput input, HttpCall call) {
+  private static void answer(RoutingContext request, Decoder input, HttpCall call) {
     HttpAnswers.answer(request, call, input::explained);
   }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.UnsuitableValue;
@@ -270,7 +271,7 @@ final class AnnotatedRecord implements Conversion {
 
   private void warnIfAmbiguous(Object read, DictValue dict) {
     if (mayWarnOfForms && RecordForm.current() != RecordForm.ANNOTATED_ONLY
-        && !RecordForm.isSame(dict, RecordForm.PLAIN.attempt(() -> plain.toValue(read)))
+        && !ValueParts.isSame(dict, RecordForm.PLAIN.attempt(() -> plain.toValue(read)))
         && RecordForm.PLAIN.restores(plain, dict, dict)) {
       mayWarnOfForms = false;
       warn("A value of " + name + " does not show whether its converters have written it, so it is read with them. If "

@@ -1,11 +1,20 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -24,8 +33,8 @@ public final class CallVersions {
   private final OperationModel operation;
   private final boolean isDeclaredByUser;
   private final List<String> names;
-  private volatile Schema parameters;
-  private volatile Schema result;
+  private volatile Fields parameters;
+  private volatile Type result;
 
   CallVersions(OperationModel operation, boolean isDeclared) {
     this.operation = operation;
@@ -50,45 +59,62 @@ public final class CallVersions {
     if (parameters == null) {
       parameters = new JavaSchemas().parametersOf(operation);
     }
-    List<Value> written = hasWaited && names.size() == parameters.positional.size() ? ParameterNames.of(stored) : null;
+    List<Value> written = hasWaited && names.size() == parameters.all().size() ? ParameterNames.of(stored) : null;
     Arguments given = hasWaited ? ParameterNames.strip(stored) : stored;
     if (needsNoReading(given, written)) {
       return given;
     }
     ReadFor purpose = !hasWaited ? ReadFor.CALL : given == stored ? ReadFor.UNNAMED_CALL : ReadFor.WAITING_CALL;
-    SchemaReader reader = new SchemaReader(purpose, strictness, SchemaReader.among(known, this::parametersIn),
-        operation.name());
+    ReadPolicy reader = new ReadPolicy(purpose, strictness, ReadPolicy.among(known, this::parametersIn));
     if (written != null && !strictness.isStrict() && isOfAnotherInterface(written, reader, known)) {
       strictness.warn("The arguments of a message to " + operation.name() + " were matched by position, because no "
           + "version of the class has had their names. Give the parameters the same names in the sender's interface");
       written = null;
     }
     try {
-      return reader.read(given, written, parameters);
+      return read(given, written, reader);
     } catch (IllegalArgumentException unfit) {
       throw new BadArguments(operation.name() + " cannot read its arguments: " + unfit.getMessage());
     }
   }
 
+  /** Arguments that cannot be named are left to {@code Parameters}, which refuses them. */
+  private Arguments read(Arguments given, List<Value> written, ReadPolicy reader) {
+    int count = given.positionalCount();
+    List<Field> own = parameters.components();
+    List<Value> its = written == null && count > own.size() ? reader.others().namesOf(count) : written;
+    if (its == null && count > own.size()) {
+      return given;
+    }
+    Map<Value, Value> named = new LinkedHashMap<>();
+    for (int i = 0; i < given.size(); i++) {
+      Value name = i >= count ? Value.of(given.name(i)) : its == null ? own.get(i).name() : its.get(i);
+      if (given.value(i) != null && named.put(name, given.value(i)) != null) {
+        return given;
+      }
+    }
+    return Arguments.named(reader.arguments(operation.name(), new DictValue(named), written, parameters));
+  }
+
   /** A sender may have its own copy of an actor's interface, whose names meant nothing in version 0.4. */
-  private boolean isOfAnotherInterface(List<Value> written, SchemaReader reader, List<ClassSchema> known) {
+  private boolean isOfAnotherInterface(List<Value> written, ReadPolicy reader, List<ClassSchema> known) {
     return written.size() <= names.size()
-        && !IntStream.range(0, written.size()).allMatch(i -> written.get(i).equals(parameters.positional.get(i).name()))
+        && !IntStream.range(0, written.size()).allMatch(i -> written.get(i).equals(parameters.all().get(i).name()))
         && known.stream().anyMatch(each -> each.operations().containsKey(operation.name()))
-        && !reader.versions().haveOrder(written);
+        && !reader.others().haveOrder(written);
   }
 
   private boolean needsNoReading(Arguments given, List<Value> written) {
-    List<Schema.Property> own = parameters.positional;
+    List<Field> own = parameters.all();
     boolean fits = given.size() == own.size() && given.positionalCount() == own.size();
     for (int i = 0; fits && i < own.size(); i++) {
-      fits = given.value(i) != null && own.get(i).schema().isLeaf()
+      fits = given.value(i) != null && own.get(i).type().isLeaf()
           && (written == null || written.get(i).equals(own.get(i).name()));
     }
     return fits;
   }
 
-  private Schema parametersIn(ClassSchema version) {
+  private Type parametersIn(ClassSchema version) {
     return Stream.concat(Stream.of(operation.name()), operation.formerly().stream()).map(version::call)
         .filter(Objects::nonNull).map(ClassSchema.CallSchema::parameters).findFirst().orElse(null);
   }
@@ -97,10 +123,11 @@ public final class CallVersions {
   Value result(Value value, Strictness strictness) {
     if (result == null) {
       JavaSchemas schemas = new JavaSchemas();
-      Schema own = schemas.schemaOf(operation.resolve(OperationModel.resultType(operation.method())));
-      result = isDeclaredByUser || schemas.hasMarks() ? own : Schema.ANY;
+      Type own = schemas.schemaOf(operation.resolve(OperationModel.resultType(operation.method())));
+      result = isDeclaredByUser || schemas.hasMarks() ? own : Type.ANYTHING;
     }
-    return !isDeclaredByUser || result.isLeaf() ? SchemaReader.complete(value, result)
-        : new SchemaReader(ReadFor.RESULT, strictness, List::of).read(value, result);
+    return result.isLeaf() ? value
+        : new ReadPolicy(isDeclaredByUser ? ReadFor.RESULT : ReadFor.COMPLETION, strictness, List::of)
+            .read(value, result);
   }
 }

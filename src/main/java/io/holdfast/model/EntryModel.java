@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.Value;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -95,7 +96,7 @@ public final class EntryModel {
   }
 
   /** Throws as {@link #toValue}, and if the reader declines. */
-  public Object toJava(Value stored, SchemaReader reader) {
+  public Object toJava(Value stored, ReadPolicy reader) {
     return conversion.toJava(reader.read(stored, JavaSchemas.of(type())));
   }
 }

@@ -3,6 +3,11 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.ImpliedDefaults;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -48,9 +53,9 @@ public final class JavaSchemas {
   private static final TypeFactory TYPES = TypeFactory.defaultInstance();
   private static final DictValue ANY = DictValue.of();
   private static final Map<Class<?>, DictValue> SCALARS = new HashMap<>();
-  private static final ClassValue<Schema> OF_CLASS = new ClassValue<>() {
+  private static final ClassValue<Type> OF_CLASS = new ClassValue<>() {
     @Override
-    protected Schema computeValue(Class<?> type) {
+    protected Type computeValue(Class<?> type) {
       return new JavaSchemas().schemaOf(TYPES.constructType(type));
     }
   };
@@ -117,16 +122,16 @@ public final class JavaSchemas {
 
   // ---------------------------------------------------------------- documents
 
-  public static Schema of(Class<?> type) {
+  public static Type of(Class<?> type) {
     return OF_CLASS.get(type);
   }
 
-  Schema schemaOf(JavaType type) {
-    return Schema.parse(document(describe(type)));
+  Type schemaOf(JavaType type) {
+    return TypeParser.parse(document(describe(type)));
   }
 
-  Schema parametersOf(OperationModel operation) {
-    return Schema.parse(document(parameters(operation)));
+  Fields parametersOf(OperationModel operation) {
+    return TypeParser.parse(document(parameters(operation))).fields();
   }
 
   /** Describes a class of actors, with the classes of its entries, and the names of those without an upgrade. */
@@ -143,8 +148,8 @@ public final class JavaSchemas {
     return ClassSchema.parse(document(DictValue.of("tasks", calls(type))));
   }
 
-  Schema stateOf(Class<?> record) {
-    return Schema.parse(document(describeState(record)));
+  Type stateOf(Class<?> record) {
+    return TypeParser.parse(document(describeState(record)));
   }
 
   /** A state is stored by its components, even if it has a {@code @JsonValue}. */
@@ -218,7 +223,7 @@ public final class JavaSchemas {
       definitions.put(Value.of(name), ANY);
       definitions.put(Value.of(name), define(type, hasTag));
     }
-    return DictValue.of("$ref", SchemaParser.DEFINITIONS + name);
+    return DictValue.of("$ref", TypeParser.DEFINITIONS + name);
   }
 
   private DictValue define(JavaType type, boolean hasTag) {

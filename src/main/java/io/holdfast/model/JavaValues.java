@@ -1,16 +1,11 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeBindings;
-import io.holdfast.value.BigIntValue;
-import io.holdfast.value.BoolValue;
-import io.holdfast.value.BytesValue;
-import io.holdfast.value.DateTimeValue;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.FloatValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
-import io.holdfast.value.PythonLiteral;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
@@ -20,7 +15,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -80,12 +74,6 @@ public final class JavaValues {
    * List, Set, Map, and the classes of {@code java.time}. What has none, such as a tuple, stays a {@link Value}.
    */
   public static Object toJava(Value value) {
-    if (value instanceof StringValue text) {
-      return text.value();
-    }
-    if (value instanceof IntValue number) {
-      return number.value();
-    }
     if (value instanceof DictValue dict) {
       Map<Object, Object> entries = new LinkedHashMap<>();
       dict.entries().forEach((key, item) -> entries.put(toJava(key), toJava(item)));
@@ -97,7 +85,7 @@ public final class JavaValues {
     if (value instanceof SetValue set && !set.frozen()) {
       return SortedParts.restore(value, all(set.members(), new LinkedHashSet<>()), Object.class);
     }
-    return scalar(value);
+    return ValueParts.scalar(value);
   }
 
   /**
@@ -114,25 +102,6 @@ public final class JavaValues {
   private static Collection<Object> all(Collection<Value> values, Collection<Object> objects) {
     values.forEach(each -> objects.add(toJava(each)));
     return objects;
-  }
-
-  private static Object scalar(Value value) {
-    if (value == NoneValue.NONE) {
-      return null;
-    } else if (value instanceof BoolValue flag) {
-      return flag.value();
-    } else if (value instanceof FloatValue number) {
-      return number.value();
-    } else if (value instanceof BigIntValue number) {
-      return number.value();
-    } else if (value instanceof BytesValue bytes) {
-      return bytes.value().clone();
-    } else if (value instanceof DateTimeValue time) {
-      return time.offset() == null ? time.local() : time.offset().equals(ZoneOffset.UTC)
-          ? time.local().toInstant(ZoneOffset.UTC) : time.local().atOffset(time.offset());
-    }
-    Object object = PythonLiteral.toJava(value);
-    return object == null ? value : object;
   }
 
   // ---------------------------------------------------------------- what conversions share

@@ -1,6 +1,8 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.TupleValue;
@@ -11,6 +13,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -27,6 +31,18 @@ public final class ParameterNames {
   private static final String POSITIONAL = "*args";
 
   private ParameterNames() {
+  }
+
+  /** Reads each argument by its parameter, which is null if none describes it. */
+  public static Arguments readEach(Arguments given, Fields parameters, BiFunction<Value, Field, Value> reader) {
+    int count = given.positionalCount();
+    List<Field> own = parameters.positional();
+    // If some are missing, the call fails, or a decorator adds them at any position.
+    boolean areInPlace = count < given.size() || own.stream().skip(count).noneMatch(Field::isRequired);
+    Value[] values = new Value[given.size()];
+    Arrays.setAll(values, i -> reader.apply(given.value(i), i >= count ? parameters.findEver(Value.of(given.name(i)))
+        : areInPlace && i < own.size() ? own.get(i) : null));
+    return Arguments.mixed(IntStream.range(count, given.size()).mapToObj(given::name).toArray(String[]::new), values);
   }
 
   /**

@@ -1,14 +1,9 @@
 package io.holdfast.model;
 
-import io.holdfast.value.DictValue;
-import io.holdfast.value.IntValue;
-import io.holdfast.value.ListValue;
-import io.holdfast.value.SetValue;
-import io.holdfast.value.StringValue;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -92,24 +87,9 @@ public enum RecordForm {
 
   /** Returns true if reading the value in this form gives an object that has this plain form. */
   boolean restores(Conversion conversion, Value value, Value plain) {
-    return value != null && isSame(plain, attempt(() -> {
+    return value != null && ValueParts.isSame(plain, attempt(() -> {
       Object copy = conversion.toJava(value);
       return PLAIN.apply(() -> conversion.toValue(copy));
     }));
-  }
-
-  /** Unlike {@code equals}, this tells 1 from 1.0, sees nanoseconds, and finds NaN again. False for null. */
-  static boolean isSame(Value one, Value other) {
-    if (one == null || other == null || one.getClass() != other.getClass()) {
-      return false;
-    } else if (one instanceof DictValue dict && other instanceof DictValue that) {
-      return dict.entries().size() == that.entries().size()
-          && dict.entries().entrySet().stream().allMatch(e -> isSame(e.getValue(), that.entries().get(e.getKey())));
-    } else if (one instanceof ListValue list && other instanceof ListValue that) {
-      return list.items().size() == that.items().size()
-          && IntStream.range(0, list.items().size()).allMatch(i -> isSame(list.items().get(i), that.items().get(i)));
-    }
-    return one == other || (one instanceof StringValue || one instanceof IntValue || one instanceof SetValue
-        ? one.equals(other) : ValueJson.toText(one).equals(ValueJson.toText(other)));
   }
 }

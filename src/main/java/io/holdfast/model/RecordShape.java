@@ -3,6 +3,7 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.schema.ImpliedDefaults;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.RecordEntries;

@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import io.holdfast.schema.Spellings;
 import io.holdfast.value.BigIntValue;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.BytesValue;

@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
+import java.util.function.UnaryOperator;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,6 +35,12 @@ public final class ShownResults {
   /** Returns the form for all other callers, or the result itself if it has one form. */
   public static Value whole(Value result) {
     return form(result, 2);
+  }
+
+  /** Returns the forms that this call wants, each as the function gives it. */
+  public static Value forCall(Call call, Value result, UnaryOperator<Value> read) {
+    return areWanted(call) && whole(result) != result
+        ? Value.tuple(MARK, read.apply(shown(result)), read.apply(whole(result))) : read.apply(whole(result));
   }
 
   private static Value form(Value result, int position) {

@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import io.holdfast.journal.format.Entry;
+import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
@@ -181,7 +182,7 @@ public record SortedParts(List<Integer> natural, List<Integer> compared) {
 
   /** Returns the copy, which is now sorted as the original is. */
   static Value carry(Value original, Value copy) {
-    if (isMarked(original)) {
+    if (copy != original && isMarked(original)) {
       MARKS.get().put(copy, markOf(original));
     }
     return copy;

@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -96,7 +97,7 @@ final class StateConversion implements Conversion {
     }
     Object alternative = other.attempt(() -> record.toJava(stored));
     if (alternative != null && !isWritten(alternative, stored, prefersPlain)
-        && (isWritten(alternative, stored, !prefersPlain) || RecordForm.isSame(stored, write(other, alternative)))) {
+        && (isWritten(alternative, stored, !prefersPlain) || ValueParts.isSame(stored, write(other, alternative)))) {
       return alternative;
     }
     return read != null ? read : preferred.apply(() -> record.toJava(stored)); // throws the reason
@@ -108,11 +109,11 @@ final class StateConversion implements Conversion {
    */
   private boolean hasOtherKindOfNumber(Object state, Value stored) {
     Value written = write(RecordForm.ANNOTATED, state);
-    return stored.equals(written) && !RecordForm.isSame(stored, written);
+    return stored.equals(written) && !ValueParts.isSame(stored, written);
   }
 
   private boolean isWritten(Object state, Value stored, boolean asPlain) {
-    return RecordForm.isSame(stored, write(asPlain ? RecordForm.PLAIN : RecordForm.ANNOTATED, state));
+    return ValueParts.isSame(stored, write(asPlain ? RecordForm.PLAIN : RecordForm.ANNOTATED, state));
   }
 
   private Value write(RecordForm form, Object state) {

@@ -10,7 +10,11 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.CopyCheck.Kind;
 import io.holdfast.model.CopyCheck.Loss;
-import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StateJson;
 import io.holdfast.value.Value;
@@ -39,7 +43,7 @@ public final class StateModel {
   private final Class<?> type;
   private final long version;
   private final Class<?> recordClass;
-  private final Schema schema;
+  private final Type schema;
   private final Conversion shape;
   private final boolean showsChanges;
   private final boolean isImmutable;
@@ -445,7 +449,7 @@ public final class StateModel {
    * @throws Unavailable when this class cannot take the state. Another version of it can, so nothing is lost
    */
   public void read(long keptVersion, DictValue parts, Upgrade upgrade, Consumer<Object> taker) {
-    read(keptVersion, parts, SortedParts.NONE, new SchemaReader(ReadFor.STORAGE, strictness, List::of), upgrade, taker);
+    read(keptVersion, parts, SortedParts.NONE, new ReadPolicy(ReadFor.STORAGE, strictness, List::of), upgrade, taker);
   }
 
   /**
@@ -458,13 +462,13 @@ public final class StateModel {
     read(keptVersion, parts, sorted, reader(ReadFor.STATE, known), upgrade, taker);
   }
 
-  private SchemaReader reader(ReadFor purpose, List<ClassSchema> known) {
-    return new SchemaReader(purpose, strictness, SchemaReader.among(known, ClassSchema::state));
+  private ReadPolicy reader(ReadFor purpose, List<ClassSchema> known) {
+    return new ReadPolicy(purpose, strictness, ReadPolicy.among(known, ClassSchema::state));
   }
 
   /** Returns the components at the top of a stored state of this version that the class has under no name. */
   public Map<Value, Value> unknownComponents(DictValue parts, List<ClassSchema> known) {
-    if (!schema.isRecord() || schema.properties.keySet().containsAll(parts.entries().keySet())) {
+    if (!schema.isRecord() || schema.fields().names().containsAll(parts.entries().keySet())) {
       return Map.of();
     }
     DictValue renamed = (DictValue) reader(ReadFor.COMPLETION, known).read(parts, schema);
@@ -473,7 +477,7 @@ public final class StateModel {
     return unknown;
   }
 
-  private void read(long keptVersion, DictValue parts, SortedParts sorted, SchemaReader reader, Upgrade upgrade,
+  private void read(long keptVersion, DictValue parts, SortedParts sorted, ReadPolicy reader, Upgrade upgrade,
       Consumer<Object> taker) {
     try {
       taker.accept(record(keptVersion, parts, sorted, reader, upgrade));
@@ -493,11 +497,12 @@ public final class StateModel {
   }
 
   @SuppressWarnings("unchecked") // the keys of a state are names
-  private Object record(long keptVersion, DictValue parts, SortedParts sorted, SchemaReader reader, Upgrade upgrade) {
+  private Object record(long keptVersion, DictValue parts, SortedParts sorted, ReadPolicy reader, Upgrade upgrade) {
     if (keptVersion > version) {
       throw new IllegalStateException(OLDER);
     } else if (keptVersion == version) {
-      return sorted.toJava(value -> shape.toJava(reader.read(value, schema)), parts, Map.of(), strictness);
+      return sorted.toJava(value -> shape.toJava(reader.read(value, schema, SortedParts::carry)), parts, Map.of(),
+          strictness);
     }
     Object state = UpgradeParts.apply(parts, reader, map -> upgrade.convert(keptVersion, (Map<String, Object>) map));
     if (state == null) {

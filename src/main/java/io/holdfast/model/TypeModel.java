@@ -3,6 +3,8 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.invoke.MethodHandles;

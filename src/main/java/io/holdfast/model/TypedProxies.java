@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;

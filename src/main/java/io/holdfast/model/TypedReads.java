@@ -1,6 +1,13 @@
 package io.holdfast.model;
 
-import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Union;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.LinkedHashMap;
@@ -27,8 +34,8 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
 
   /** False for a {@code Map}, a {@code Value} and the like, which take what is stored. */
   public static boolean hasFields(Class<?> type) {
-    Schema schema = JavaSchemas.of(type);
-    return schema.isRecord() || !schema.members().isEmpty() || !schema.constants().isEmpty();
+    Type own = JavaSchemas.of(type).core();
+    return own instanceof Fields || own instanceof Constants || own instanceof Union union && !union.isUnchecked();
   }
 
   public <S> S state(long version, Value stored, Class<S> type) {
@@ -57,35 +64,36 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     return new DictValue(all);
   }
 
-  private static boolean asksForOldForm(Value stored, Schema own, Schema ofClass) {
+  private static boolean asksForOldForm(Value stored, Type own, Type ofClass) {
     return stored instanceof DictValue dict
-        && own.positional.stream().anyMatch(each -> each.isIn(dict.entries()) && ofClass.part(each.name()) == null);
+        && own.fields().components().stream()
+            .anyMatch(each -> each.isIn(dict.entries()) && ofClass.part(each.name()) == null);
   }
 
-  private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Schema> place) {
+  private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Type> place) {
     if (!hasFields(type)) {
       return stored;
     }
-    Supplier<List<Schema>> versions = SchemaReader.among(known, place);
-    Schema own = JavaSchemas.of(type);
-    Schema ofClass = running == null ? null : place.apply(running);
+    Supplier<List<Type>> versions = ReadPolicy.among(known, place);
+    Type own = JavaSchemas.of(type);
+    Type ofClass = running == null ? null : place.apply(running);
     Strictness strictness = running != null && running.isStrict() ? Strictness.ALWAYS
         : Strictness.of(Objects.requireNonNullElse(type.getDeclaringClass(), type));
     Value seen = stored;
     if (ofClass != null && version == running.version()) {
-      seen = ofClass.properties().keySet().equals(own.properties().keySet()) ? stored
-          : new SchemaReader(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
+      seen = ofClass.fields().names().equals(own.fields().names()) ? stored
+          : new ReadPolicy(ReadFor.SEARCH, strictness, versions).read(stored, ofClass);
     } else if (ofClass != null && version < running.version() && !asksForOldForm(stored, own, ofClass)) {
       String why = "its class has version " + running.version() + ", and has not upgraded it yet";
-      if (stored instanceof DictValue dict && own.positional.stream().filter(each -> !each.mayBeOmitted())
+      if (stored instanceof DictValue dict && own.fields().components().stream().filter(each -> !each.mayBeOmitted())
           .filter(each -> !each.isIn(dict.entries()) && ofClass.part(each.name()) != null)
-          .map(each -> ofClass.properties().getOrDefault(each.name(), each))
+          .map(each -> Objects.requireNonNullElse(ofClass.fields().get(each.name()), each))
           .anyMatch(missing -> running.mayHaveMoved(missing, version, known, place))) {
         throw new IllegalArgumentException(why);
       }
       strictness.refuseOrWarn("A " + type.getName() + " was read as it is stored, although " + why
           + ". Run 'holdfast migrate'", () -> new IllegalArgumentException(why));
     }
-    return new SchemaReader(ReadFor.TYPED_READ, strictness, versions).read(seen, own);
+    return new ReadPolicy(ReadFor.TYPED_READ, strictness, versions).read(seen, own);
   }
 }

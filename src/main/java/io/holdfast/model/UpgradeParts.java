@@ -1,5 +1,8 @@
 package io.holdfast.model;
 
+import io.holdfast.schema.OtherVersions;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Type;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -27,10 +30,10 @@ public final class UpgradeParts extends LinkedHashMap<Object, Object> {
   }
 
   /** Calls the upgrade with the Java object that is nearest to the value. The reader knows where records are. */
-  public static <T> T apply(Value stored, SchemaReader reader, Function<Object, T> upgrade) {
+  public static <T> T apply(Value stored, ReadPolicy reader, Function<Object, T> upgrade) {
     AtomicBoolean runs = new AtomicBoolean(true);
     try {
-      return upgrade.apply(toJava(stored, reader.versions(), true, runs));
+      return upgrade.apply(toJava(stored, reader.others(), true, runs));
     } finally {
       runs.set(false); // the upgrade may have put one of the maps into the state
     }
@@ -46,8 +49,8 @@ public final class UpgradeParts extends LinkedHashMap<Object, Object> {
     if (!(part instanceof DictValue dict)) {
       return JavaValues.toJava(part);
     }
-    List<Schema> schemas = versions.of(dict).schemas();
-    Map<Object, Object> map = (isTop || !schemas.isEmpty()) && schemas.stream().allMatch(Schema::isRecord)
+    List<Type> schemas = versions.of(dict).schemas();
+    Map<Object, Object> map = (isTop || !schemas.isEmpty()) && schemas.stream().allMatch(Type::isRecord)
         ? new UpgradeParts(runs) : new LinkedHashMap<>();
     dict.entries().forEach((key, item) -> map.put(JavaValues.toJava(key), item instanceof DictValue
         || item instanceof ListValue ? toJava(item, versions.in(dict, key), false, runs) : JavaValues.toJava(item)));

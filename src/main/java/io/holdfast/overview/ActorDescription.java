@@ -1,6 +1,6 @@
 package io.holdfast.overview;
 
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package io.holdfast.overview;
 
 import io.holdfast.model.AbsentIfEmpty;
-import io.holdfast.model.Warnings;
+import io.holdfast.schema.Warnings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.holdfast.model.SharedType;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.Warnings;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -11,13 +11,13 @@ import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.AnyActor;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.TypedInput;
-import io.holdfast.model.Warnings;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Warnings;
+import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.Value;
@@ -246,7 +246,7 @@ class TypedConditionsTest {
         {"due": "2026/12/15", "sent": "2026-12-01 10:00", "ZIP": "089", "zip": 1.10, "stock": {"LARGE": "1"},
          "by_day": {"2026-12-15": 3}, "payment": {"type": "card", "fee": 0.30}, "month": "2026-9"}""")).entries());
     ClassSchema schema = schema(true);
-    assertThat(JavaValues.toJava(TypedInput.ofPerson(json, schema).stored(new DictValue(state), schema, null, null),
+    assertThat(JavaValues.toJava(Decoder.ofPerson(json, schema).stored(new DictValue(state), schema, null, null),
         Parcel.class)).isEqualTo(PARCELS.get("a"));
   }
 
@@ -254,7 +254,7 @@ class TypedConditionsTest {
   @CsvSource({"1.000", "1.5", "1e1000", "0x10", "١٢", "1_0"})
   void aWholeNumberIsNeitherRoundedNorGuessed(String word) {
     ClassSchema schema = schema(true);
-    assertThatThrownBy(() -> TypedInput.ofPerson(new ExactJson(), schema).word(word,
+    assertThatThrownBy(() -> Decoder.ofPerson(new ExactJson(), schema).word(word,
         schema.state().part(Value.of("retries")), null, "retries", Value::of)).hasMessageContaining("whole number");
   }
 }

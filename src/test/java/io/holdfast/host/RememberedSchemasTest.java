@@ -15,7 +15,7 @@ import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.kit.LongTest;
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -7,7 +7,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Strict;
 import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.SchemaComparison;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -142,7 +148,7 @@ class MissingCollectionsTest {
     Class<Required.Team> type = Required.Team.class;
     List<Object> read = new ArrayList<>();
     StateModel.ofActor(type, type, Strictness.ALWAYS).read(1, TEAM, SortedParts.NONE, List.of(), null, read::add);
-    read.add(EntryModel.of(type).toJava(TEAM, new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS, List::of)));
+    read.add(EntryModel.of(type).toJava(TEAM, new ReadPolicy(ReadFor.STORAGE, Strictness.ALWAYS, List::of)));
     read.add(TypedReads.WITHOUT_CLASS.state(1, TEAM, type));
     read.add(TypeModel.of(Required.class).operation("teams").resultObject(TEAM));
     assertThat(read).hasSize(4).containsOnly(new Required.Team("red", List.of()));
@@ -152,9 +158,9 @@ class MissingCollectionsTest {
   void generatedClientsAndPreflightKnowTheMark() {
     ClassSchema required = schemaOf(Required.class);
     assertThat(ClassApi.of(required).operation("list").parameters().all()).hasSize(2)
-        .allMatch(field -> field.isRequired() && field.absent() == null);
+        .allMatch(field -> field.mustBeGiven() && field.absent() == null);
     for (String name : ARGUMENTS.keySet()) {
-      Schema before = schemaOf(Without.class).call(name).parameters();
+      Type before = schemaOf(Without.class).call(name).parameters();
       assertThat(SchemaComparison.forClass(before, required.call(name).parameters())).hasSize(1);
       assertThat(SchemaComparison.forClient(before, required.call(name).parameters(), true)).isEmpty();
     }

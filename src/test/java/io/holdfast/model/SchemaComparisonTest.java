@@ -2,6 +2,9 @@ package io.holdfast.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.schema.SchemaComparison;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +55,7 @@ class SchemaComparisonTest {
         .map(each -> each.kind() + " " + each.path()).toList();
   }
 
-  private static Schema parse(String text) {
-    return Schema.parse((DictValue) Value.from(new JsonObject(text.replace('\'', '"')).getMap()));
+  private static Type parse(String text) {
+    return TypeParser.parse((DictValue) Value.from(new JsonObject(text.replace('\'', '"')).getMap()));
   }
 }

@@ -7,7 +7,11 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.SchemaReader.ReadFor;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Type;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.value.DictValue;
@@ -36,8 +40,8 @@ class SchemaReaderTest {
         JavaSchemas.of(type)), type);
   }
 
-  private static SchemaReader readerAmong(Class<?>... versions) {
-    return new SchemaReader(ReadFor.STORAGE, Strictness.ALWAYS,
+  private static ReadPolicy readerAmong(Class<?>... versions) {
+    return new ReadPolicy(ReadFor.STORAGE, Strictness.ALWAYS,
         () -> Stream.of(versions).map(JavaSchemas::of).toList());
   }
 
@@ -162,8 +166,8 @@ class SchemaReaderTest {
     assertThat(ActorRules.in(offer(DictValue.of("title", "x".repeat(ClassSchema.MOST_BYTES)))).orElseThrow().schema())
         .isEmpty();
     DictValue self = DictValue.of("$ref", "#/$defs/A");
-    Schema circle = ClassSchema.parse(DictValue.of("state", self, "$defs", DictValue.of("A", self))).state();
-    assertThat(SchemaReader.complete(self, circle)).isSameAs(self);
+    Type circle = ClassSchema.parse(DictValue.of("state", self, "$defs", DictValue.of("A", self))).state();
+    assertThat(new ReadPolicy(ReadFor.COMPLETION, List::of).read(self, circle)).isSameAs(self);
   }
 
   private static Value offer(Value state) {

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.client.ActorState;
-import io.holdfast.model.SchemaReader.ReadFor;
 import io.holdfast.overview.StoredState;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Warnings;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -83,7 +87,7 @@ class UnknownPastTest {
       List<Object> read = new ArrayList<>();
       model.read(1, stored, SortedParts.NONE, List.of(schemaOf(Shelf.class)), null, read::add);
       model.read(1, stored, null, read::add);
-      read.add(EntryModel.of(Shelf.class).toJava(stored, new SchemaReader(ReadFor.STORAGE, lenient, List::of)));
+      read.add(EntryModel.of(Shelf.class).toJava(stored, new ReadPolicy(ReadFor.STORAGE, lenient, List::of)));
       assertThat(read).hasSize(3).allSatisfy(shelf ->
           assertThat(ValueJson.toText(JavaValues.toValue(shelf))).contains("{\"name\":\"ann\",\"mail\":null}"));
       assertThatThrownBy(() -> StateModel.ofActor(Shelf.class, Shelf.class, Strictness.ALWAYS)

@@ -2,10 +2,10 @@ package io.holdfast.actor.code;
 
 import io.holdfast.model.Call;
 import io.holdfast.model.ClassRevision;
-import io.holdfast.model.ClassSchema;
-import io.holdfast.model.Strictness;
-import io.holdfast.model.Warnings;
 import io.holdfast.object.ObjectType;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
 import io.vertx.core.Future;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.holdfast.actor.code;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ClassRevision;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectType;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;

@@ -2,13 +2,13 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.SchemaReader;
-import io.holdfast.model.SchemaReader.ReadFor;
-import io.holdfast.model.Strictness;
 import io.holdfast.model.UpgradeParts;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Objects;
@@ -60,8 +60,8 @@ public record EntryForm(String name, Class<?> keys, EntryModel values, BiFunctio
    * @param known the schemas that the type has had
    */
   public Object read(long its, Value stored, long version, Strictness strictness, List<ClassSchema> known) {
-    SchemaReader reader = new SchemaReader(ReadFor.STORAGE, strictness,
-        SchemaReader.among(known, each -> each.entries().get(name)));
+    ReadPolicy reader = new ReadPolicy(ReadFor.STORAGE, strictness,
+        ReadPolicy.among(known, each -> each.entries().get(name)));
     if (its > version) {
       throw new IllegalStateException("it has version " + its + ", so this class is too old");
     } else if (its < version && upgrade != null) {

@@ -1,6 +1,6 @@
 package io.holdfast.actor.code;
 
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.TaskTerms;
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.ActorRules;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;

@@ -6,7 +6,7 @@ import io.holdfast.actor.Entries;
 import io.holdfast.actor.EntryRange;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.model.SharedType;
-import io.holdfast.model.Strictness;
+import io.holdfast.schema.Strictness;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;

@@ -9,15 +9,20 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.IdempotencyKey;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.Schema;
 import io.holdfast.model.ShownResults;
 import io.holdfast.object.UserObject.Replay;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A call with an idempotency key, in its turn. It either finds the answer of the first call with that key, or runs, and
@@ -27,6 +32,8 @@ final class KeyedCall {
   final Call call;
   private final LoadedActor home;
   private final boolean reads;
+  private final String operation;
+  private final CallSchema declared;
   private final String id;
   private final String fingerprint;
 
@@ -35,8 +42,9 @@ final class KeyedCall {
     this.call = call;
     reads = operation.reads();
     id = CallFingerprint.idOf(call.author() == null ? "" : call.author().user(), call.idempotencyKey());
-    fingerprint = CallFingerprint.of(operation.name(), call.arguments(), home.actorClass().schema()
-        .map(schema -> schema.call(operation.name())).map(ClassSchema.CallSchema::parameters).orElse(Schema.ANY));
+    this.operation = operation.name();
+    declared = home.actorClass().schema().map(schema -> schema.call(operation.name())).orElse(CallSchema.UNTYPED);
+    fingerprint = CallFingerprint.of(operation.name(), call.arguments(), declared.parameters());
   }
 
   /** Gives the first answer, or else nothing when there is room to keep this one. Completes on any thread. */
@@ -54,10 +62,34 @@ final class KeyedCall {
   }
 
   private Future<Optional<Replay>> replay(FirstAnswer first) {
-    Value result = ShownResults.areWanted(call) ? first.result() : ShownResults.whole(first.result());
-    return CallFingerprint.match(first.fingerprint(), fingerprint)
-        ? Future.succeededFuture(Optional.of(new Replay(result, first.failure())))
-        : Future.failedFuture(IdempotencyKey.reusedBy(call));
+    String kept = first.fingerprint();
+    if (!CallFingerprint.match(kept, fingerprint)
+        && underOtherNames().noneMatch(each -> CallFingerprint.match(kept, each))
+        && !CallFingerprint.matchesRounded(kept, operation, call.arguments(), declared.parameters())) {
+      return Future.failedFuture(IdempotencyKey.reusedBy(call));
+    }
+    ReadPolicy reader = new ReadPolicy(ReadFor.KEPT_ANSWER,
+        () -> versions().map(each -> each.getValue().result()).toList());
+    return Future.succeededFuture(Optional.of(new Replay(first.result() == null ? null
+        : ShownResults.forCall(call, first.result(), form -> reader.read(form, declared.result())), first.failure())));
+  }
+
+  /** The operation in each known version of the class, with the name that it has there. */
+  private Stream<Map.Entry<String, CallSchema>> versions() {
+    return home.knownSchemas().stream().flatMap(each -> each.operations().entrySet().stream())
+        .filter(each -> each.getKey().equals(operation) || declared.formerly().contains(each.getKey())
+            || each.getValue().formerly().contains(operation));
+  }
+
+  /** The fingerprints of this call in the versions that name its operation, a parameter or a field otherwise. */
+  private Stream<String> underOtherNames() {
+    DictValue own = CallFingerprint.named(call.arguments(), declared.parameters());
+    ReadPolicy reader = new ReadPolicy(ReadFor.RENAMING, () -> List.of(declared.parameters()));
+    return versions().flatMap(other -> {
+      Value renamed = reader.read(own, other.getValue().parameters());
+      return renamed.equals(own) && other.getKey().equals(operation) ? Stream.empty() : Stream.of(
+          CallFingerprint.of(other.getKey(), call.arguments(), (DictValue) renamed, other.getValue().parameters()));
+    });
   }
 
   private Future<Optional<Replay>> room() {

@@ -1,7 +1,7 @@
 package io.holdfast.actor.scope;
 
 import io.holdfast.actor.code.ActorSite;
-import io.holdfast.model.Strictness;
+import io.holdfast.schema.Strictness;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What an instance of a user's class reaches of the actor that it belongs to. Callable from any thread. */

@@ -3,13 +3,14 @@ package io.holdfast.actor.state;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.RecordForm;
-import io.holdfast.model.Schema.Property;
-import io.holdfast.model.SchemaReader;
-import io.holdfast.model.SchemaReader.ReadFor;
-import io.holdfast.model.Strictness;
-import io.holdfast.model.Warnings;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Scalar;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import java.util.HashMap;
 import java.util.List;
@@ -23,13 +24,13 @@ public final class ClassView {
   public static final ClassView NONE = new ClassView("", null, List.of(), new Warnings());
 
   /** A field that states of this version lack. */
-  private record Gap(Property field, long version) {
+  private record Gap(Field field, long version) {
   }
 
   final ClassSchema schema; // null without a class
   private final String type;
   private final Warnings warnings;
-  private final SchemaReader reader;
+  private final ReadPolicy reader;
   private final List<ClassSchema> known;
   private final Map<Gap, Boolean> moved = new HashMap<>(); // so that schemas are not compared for each state
   private StateSet last;
@@ -41,8 +42,8 @@ public final class ClassView {
     this.schema = schema;
     this.known = known;
     this.warnings = warnings;
-    reader = new SchemaReader(RecordForm.isExact() && !isStrict() ? ReadFor.RENAMING : ReadFor.SEARCH,
-        Strictness.ALWAYS, SchemaReader.among(known, ClassSchema::state));
+    reader = new ReadPolicy(RecordForm.isExact() && !isStrict() ? ReadFor.RENAMING : ReadFor.SEARCH,
+        ReadPolicy.among(known, ClassSchema::state));
   }
 
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */
@@ -52,8 +53,7 @@ public final class ClassView {
       refuseOrWarn(path, found, stored.version(),
           "some states have version " + stored.version() + ", and their class has version " + schema.version());
       return found;
-    } else if (found.size() == 1 && found.get(0).value() != null
-        && found.get(0).schema().isFinal(found.get(0).value())) {
+    } else if (found.size() == 1 && isFinal(found.get(0))) {
       return found;
     } else if (stored != last) {
       lastRead = (DictValue) reader.read(stored.state(), schema.state());
@@ -67,6 +67,12 @@ public final class ClassView {
       }
     }
     return read;
+  }
+
+  /** Whether no former name or default could change the part. */
+  private static boolean isFinal(StatePart part) {
+    return part.value() != null && (part.type().core() instanceof Scalar
+        || part.type().core() instanceof Constants constants && constants.has(part.value()));
   }
 
   boolean isStrict() {

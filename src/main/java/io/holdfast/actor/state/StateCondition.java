@@ -7,10 +7,13 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
-import io.holdfast.model.ScalarKind;
-import io.holdfast.model.Schema;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Positions;
+import io.holdfast.schema.Union;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -45,7 +48,7 @@ public final class StateCondition {
   private final boolean mayBeUnknown;
   private final String operator;
   private final ClassView view;
-  private final Schema ofPart; // of an element, if the value is compared with each
+  private final Type ofPart; // of an element, if the value is compared with each
   private final boolean isAsStored; // it asks for what the class does not have, or says so
   private final ComparedValue value;
   // What the states of this page have had.
@@ -62,23 +65,24 @@ public final class StateCondition {
     path = StatePath.of(mayBeUnknown ? Value.of(((StringValue) where).value().replaceFirst("\\?$", "")) : where);
     this.operator = operator;
     this.view = view;
-    Schema declared = view.schema == null ? null : path.findIn(view.schema.state());
+    Type declared = view.schema == null ? null : path.findIn(view.schema.state());
     isAsStored = mayBeUnknown || declared == null;
-    Schema whole = declared == null ? Schema.ANY : declared;
-    Schema element = whole;
-    for (int i = 0; i < StatePath.DEEPEST && element.items() != null; i++) {
-      element = element.items();
-    }
+    Type whole = declared == null ? Type.ANYTHING : declared.core();
+    Type element = StatePath.elementOf(whole);
     boolean isList = isWritten && ((StringValue) given).value().matches("(?s)(\\[|\\{\\s*\"\\$).*");
     value = new ComparedValue(given, isWritten, isList ? whole : element, path.toString(), isByOrder(),
         view.isStrict());
     if (Weight.of(value.value, LARGEST + 1) > LARGEST || !isFlat(value.value, StatePath.DEEPEST)) {
       throw tooLarge();
     }
-    Schema inner = whole.items();
+    Type inner = itemOf(whole);
     ofPart = !value.isCollection() ? element
-        : inner != null && inner.type().equals("array")
+        : (inner instanceof Items || inner instanceof Positions)
             && value.misfit(whole) != null && value.misfit(inner) == null ? inner : whole;
+  }
+
+  private static Type itemOf(Type type) {
+    return type instanceof Items items ? items.item().core() : null;
   }
 
   /**
@@ -118,7 +122,7 @@ public final class StateCondition {
   private static boolean isFlat(Value value, int levels) {
     Collection<Value> parts = value instanceof DictValue dict
         ? Stream.concat(dict.entries().keySet().stream(), dict.entries().values().stream()).toList()
-        : value instanceof SetValue set ? set.members() : StatePath.items(value);
+        : ValueParts.itemsOf(value);
     return parts == null || levels > 0 && parts.stream().allMatch(part -> isFlat(part, levels - 1));
   }
 
@@ -135,7 +139,7 @@ public final class StateCondition {
   public boolean holdsFor(StateSet state) {
     boolean holds = false;
     for (StatePart part : !isAsStored ? view.parts(path, state)
-        : path.allIn(state.state(), view.schema == null ? Schema.ANY : view.schema.state())) {
+        : path.allIn(state.state(), view.schema == null ? Type.ANYTHING : view.schema.state())) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
       holds |= holdsFor(part);
@@ -144,12 +148,16 @@ public final class StateCondition {
     return holds;
   }
 
-  private boolean holdsFor(StatePart part) {
+  private boolean holdsFor(StatePart stored) {
+    StatePart part = value.value instanceof DictValue ? stored : stored.unwrapped();
+    Type member = part.member();
     if (part.value() == null || part.value() == Value.none() || value.value == Value.none()) {
       return holds(new Outcome((part.value() == null ? Value.none() : part.value()) == value.value, null));
-    } else if (StatePath.elements(part.value()) == null || part.schema().isRecord()
-        || value.isCollection() && (part.schema().items() != ofPart || ofPart == part.schema())) {
-      return holds(compare(part));
+    } else if (ValueParts.itemsOf(part.value()) == null || member.isRecord()
+        || value.isCollection() && (itemOf(member) != ofPart || ofPart == member || ofPart == Type.ANYTHING)) {
+      // In a union, text may hold the numbers and times by which the other members are ordered.
+      boolean isOwn = member instanceof Type.Single && !(member.kind() == ScalarKind.TEXT && isByOrder());
+      return holds(compare(part.value(), isOwn ? member : part.type().core(), stored.type().core() instanceof Union));
     }
     boolean holds = false;
     for (StatePart element : StatePath.elementsOf(part)) {
@@ -170,22 +178,24 @@ public final class StateCondition {
   }
 
   /** Returns null if the two cannot be compared. */
-  private Outcome compare(StatePart part) {
-    ScalarKind kind = ScalarKind.of(part.schema());
-    Outcome declared = value.asDeclared(part.value(), part.schema());
+  private Outcome compare(Value part, Type type, boolean isMember) {
+    ScalarKind kind = type.kind();
+    Outcome declared = value.asDeclared(part, type);
     boolean isLoose = kind == ScalarKind.TEXT && !view.isStrict();
-    Outcome outcome = declared != null && !isLoose ? declared : value.asStored(part.value(), kind == null);
+    Outcome outcome = declared != null && !isLoose ? declared
+        : isMember && kind != null && !isLoose && !isByOrder() ? new Outcome(false, null) // it means another member
+        : value.asStored(part, kind == null);
     if (declared != null && isLoose && holds(declared) != holds(outcome)) {
       view.warn("it has compared text as a number or a time. Declare the type, or put the value in double quotes",
           "compares text as text");
     }
     boolean isCompared = outcome != null && (outcome.order() != null || !isByOrder())
-        && (outcome == declared || !value.isTextByMistake(part.value(), part.schema()));
+        && (outcome == declared || !value.isTextByMistake(part, type));
     misfitWasCompared |= isCompared && declared == null && outcome.order() != null
-        && (kind == null || kind.read(part.value(), part.schema()) == null) && isByOrder();
+        && !(type instanceof Type.Single single && single.read(part) != null) && isByOrder();
     wasCompared |= isCompared;
     wasEqual |= outcome != null && outcome.isEqual();
-    other = isCompared ? other : part.value();
+    other = isCompared ? other : part;
     return outcome;
   }
 
@@ -227,12 +237,12 @@ public final class StateCondition {
 
   private void requireOneValue(Set<Value> components) {
     String further = furtherIn(value.word, name -> components.contains(name)
-        || view.schema != null && view.schema.state().property(name) != null);
+        || view.schema != null && view.schema.state().fields().find(name) != null);
     if (further != null) {
       throw new BadArguments("the value " + value + " of '" + path + "' has a further condition on '" + further
           + "'. Give each condition by itself, as in --where A --where B. All must hold, so search twice for an 'or'. "
           + "If it is text, put it in double quotes");
-    } else if (ScalarKind.of(ofPart) == ScalarKind.TEXT && FOREIGN_SYNTAX.matcher(value.word).matches()) {
+    } else if (ofPart.kind() == ScalarKind.TEXT && FOREIGN_SYNTAX.matcher(value.word).matches()) {
       String cure = "Text has double quotes or none, null is in lower case, and there are no patterns";
       if (view.isStrict()) {
         throw new BadArguments("'" + path + "' would be compared with exactly the text " + value + ". " + cure

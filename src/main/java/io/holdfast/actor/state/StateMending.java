@@ -20,14 +20,14 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
-import io.holdfast.model.ClassSchema;
-import io.holdfast.model.ScalarKind;
-import io.holdfast.model.Schema;
-import io.holdfast.model.SchemaReader;
 import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
-import io.holdfast.model.TypedInput;
 import io.holdfast.overview.StoredEntry;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.MalformedValue;
@@ -57,7 +57,7 @@ public final class StateMending {
   private final ActorCode code; // null if no class is deployed
   private final long number; // of the present state
   private final ClassSchema schema; // null unless a class checks states
-  private final TypedInput input;
+  private final Decoder input;
   private final Map<StatePath, Value> added = new LinkedHashMap<>(); // to a value of an earlier version
 
   StateMending(ActorSite home, Call call, ActorCode code, long number) {
@@ -67,7 +67,7 @@ public final class StateMending {
     this.call = call;
     data = home.data();
     schema = home.actorClass() == null ? null : home.actorClass().schema().orElse(null);
-    input = TypedInput.ofPerson(new ExactJson(), schema);
+    input = Decoder.ofPerson(new ExactJson(), schema);
   }
 
   /** Gives no facts if the actor stays as it is. Completes on any thread. */
@@ -142,7 +142,7 @@ public final class StateMending {
       result = result.compose(values -> path.in((DictValue) mended) == null
           || part.apply(values) instanceof DictValue now && added.get(path).equals(path.in(now))
           ? Future.succeededFuture(values)
-          : checked(what, whole.apply(path.with((DictValue) mended, null, Schema.ANY))).transform(without ->
+          : checked(what, whole.apply(path.with((DictValue) mended, null, Type.ANYTHING))).transform(without ->
               without.failed() || !part.apply(without.result()).equals(part.apply(values))
               ? Future.succeededFuture(values) : Future.failedFuture(ignored(what, path))));
     }
@@ -202,10 +202,10 @@ public final class StateMending {
   }
 
   /** Applies the changes to a value that has this version, and this place in a schema. */
-  private DictValue edited(DictValue before, List<Value> changes, long version, Function<ClassSchema, Schema> place) {
-    Schema described = schema != null && schema.version() == version ? place.apply(schema) : null;
+  private DictValue edited(DictValue before, List<Value> changes, long version, Function<ClassSchema, Type> place) {
+    Type described = schema != null && schema.version() == version ? place.apply(schema) : null;
     boolean isDescribed = described != null;
-    Schema components = isDescribed ? described : Schema.ANY;
+    Type components = isDescribed ? described : Type.ANYTHING;
     DictValue state = before;
     for (Value change : changes) {
       String written = change instanceof StringValue text && text.value().contains("=") ? text.value() : null;
@@ -222,7 +222,7 @@ public final class StateMending {
       if (value != null && path.in(state, components).value() == null) {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
-          state = path.prepared(state, described, SchemaReader.among(home.knownSchemas(), place), schema.isStrict());
+          state = path.prepared(state, described, ReadPolicy.among(home.knownSchemas(), place), schema.isStrict());
         } else if (schema != null && version < schema.version()) {
           added.put(path, value);
         }
@@ -233,16 +233,16 @@ public final class StateMending {
   }
 
   /** What the latest class of this earlier version has said about the place; null if none is known. */
-  private Schema remembered(long version, Function<ClassSchema, Schema> place) {
+  private Type remembered(long version, Function<ClassSchema, Type> place) {
     return schema == null ? null : home.knownSchemas().stream().filter(each -> each.version() == version)
         .reduce((earlier, later) -> later).map(place).orElse(null);
   }
 
   /** Reads the word of a change. If no class describes the state, text stays text. */
-  private Value typed(String word, StatePath path, DictValue state, Schema described) {
-    StatePath.StatePart part = path.in(state, described == null ? Schema.ANY : described);
-    String further = described == null || TypedInput.isJson(word, Schema.ANY) ? null
-        : StateCondition.furtherIn(word, name -> described.property(name) != null);
+  private Value typed(String word, StatePath path, DictValue state, Type described) {
+    StatePath.StatePart part = path.in(state, described == null ? Type.ANYTHING : described);
+    String further = described == null || Decoder.isJson(word, Type.ANYTHING) ? null
+        : StateCondition.furtherIn(word, name -> described.fields().find(name) != null);
     if (further != null && schema.isStrict()) {
       throw new BadArguments(refused(home, "the value of '" + path + "' has a further change of '" + further + "'. "
           + "Give each change by itself, as in --set A --set B. If it is text, put it in double quotes"));
@@ -251,8 +251,8 @@ public final class StateMending {
           + "each change by itself, or put the text in double quotes. A strict class refuses such an edit.");
     }
     boolean staysText = (described == null || path.findIn(described) == null) && part.value() instanceof StringValue
-        && !TypedInput.isJson(word, Schema.ANY);
-    return input.word(word, staysText ? ScalarKind.schemaOf(part.value()) : part.schema(), part.value(),
+        && !Decoder.isJson(word, Type.ANYTHING);
+    return input.word(word, staysText ? ScalarKind.typeOf(part.value()) : part.type(), part.value(),
         path.toString(), input::untyped);
   }
 

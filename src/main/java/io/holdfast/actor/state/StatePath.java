@@ -4,17 +4,21 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
-import io.holdfast.model.ScalarKind;
-import io.holdfast.model.Schema;
-import io.holdfast.model.SchemaReader;
-import io.holdfast.model.SchemaReader.ReadFor;
-import io.holdfast.model.Strictness;
-import io.holdfast.model.TypedInput;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Mapping;
+import io.holdfast.schema.Union;
+import io.holdfast.schema.ValueParts;
+import io.holdfast.schema.Walk;
+import io.holdfast.schema.forms.Decoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ExactJson;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.UnsetNotes;
@@ -27,9 +31,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. For one thread. */
 final class StatePath {
@@ -44,14 +48,26 @@ final class StatePath {
    * @param value null if the state does not have it
    * @param missing the field on the way that its class always writes and that this state lacks, or null
    */
-  record StatePart(Value value, Schema schema, Schema.Property missing) {
+  record StatePart(Value value, Type type, Field missing) {
+
+    /** The type of this very value. */
+    Type member() {
+      return value == null || value == Value.none() ? type.core() : type.memberOf(value);
+    }
+
+    /** The member of a union that Python has stored with the name of its class; else the part itself. */
+    StatePart unwrapped() {
+      Type wrapped = member().fields().wrapped();
+      return wrapped != null && value instanceof DictValue wrapper
+          ? new StatePart(wrapper.entries().get(Fields.WRAPPED), wrapped, missing) : this;
+    }
   }
 
   /** For each step the keys that it may mean: as written, in snake case, and as a number. */
   private final List<List<Value>> steps;
   private final String text;
-  private final List<Map<Schema, List<Value>>> keys = new ArrayList<>(); // of each step, as a schema spells them
-  private final List<Map<Schema, Schema>> tags = new ArrayList<>();
+  private final List<Map<Type, List<Value>>> keys = new ArrayList<>(); // of each step, as a type spells them
+  private final List<Map<Type, Type>> tags = new ArrayList<>();
 
   private StatePath(List<String> names) {
     text = String.join(".", names);
@@ -73,7 +89,7 @@ final class StatePath {
       return new StatePath(List.of(dotted.value().split("\\.")));
     } else if (parts != null && !parts.isEmpty()
         && parts.stream().allMatch(part -> part instanceof StringValue || part instanceof IntValue)) {
-      return new StatePath(parts.stream().map(StatePath::plain).toList());
+      return new StatePath(parts.stream().map(ValueParts::text).toList());
     }
     throw new BadArguments(HoldfastException.shortened(given.toString()) + " is not a path into a state; write the "
         + "name of a component, or names with dots as in address.city");
@@ -84,56 +100,54 @@ final class StatePath {
     return value instanceof ListValue list ? list.items() : value instanceof TupleValue tuple ? tuple.items() : null;
   }
 
-  /** The same, but also for a set. */
-  static List<Value> elements(Value value) {
-    return value instanceof SetValue set ? List.copyOf(set.members()) : items(value);
-  }
-
-  private static String plain(Value name) {
-    return name instanceof StringValue text ? text.value() : name.toString();
-  }
-
   /** Returns the one part that an edit would replace. */
-  StatePart in(DictValue state, Schema schema) {
-    StatePart part = new StatePart(state, schema, null);
+  StatePart in(DictValue state, Type type) {
+    StatePart part = new StatePart(state, type, null);
     for (int i = 0; i < steps.size(); i++) {
-      part = child(part, i);
+      part = child(part, part.member(), i);
     }
     return part;
   }
 
   /** Null if the state does not have it. */
   Value in(DictValue state) {
-    return in(state, Schema.ANY).value;
+    return in(state, Type.ANYTHING).value;
   }
 
   /** Returns the parts that a condition compares. A name leads into each element of a list. */
-  List<StatePart> allIn(DictValue state, Schema schema) {
+  List<StatePart> allIn(DictValue state, Type type) {
     List<StatePart> found = new ArrayList<>(1);
-    collect(new StatePart(state, schema, null), 0, found);
+    collect(new StatePart(state, type, null), 0, found::add);
     return found;
   }
 
-  private void collect(StatePart part, int depth, List<StatePart> found) {
+  private void collect(StatePart part, int depth, Consumer<StatePart> found) {
     if (depth == steps.size()) {
-      found.add(part);
-    } else if (elements(part.value) != null && !isIndex(depth) && !part.schema.isRecord()) {
+      found.accept(part);
+      return;
+    }
+    Type member = part.member();
+    Field its = field(member, depth);
+    if (part.value != null && part.type.core() instanceof Union union && union.isUnchecked()) { // it may lack any field
+      collect(new StatePart(part.value, member == union ? Type.ANYTHING : member, null), depth,
+          each -> found.accept(new StatePart(each.value, each.type, null)));
+    } else if (its == null && member.fields().wrapped() != null && part.value instanceof DictValue) {
+      collect(part.unwrapped(), depth, found);
+    } else if (ValueParts.itemsOf(part.value) != null && !isIndex(depth) && !member.isRecord()) {
       elementsOf(part).forEach(element -> collect(element, depth, found));
     } else {
-      StatePart child = child(part, depth);
-      Schema.Property its = child.value != null || !(part.value instanceof DictValue) ? null
-          : property(part.schema.memberFor(part.value), depth);
-      collect(its == null ? child : new StatePart(its.omitted(), child.schema, child.missing), depth + 1, found);
+      StatePart child = child(part, member, depth);
+      collect(its == null || child.value != null || !(part.value instanceof DictValue) ? child
+          : new StatePart(its.omitted(), child.type, child.missing), depth + 1, found);
     }
   }
 
   /** Takes a part that is a list, a tuple or a set. */
   static List<StatePart> elementsOf(StatePart part) {
-    Schema schema = part.schema.memberFor(part.value);
+    Type member = part.member();
     List<StatePart> all = new ArrayList<>();
-    for (Value element : elements(part.value)) {
-      all.add(new StatePart(element, Objects.requireNonNullElse(schema.part(Value.of(all.size())), Schema.ANY), null));
-    }
+    ValueParts.itemsOf(part.value)
+        .forEach(each -> all.add(new StatePart(each, Walk.typeOfPart(member, Value.of(all.size())), null)));
     return all;
   }
 
@@ -143,29 +157,30 @@ final class StatePath {
 
   /** Whether the state has the component with which the path begins. */
   boolean beginsIn(DictValue state) {
-    return child(new StatePart(state, Schema.ANY, null), 0).value != null;
+    return child(new StatePart(state, Type.ANYTHING, null), Type.ANYTHING, 0).value != null;
   }
 
-  private StatePart child(StatePart parent, int depth) {
-    Schema schema = parent.value == null ? parent.schema : parent.schema.memberFor(parent.value);
-    Schema tags = tagsOf(parent.schema, depth);
-    Schema its = tags != null ? tags : Objects.requireNonNullElse(inner(schema, depth), Schema.ANY);
-    Schema.Property property = property(schema, depth);
-    if (parent.value instanceof DictValue dict) {
-      Value key = keyIn(dict, schema, depth);
-      return new StatePart(key == null ? null : dict.entries().get(key), its,
-          key == null && property != null && !property.mayBeOmitted() ? property : null);
+  private StatePart child(StatePart parent, Type member, int depth) {
+    // Of several members that fit, the class reads the first.
+    Type first = parent.value == null || member.alternatives().isEmpty() ? member : member.alternatives().get(0);
+    Type tags = tagsOf(parent.type.core(), depth);
+    Type its = tags != null ? tags : Objects.requireNonNullElse(inner(first, depth), Type.ANYTHING);
+    Field field = field(first, depth);
+    Value value = field != null && parent.value instanceof TupleValue key ? first.fields().recordOf(key, null)
+        : parent.value;
+    if (value instanceof DictValue dict) {
+      Value key = keyIn(dict, first, depth);
+      boolean isStale = value != parent.value && dict.entries().size() != first.fields().all().size();
+      return new StatePart(key == null || isStale ? null : dict.entries().get(key), its,
+          key == null && !isStale && field != null && !field.mayBeOmitted() ? field : null);
     }
-    List<Value> items = items(parent.value);
-    // In a set, a record is the tuple of its components.
-    int index = property != null && items != null && items.size() == schema.properties().size()
-        ? List.copyOf(schema.properties().values()).indexOf(property) : index(parent.value, steps.get(depth));
-    return new StatePart(index < 0 ? null : items.get(index), its, parent.missing);
+    int index = index(value, steps.get(depth));
+    return new StatePart(index < 0 ? null : items(value).get(index), its, parent.missing);
   }
 
   /** Returns null if the dict has none of the keys that the step may mean. */
-  private Value keyIn(DictValue dict, Schema schema, int depth) {
-    for (Value key : keys.get(depth).computeIfAbsent(schema, first -> keysFor(schema, depth))) {
+  private Value keyIn(DictValue dict, Type type, int depth) {
+    for (Value key : keys.get(depth).computeIfAbsent(type, first -> keysFor(type, depth))) {
       if (dict.entries().containsKey(key)) {
         return key;
       }
@@ -174,23 +189,22 @@ final class StatePath {
   }
 
   /** The first one is for a new key. */
-  private List<Value> keysFor(Schema schema, int depth) {
+  private List<Value> keysFor(Type type, int depth) {
     List<Value> all = new ArrayList<>();
-    Schema.Property property = property(schema, depth);
-    if (property != null) {
-      all.add(property.name());
-      all.addAll(property.otherNames());
-    } else if (schema.keys() != null) {
-      TypedInput input = TypedInput.ofPerson(new ExactJson(), null);
-      all.add(input.value(steps.get(depth).get(0), schema.keys(), null, text));
+    Field field = field(type, depth);
+    if (field != null) {
+      all.add(field.name());
+      all.addAll(field.otherNames());
+    } else if (type instanceof Mapping map) {
+      all.add(Decoder.ofPerson(new ExactJson(), null).value(steps.get(depth).get(0), map.keys(), null, text));
     }
     all.addAll(steps.get(depth));
     return all;
   }
 
-  private Schema.Property property(Schema schema, int depth) {
-    Schema.Property found = schema.property(steps.get(depth).get(0));
-    return found != null ? found : schema.property(steps.get(depth).get(1));
+  private Field field(Type type, int depth) {
+    Field found = type.fields().find(steps.get(depth).get(0));
+    return found != null ? found : type.fields().find(steps.get(depth).get(1));
   }
 
   private static int index(Value parent, List<Value> step) {
@@ -204,17 +218,18 @@ final class StatePath {
    *
    * @param keepsUnset whether only what the path leads through gets its default. A stored default would count as set
    */
-  DictValue prepared(DictValue state, Schema schema, Supplier<List<Schema>> versions, boolean keepsUnset) {
-    DictValue whole = (DictValue) new SchemaReader(ReadFor.SEARCH, Strictness.ALWAYS, versions).read(state, schema);
+  DictValue prepared(DictValue state, Type type, Supplier<List<Type>> versions, boolean keepsUnset) {
+    DictValue whole = (DictValue) new ReadPolicy(ReadFor.SEARCH, versions).read(state, type);
     if (!keepsUnset) {
       return whole;
     }
-    DictValue result = (DictValue) new SchemaReader(ReadFor.RENAMING, Strictness.ALWAYS, versions).read(state, schema);
+    DictValue result = (DictValue) new ReadPolicy(ReadFor.RENAMING, versions).read(state, type);
     for (int depth = 1; depth < steps.size(); depth++) {
-      StatePath outer = new StatePath(steps.stream().limit(depth).map(step -> plain(step.get(0))).toList());
-      Value given = outer.in(whole, schema).value;
-      if (given != null && outer.in(result, schema).value == null) {
-        result = outer.with(result, given, schema);
+      StatePath outer = new StatePath(steps.stream().limit(depth)
+          .map(step -> ValueParts.text(step.get(0))).toList());
+      Value given = outer.in(whole, type).value;
+      if (given != null && outer.in(result, type).value == null) {
+        result = outer.with(result, given, type);
       }
     }
     return result;
@@ -224,16 +239,16 @@ final class StatePath {
    * A copy of the state with another value here.
    *
    * @param value null to remove it
-   * @param schema of the state; it says how a new component is spelled
+   * @param type of the state; it says how a new component is spelled
    * @throws BadArguments if the state does not have what the path leads through, or what is to be removed
    */
-  DictValue with(DictValue state, Value value, Schema schema) {
-    return (DictValue) with(state, 0, value, schema);
+  DictValue with(DictValue state, Value value, Type type) {
+    return (DictValue) with(state, 0, value, type);
   }
 
-  private Value with(Value parent, int depth, Value value, Schema declared) {
+  private Value with(Value parent, int depth, Value value, Type declared) {
     List<Value> step = steps.get(depth);
-    StatePart child = child(new StatePart(parent, declared, null), depth);
+    StatePart child = child(new StatePart(parent, declared, null), declared.memberOf(parent), depth);
     boolean isLast = depth == steps.size() - 1;
     if (child.value == null && !(isLast && value != null && parent instanceof DictValue)
         || !(parent instanceof DictValue) && index(parent, step) < 0) {
@@ -242,14 +257,14 @@ final class StatePath {
           : (items(parent) == null || isIndex(depth) ? "; " : "; name an element by its position, as in lines.0.sku, "
               + "or ") + "set the whole of what it is in"));
     }
-    Value next = isLast ? value : with(child.value, depth + 1, value, child.schema);
+    Value next = isLast ? value : with(child.value, depth + 1, value, child.type);
     if (parent instanceof DictValue dict) {
       Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
-      Schema schema = declared.memberFor(parent);
+      Type type = declared.memberOf(parent);
       boolean hasNumbers = isIndex(depth) && !entries.isEmpty()
           && entries.keySet().stream().allMatch(IntValue.class::isInstance);
-      Value key = child.value != null ? keyIn(dict, schema, depth)
-          : hasNumbers ? step.get(1) : keysFor(schema, depth).get(0);
+      Value key = child.value != null ? keyIn(dict, type, depth)
+          : hasNumbers ? step.get(1) : keysFor(type, depth).get(0);
       entries.compute(key, (same, before) -> next);
       UnsetNotes.forget(entries, key);
       return new DictValue(entries);
@@ -263,66 +278,69 @@ final class StatePath {
     return parent instanceof TupleValue ? new TupleValue(items) : new ListValue(items);
   }
 
-  // ---------------------------------------------------------------- in a schema
+  // ---------------------------------------------------------------- in a type
 
-  /** What the schema of the state says about this part; null if it rules the path out. */
-  Schema findIn(Schema schema) {
-    Schema part = schema;
+  /** What the type of the state says about this part; null if it rules the path out. */
+  Type findIn(Type type) {
+    Type part = type;
     for (int i = 0; i < steps.size() && part != null; i++) {
       part = inner(holder(part, i), i);
     }
     return part;
   }
 
-  /** Returns the schema of the elements if the step leads through a list, and else the same one. */
-  private Schema holder(Schema schema, int depth) {
-    Schema part = schema;
-    for (int i = 0; i < DEEPEST && part.items() != null && !isIndex(depth); i++) {
-      part = part.items();
+  /** Returns the type of the elements if the step leads through a list, and else the same one. */
+  private Type holder(Type type, int depth) {
+    return isIndex(depth) ? type.core() : elementOf(type);
+  }
+
+  /** Returns the type of the innermost elements of a list, and else the same one. */
+  static Type elementOf(Type type) {
+    Type part = type.core();
+    for (int i = 0; i < DEEPEST && part instanceof Items items; i++) {
+      part = items.item().core();
     }
     return part;
   }
 
   /** Null unless the step names the tag of a union. It is kept, because a condition reads its value once for each. */
-  private Schema tagsOf(Schema union, int depth) {
-    return union.members().isEmpty() ? null
+  private Type tagsOf(Type type, int depth) {
+    return !(type instanceof Union union) ? null
         : tags.get(depth).computeIfAbsent(union, first -> union.tags(steps.get(depth).get(0)));
   }
 
-  /** Null if the schema rules the step out. */
-  private Schema inner(Schema schema, int depth) {
-    Schema.Property property = property(schema, depth);
-    if (property != null) {
-      return property.schema();
-    } else if (tagsOf(schema, depth) != null) {
-      return tagsOf(schema, depth);
-    } else if (!schema.members().isEmpty() && schema.members().stream().allMatch(Schema::isRecord)) {
-      List<Schema> having = schema.members().stream().map(each -> inner(each, depth)).filter(Objects::nonNull).toList();
-      return having.isEmpty() ? null : having.size() == 1 ? having.get(0) : Schema.ANY;
-    } else if (ScalarKind.of(schema) != null) {
-      return null;
+  /** Null if the type rules the step out. */
+  private Type inner(Type type, int depth) {
+    Field field = field(type, depth);
+    if (field != null) {
+      return field.type();
+    } else if (tagsOf(type, depth) != null) {
+      return tagsOf(type, depth);
+    } else if (type instanceof Union union && union.members().stream().allMatch(Type::isRecord)) {
+      List<Type> having = union.choices().stream().map(each -> inner(each, depth)).filter(Objects::nonNull).toList();
+      return having.isEmpty() ? null : having.size() == 1 ? having.get(0) : Type.ANYTHING;
     }
-    Schema found = schema.part(steps.get(depth).get(isIndex(depth) && !schema.isRecord() ? 1 : 0));
-    return found != null ? found : schema.part(steps.get(depth).get(1));
+    Type found = type.part(steps.get(depth).get(isIndex(depth) && !type.isRecord() ? 1 : 0));
+    return found != null ? found : type.part(steps.get(depth).get(1));
   }
 
-  /** Throws {@link BadArguments} if the schema rules the path out, and says which components there are. */
-  void requireIn(Schema schema, String advice) {
-    Schema part = schema;
+  /** Throws {@link BadArguments} if the type rules the path out, and says which components there are. */
+  void requireIn(Type type, String advice) {
+    Type part = type;
     for (int i = 0; i < steps.size(); i++) {
-      Schema holder = holder(part, i);
+      Type holder = holder(part, i);
       part = inner(holder, i);
       if (part == null) {
-        throw unknown(Stream.concat(Stream.of(holder), holder.members().stream())
-            .flatMap(each -> each.properties().keySet().stream()).distinct().toList(), advice);
+        throw unknown(holder.alternatives().stream()
+            .flatMap(each -> each.fields().names().stream()).distinct().toList(), advice);
       }
-      TypedInput input = TypedInput.ofPerson(new ExactJson(), null);
-      if (holder.keys() != null) {
-        input.value(steps.get(i).get(0), holder.keys(), null, "");
-      }
-      if (input.doubt().isPresent()) {
-        throw new BadArguments("the state has no '" + this + "': " + input.doubt().get().replaceFirst("the value",
-            "a key of that map") + advice);
+      Decoder input = Decoder.ofPerson(new ExactJson(), null);
+      if (holder instanceof Mapping map) {
+        input.value(steps.get(i).get(0), map.keys(), null, "");
+        if (input.doubt().isPresent()) {
+          throw new BadArguments("the state has no '" + this + "': a key of that map takes " + Decoder.form(map.keys())
+              + ", not " + HoldfastException.shortened(steps.get(i).get(0).toString()) + advice);
+        }
       }
     }
   }
@@ -333,8 +351,9 @@ final class StatePath {
   }
 
   private static String named(Collection<Value> names) {
-    return names.isEmpty() ? "none" : names.stream().map(name -> HoldfastException.shortened(plain(name))).sorted()
-        .limit(MOST_NAMED).collect(Collectors.joining(", ")) + (names.size() > MOST_NAMED ? " and more" : "");
+    return names.isEmpty() ? "none" : names.stream().map(name -> HoldfastException.shortened(ValueParts.text(name)))
+        .sorted().limit(MOST_NAMED).collect(Collectors.joining(", "))
+        + (names.size() > MOST_NAMED ? " and more" : "");
   }
 
   @Override

@@ -7,11 +7,13 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.ClassSchema;
-import io.holdfast.model.ClassSchema.CallSchema;
+import io.holdfast.model.ParameterNames;
 import io.holdfast.model.RecordForm;
-import io.holdfast.model.Schema;
-import io.holdfast.model.TypedInput;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.forms.Decoder;
 import io.holdfast.server.settings.ArgumentText;
 import io.holdfast.server.settings.Declaration;
 import io.holdfast.server.settings.ExitCode;
@@ -121,10 +123,11 @@ public final class CallCommand implements CliCommand {
   /** Takes the arguments as the words that were typed. The schema is null if the host has none. */
   private Future<Value> callAsTyped(Terminal terminal, SharedObjects objects, Arguments words, ClassSchema schema) {
     ExactJson json = new ExactJson();
-    TypedInput input = TypedInput.ofPerson(json, schema);
+    Decoder input = Decoder.ofPerson(json, schema);
     CallSchema declared = schema == null || RecordForm.isExact() && !schema.isStrict() ? null : schema.call(operation);
-    return call(objects, TypedInput.arguments(words, declared == null ? Schema.ANY : declared.parameters(),
-        (word, its, parameter) -> input.word(((StringValue) word).value(), its, null, parameter,
+    return call(objects, ParameterNames.readEach(words, declared == null ? Fields.UNKNOWN : declared.parameters(),
+        (word, its) -> input.word(((StringValue) word).value(), its == null ? Type.ANYTHING : its.type(), null,
+            its == null ? "" : its.name().value(),
             text -> ArgumentText.value(text, "ARG", json)))).andThen(outcome -> {
               if (!(outcome.cause() instanceof BadArguments)) {
                 input.doubt().ifPresent(why -> terminal.say("warning: " + Terminal.oneLine(why) + ". It was passed on "

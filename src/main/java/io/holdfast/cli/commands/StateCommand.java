@@ -10,7 +10,7 @@ import io.holdfast.client.PagedStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.model.TypedInput;
+import io.holdfast.schema.forms.Decoder;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
@@ -168,7 +168,7 @@ public final class StateCommand implements CliCommand {
       Function<Optional<Value>, Future<Integer>> mend) {
     return given.isEmpty() ? mend.apply(given)
         : DeclaredTypes.schemaOf(objects, actors, version == null ? now.version() : version).compose(schema -> {
-          TypedInput input = TypedInput.ofPerson(exact, schema);
+          Decoder input = Decoder.ofPerson(exact, schema);
           return mend.apply(given.map(value -> input.stored(value, schema, entries, now.state())))
               .recover(failure -> Future.failedFuture(input.explained(failure)));
         });

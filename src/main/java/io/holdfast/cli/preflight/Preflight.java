@@ -10,9 +10,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.ActorNames;
-import io.holdfast.model.ClassSchema;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.Schema;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MessagePage;
@@ -21,6 +19,8 @@ import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Type;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -64,8 +64,8 @@ public final class Preflight {
           !call.object().contains("/"));
     }
 
-    Schema resultIn(ClassSchema schema) {
-      return schema == null || schema.call(name) == null ? Schema.ANY
+    Type resultIn(ClassSchema schema) {
+      return schema == null || schema.call(name) == null ? Type.ANYTHING
           : (isTask ? schema.tasks() : schema.operations()).getOrDefault(name, schema.call(name)).result();
     }
   }
@@ -151,9 +151,9 @@ public final class Preflight {
   /** Names the components of the state that the earlier version lacks, if its schema is known. */
   private static String fieldsBeyond(long version, Declared type, List<Value> known) {
     List<String> fields = known.stream().map(ClassSchema::parse).filter(each -> each.version() == version)
-        .map(ClassSchema::state).filter(Schema::isRecord).reduce((earlier, later) -> later).stream()
-        .flatMap(old -> type.schema().map(ClassSchema::parse).map(ClassSchema::state).filter(Schema::isRecord).stream()
-            .flatMap(state -> state.properties().keySet().stream()).filter(name -> old.property(name) == null))
+        .map(ClassSchema::state).filter(Type::isRecord).reduce((earlier, later) -> later).stream()
+        .flatMap(old -> type.schema().map(ClassSchema::parse).map(ClassSchema::state).filter(Type::isRecord).stream()
+            .flatMap(state -> state.fields().names().stream()).filter(name -> old.fields().find(name) == null))
         .map(Value::toString).toList();
     return fields.isEmpty() ? "" : " (its state has no " + String.join(", ", fields) + ")";
   }

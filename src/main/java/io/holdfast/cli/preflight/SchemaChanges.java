@@ -3,13 +3,14 @@ package io.holdfast.cli.preflight;
 import io.holdfast.cli.preflight.Findings.Severity;
 import io.holdfast.cli.preflight.NewCode.Declared;
 import io.holdfast.cli.preflight.NewCode.Objection;
-import io.holdfast.model.ClassSchema;
-import io.holdfast.model.ClassSchema.CallSchema;
-import io.holdfast.model.Schema;
-import io.holdfast.model.Schema.Property;
-import io.holdfast.model.SchemaComparison;
-import io.holdfast.model.SchemaComparison.Difference;
-import io.holdfast.model.SchemaComparison.DifferenceKind;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.SchemaComparison;
+import io.holdfast.schema.SchemaComparison.Difference;
+import io.holdfast.schema.SchemaComparison.DifferenceKind;
+import io.holdfast.schema.Type;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -45,7 +46,7 @@ final class SchemaChanges {
       }
       relevant(SchemaComparison.forClass(old.parameters(), now.parameters())).map(this::ofArgument).forEach(ofCall);
       movedParameter(name, false, Integer.MAX_VALUE).ifPresent(ofCall);
-      if (!old.result().type().equals("null")) { // such a caller ignores the result
+      if (old.result() != Type.NULL) { // such a caller ignores the result
         unreadable(now.result(), old.result(), !type.isJava()).forEach(why -> report.add(type.name(), "result",
             ofPrograms, "running callers could not read the result of '" + name + "': " + why));
       }
@@ -62,7 +63,7 @@ final class SchemaChanges {
   }
 
   /** Returns why a running program could not read what the new class writes. */
-  private Stream<String> unreadable(Schema written, Schema read, boolean asksHost) {
+  private Stream<String> unreadable(Type written, Type read, boolean asksHost) {
     List<Difference> despiteMarks = SchemaComparison.forClient(written, read, true);
     return relevant(SchemaComparison.forClient(written, read, asksHost)).map(each -> despiteMarks.contains(each)
         ? ofResult(each)
@@ -70,12 +71,12 @@ final class SchemaChanges {
             + " a new name. The mark is right, but these programs do not have it yet; replace them first");
   }
 
-  private void addMovedKeys(Findings report, String place, String what, Schema old, Schema now) {
+  private void addMovedKeys(Findings report, String place, String what, Type old, Type now) {
     movedKeys(old, now).forEach(why ->
         report.add(type.name(), place, Severity.LOSS, what + " would be misread: " + why));
   }
 
-  private Stream<String> movedKeys(Schema old, Schema now) {
+  private Stream<String> movedKeys(Type old, Type now) {
     return relevant(SchemaComparison.forClass(old, now)).filter(each -> each.kind() == DifferenceKind.MOVED_IN_KEY)
         .map(this::ofArgument);
   }
@@ -96,10 +97,11 @@ final class SchemaChanges {
 
   private Optional<String> movedParameter(String name, boolean isTask, int count) {
     Function<ClassSchema, Map<String, CallSchema>> section = isTask ? ClassSchema::tasks : ClassSchema::operations;
-    Schema old = section.apply(running).get(name).parameters();
+    Fields old = section.apply(running).get(name).parameters();
     List<Value> moved = SchemaComparison.moved(old, successor(name, section).parameters());
-    return old.properties().keySet().stream().limit(count).filter(moved::contains)
-        .filter(parameter -> !old.isKeywordOnly(parameter)).findFirst().map(parameter -> "the parameter " + parameter
+    return old.names().stream().limit(count).filter(moved::contains)
+        .filter(parameter -> !old.get(parameter).isKeywordOnly()).findFirst()
+        .map(parameter -> "the parameter " + parameter
             + " has moved, so an argument by position would reach another one; restore the order, and add new "
             + "parameters at the end");
   }
@@ -124,7 +126,7 @@ final class SchemaChanges {
    *
    * @param parameter the name or the position that the result gets
    */
-  List<Objection> ofOutcome(String name, Value parameter, Schema resultToday, Schema resultThen) {
+  List<Objection> ofOutcome(String name, Value parameter, Type resultToday, Type resultThen) {
     List<Difference> today = SchemaComparison.forClass(resultToday, parameter(running.call(name), parameter));
     return relevant(SchemaComparison.forClass(resultThen,
         parameter(successor(name, ClassSchema::operations), parameter))).filter(each -> !today.contains(each))
@@ -134,15 +136,15 @@ final class SchemaChanges {
 
   /** The same for a result of code that stays as it is. Only the running parameter says what that may be. */
   List<Objection> ofOutcome(String name, Value parameter) {
-    Schema result = parameter(running.call(name), parameter);
+    Type result = parameter(running.call(name), parameter);
     return ofOutcome(name, parameter, result, result);
   }
 
-  private static Schema parameter(CallSchema call, Value which) {
-    Stream<Property> all = call == null ? Stream.empty() : call.parameters().properties().values().stream();
+  private static Type parameter(CallSchema call, Value which) {
+    Stream<Field> all = call == null ? Stream.empty() : call.parameters().all().stream();
     return (which instanceof IntValue position ? all.skip(position.value())
         : all.filter(each -> each.name().equals(which) || each.formerly().contains(which)))
-        .map(Property::schema).findFirst().orElse(Schema.ANY);
+        .map(Field::type).findFirst().orElse(Type.ANYTHING);
   }
 
   private String ofArgument(Difference one) {

@@ -13,6 +13,7 @@ import io.holdfast.model.Origin;
 import io.holdfast.model.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;

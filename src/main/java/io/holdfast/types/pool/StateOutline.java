@@ -1,6 +1,6 @@
 package io.holdfast.types.pool;
 
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;

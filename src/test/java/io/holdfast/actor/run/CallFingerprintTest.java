@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.Arguments;
 import io.holdfast.model.IdempotencyKey;
-import io.holdfast.model.Schema;
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.PythonLiteral;
 import io.holdfast.value.Value;
@@ -15,10 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CallFingerprintTest {
-  private static final Schema PARAMETERS = Schema.parse((DictValue) ValueJson.fromText("""
+  private static final Fields PARAMETERS = TypeParser.parse((DictValue) ValueJson.fromText("""
       {"type": "object", "properties": {
         "item": {"type": "object", "properties": {"sku": {"type": "string"}, "count": {"default": 1}}},
-        "tags": {"type": "array", "uniqueItems": true, "items": {}, "default": []}}}"""));
+        "tags": {"type": "array", "uniqueItems": true, "items": {}, "default": []}}}""")).fields();
 
   private static String of(String arguments) {
     return CallFingerprint.of("add", Arguments.of(ValueJson.fromText(arguments)), PARAMETERS);
@@ -35,15 +36,15 @@ class CallFingerprintTest {
   @Test
   void aCallThatIsSentAgainAsItWasMatchesAfterADeployment() {
     String sent = "[{\"sku\": \"tea\"}, []]";
-    String before = CallFingerprint.of("add", Arguments.of(ValueJson.fromText(sent)), Schema.ANY);
+    String before = CallFingerprint.of("add", Arguments.of(ValueJson.fromText(sent)), Fields.UNKNOWN);
     assertThat(CallFingerprint.match(before, of(sent))).isTrue();
     assertThat(CallFingerprint.match(before, of("[{\"sku\": \"tea\"}, [1]]"))).isFalse();
   }
 
   @Test
   void aDecimalMatchesItsText() {
-    Schema price = Schema.parse((DictValue) ValueJson.fromText("""
-        {"type": "object", "properties": {"price": {"type": "string", "format": "decimal"}}}"""));
+    Fields price = TypeParser.parse((DictValue) ValueJson.fromText("""
+        {"type": "object", "properties": {"price": {"type": "string", "format": "decimal"}}}""")).fields();
     Function<Value, String> paying = value -> CallFingerprint.of("pay", Arguments.positional(value), price);
     String first = paying.apply(PythonLiteral.of(new BigDecimal("10.50")));
     assertThat(Stream.of(Value.of("10.50"), Value.of("10.5"), Value.of(10.5), Value.of("10.51"), Value.of("NaN"),

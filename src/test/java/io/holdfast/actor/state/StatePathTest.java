@@ -2,7 +2,8 @@ package io.holdfast.actor.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.model.Schema;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StatePathTest {
-  private static final Schema STATE = Schema.parse(dict("""
+  private static final Type STATE = TypeParser.parse(dict("""
       {"type": "object", "required": [], "properties": {
         "lines": {"type": "object", "additionalProperties": {"type": "integer"}, "default": {"tea": 2}},
         "customer": {"type": "object", "required": [], "properties": {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.TypeSchemas;
-import io.holdfast.model.ClassSchema;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Promise;

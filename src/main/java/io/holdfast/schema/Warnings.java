@@ -1,4 +1,4 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
 import java.util.LinkedHashSet;
 import java.util.List;

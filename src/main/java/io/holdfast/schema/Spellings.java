@@ -1,6 +1,5 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
-import io.holdfast.value.Value;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -20,12 +19,14 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The ways in which people write numbers, times and the like. Each method returns null for other text. A spelling that
  * has two meanings, such as {@code 1,000} or {@code 01/02/2026}, is not among them.
  */
-final class Spellings {
+@ApiStatus.Internal
+public final class Spellings {
   /** The limits keep a comparison cheap. */
   private static final int LONGEST = 1_000;
   private static final Pattern NUMBER =
@@ -62,7 +63,7 @@ final class Spellings {
   }
 
   /** A BigDecimal, or a Double that is not finite. */
-  static Number number(String text) {
+  public static Number number(String text) {
     if (text.length() <= LONGEST && NUMBER.matcher(text).matches()) {
       return new BigDecimal(text.replace("_", ""));
     }
@@ -156,26 +157,6 @@ final class Spellings {
   static UUID uuid(String text) {
     Matcher parts = ID.matcher(text);
     return parts.matches() ? UUID.fromString(parts.replaceFirst("$1-$2-$3-$4-$5")) : null;
-  }
-
-  /** Returns the stored value of the constant that has this name, or this value. */
-  static Value constant(String word, Schema schema) {
-    if (schema.storedConstants.contains(Value.of(word))) {
-      return Value.of(word);
-    } else if (schema.constants.containsKey(word)) {
-      return schema.constants.get(word);
-    }
-    List<Value> alike = schema.constants.entrySet().stream()
-        .filter(each -> isAlike(word, each.getKey())
-            || isAlike(word, String.valueOf(JavaValues.toJava(each.getValue()))))
-        .map(Map.Entry::getValue).distinct().toList();
-    return alike.size() == 1 ? alike.get(0) : schema.formerConstants.get(Value.of(word));
-  }
-
-  /** {@code in-progress} is like {@code IN_PROGRESS}. */
-  private static boolean isAlike(String word, String name) {
-    String between = "(?<=\\p{L})[-_ ](?=\\p{L})";
-    return word.replaceAll(between, "").equalsIgnoreCase(name.replaceAll(between, ""));
   }
 
   /** Returns null if the parts make no such time. */

@@ -1,5 +1,6 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
@@ -25,43 +26,44 @@ public final class ClassSchema {
   /** The largest document that a host takes from a worker, or remembers. */
   public static final int MOST_BYTES = 256 << 10;
 
-  /** An operation or a task. Its parameters are the properties of a record. */
-  public record CallSchema(Schema parameters, Schema result, List<String> formerly) {
+  /** An operation or a task. Its parameters are the fields of a record. */
+  public record CallSchema(Fields parameters, Type result, List<String> formerly) {
+    public static final CallSchema UNTYPED = new CallSchema(Fields.UNKNOWN, Type.ANYTHING, List.of());
   }
 
   private final DictValue document;
   private final String text;
-  private final Schema state;
-  private final Map<String, Schema> entries;
+  private final Type state;
+  private final Map<String, Type> entries;
   private final Map<String, CallSchema> operations;
   private final Map<String, CallSchema> tasks;
 
   private ClassSchema(DictValue document) {
     this.document = document;
     text = ValueJson.toText(document);
-    SchemaParser parser = new SchemaParser(document);
+    TypeParser parser = new TypeParser(document);
     Function<Value, CallSchema> call = described -> {
-      DictValue its = SchemaParser.dict(described);
-      return new CallSchema(parser.parse(its.get("parameters")), parser.parse(its.get("result")),
-          SchemaParser.list(its.get("x-formerly")).stream().map(SchemaParser::text).toList());
+      DictValue its = TypeParser.dict(described);
+      return new CallSchema(parser.read(its.get("parameters")).fields(), parser.read(its.get("result")),
+          TypeParser.list(its.get("x-formerly")).stream().map(TypeParser::text).toList());
     };
-    state = parser.parse(document.get("state"));
-    entries = section("entries", parser::parse);
+    state = parser.read(document.get("state"));
+    entries = section("entries", parser::read);
     operations = section("operations", call);
     tasks = section("tasks", call);
   }
 
   private <T> Map<String, T> section(String name, Function<Value, T> reader) {
     Map<String, T> all = new LinkedHashMap<>();
-    SchemaParser.dict(document.get(name)).entries()
-        .forEach((key, each) -> all.put(SchemaParser.text(key), reader.apply(each)));
+    TypeParser.dict(document.get(name)).entries()
+        .forEach((key, each) -> all.put(TypeParser.text(key), reader.apply(each)));
     return Collections.unmodifiableMap(all);
   }
 
   /** Throws an {@link IllegalArgumentException} if the document is malformed, or too deep. */
   public static ClassSchema parse(Value document) {
     try {
-      return new ClassSchema(SchemaParser.dict(document));
+      return new ClassSchema(TypeParser.dict(document));
     } catch (RuntimeException malformed) {
       throw new IllegalArgumentException("the schema of the class is malformed: " + malformed.getMessage(), malformed);
     }
@@ -86,14 +88,14 @@ public final class ClassSchema {
    * @param withState whether it also has the state and the entries
    */
   public static DictValue partOf(Value document, List<String> operations, boolean withState) {
-    Map<Value, Value> part = new LinkedHashMap<>(SchemaParser.dict(document).entries());
-    Map<Value, Value> definitions = SchemaParser.dict(part.remove(Value.of("$defs"))).entries();
+    Map<Value, Value> part = new LinkedHashMap<>(TypeParser.dict(document).entries());
+    Map<Value, Value> definitions = TypeParser.dict(part.remove(Value.of("$defs"))).entries();
     (withState ? Stream.of("tasks") : Stream.of("tasks", "state", "entries", "entries_as_stored")).map(Value::of)
         .forEach(part::remove);
-    Map<Value, Value> calls = new LinkedHashMap<>(SchemaParser.dict(part.get(Value.of("operations"))).entries());
+    Map<Value, Value> calls = new LinkedHashMap<>(TypeParser.dict(part.get(Value.of("operations"))).entries());
     calls.keySet().retainAll(operations.stream().map(Value::of).collect(Collectors.toSet()));
     part.put(Value.of("operations"), new DictValue(calls));
-    part.put(Value.of("$defs"), SchemaParser.definitionsFor(part.values(), definitions));
+    part.put(Value.of("$defs"), TypeParser.definitionsFor(part.values(), definitions));
     return new DictValue(part);
   }
 
@@ -101,8 +103,8 @@ public final class ClassSchema {
   public boolean isCompletedBy(ClassSchema other) {
     return Stream.of("version", "state", "operations", "tasks")
         .allMatch(part -> Objects.equals(document.get(part), other.document.get(part)))
-        && SchemaParser.dict(other.document.get("$defs")).entries().entrySet()
-            .containsAll(SchemaParser.dict(document.get("$defs")).entries().entrySet());
+        && TypeParser.dict(other.document.get("$defs")).entries().entrySet()
+            .containsAll(TypeParser.dict(document.get("$defs")).entries().entrySet());
   }
 
   /**
@@ -111,8 +113,8 @@ public final class ClassSchema {
    *
    * @param place selects the state or some entries
    */
-  public boolean mayHaveMoved(Schema.Property missing, long storedVersion, List<ClassSchema> known,
-      Function<ClassSchema, Schema> place) {
+  public boolean mayHaveMoved(Field missing, long storedVersion, List<ClassSchema> known,
+      Function<ClassSchema, Type> place) {
     return !missing.formerly().isEmpty() || known.stream()
         .filter(each -> each.version() == storedVersion && !each.isOutline())
         .flatMap(each -> SchemaComparison.forClass(place.apply(each), place.apply(this)).stream())
@@ -125,14 +127,14 @@ public final class ClassSchema {
   }
 
   public boolean isStrict() {
-    return SchemaParser.isSet(document, "strict");
+    return TypeParser.isSet(document, "strict");
   }
 
-  public Schema state() {
+  public Type state() {
     return state;
   }
 
-  public Map<String, Schema> entries() {
+  public Map<String, Type> entries() {
     return entries;
   }
 

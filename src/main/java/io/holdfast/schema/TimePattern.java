@@ -1,4 +1,4 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -1,6 +1,7 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
-import io.holdfast.model.Schema.Property;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Type.Mapping;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.SetValue;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What the known versions of a class say about one place in a value. From them, old code learns the defaults and the
@@ -17,20 +19,27 @@ import java.util.stream.Stream;
  *
  * @param schemas of that place, the earliest first. The reader's own version may be among them
  */
-record OtherVersions(List<Schema> schemas) {
+@ApiStatus.Internal
+public record OtherVersions(List<Type> schemas) {
   /** Goes into a part of the container, or into its keys if {@code key} is null. */
-  OtherVersions in(Value container, Value key) {
-    return new OtherVersions(of(container).schemas.stream().map(each -> key == null ? each.keys : each.part(key))
+  public OtherVersions in(Value container, Value key) {
+    return new OtherVersions(of(container).schemas.stream().map(each -> key == null ? keysOf(each) : each.part(key))
         .filter(Objects::nonNull).toList());
   }
 
-  /** Chooses the members of unions. */
-  OtherVersions of(Value value) {
-    return new OtherVersions(schemas.stream().map(each -> each.memberFor(value)).toList());
+  private static Type keysOf(Type type) {
+    return type instanceof Mapping map ? map.keys() : null;
   }
 
-  private Stream<Property> properties(Value name) {
-    return schemas.stream().map(each -> each.properties().get(name)).filter(Objects::nonNull);
+  /** Chooses the members of unions. */
+  public OtherVersions of(Value value) {
+    return new OtherVersions(schemas.stream()
+        .map(each -> each.core() instanceof Union union && union.isUnchecked() ? Type.ANYTHING : each.memberOf(value))
+        .toList());
+  }
+
+  private Stream<Field> properties(Value name) {
+    return schemas.stream().map(each -> each.fields().get(name)).filter(Objects::nonNull);
   }
 
   boolean have(Value name) {
@@ -39,26 +48,26 @@ record OtherVersions(List<Schema> schemas) {
 
   /** Two fields that one version has side by side are no rename of each other. */
   boolean haveBoth(Value one, Value other) {
-    return schemas.stream().anyMatch(each -> each.properties().keySet().containsAll(List.of(one, other)));
+    return schemas.stream().anyMatch(each -> each.fields().names().containsAll(List.of(one, other)));
   }
 
   /** Whether no version lacks the field, under its name or a former one. */
-  boolean allHave(Property field) {
-    return schemas.stream().map(Schema::properties)
-        .allMatch(each -> each.containsKey(field.name()) || field.formerly().stream().anyMatch(each::containsKey));
+  boolean allHave(Field field) {
+    return schemas.stream().map(each -> each.fields().names())
+        .allMatch(each -> each.contains(field.name()) || field.formerly().stream().anyMatch(each::contains));
   }
 
   boolean allDemand(Value name) {
-    return have(name) && properties(name).filter(Property::isDemanded).count() == schemas.size();
+    return have(name) && properties(name).filter(Field::isDemanded).count() == schemas.size();
   }
 
-  boolean haveOrder(List<Value> names) {
+  public boolean haveOrder(List<Value> names) {
     return beginnings(names.size(), size -> size >= names.size()).contains(names);
   }
 
   /** Whether the field came later than the earliest version. Otherwise the reader may have removed it on purpose. */
   boolean haveAdded(Value name) {
-    return have(name) && !schemas.get(0).properties().containsKey(name);
+    return have(name) && !schemas.get(0).fields().names().contains(name);
   }
 
   /** Whether a version that has the field would read this value in its absence. */
@@ -66,7 +75,7 @@ record OtherVersions(List<Schema> schemas) {
     if (!have(name)) {
       return isEmpty(value);
     }
-    return properties(name).map(Property::absent).allMatch(absent -> RecordForm.isSame(absent, value)
+    return properties(name).map(Field::absent).allMatch(absent -> ValueParts.isSame(absent, value)
         || value == Value.none() && (absent == null || isEmpty(absent)));
   }
 
@@ -80,19 +89,21 @@ record OtherVersions(List<Schema> schemas) {
   }
 
   Stream<Value> formerConstants(Value constant) {
-    return schemas.stream().flatMap(each -> each.formerConstants.entrySet().stream())
+    return schemas.stream().map(Type::core).filter(Constants.class::isInstance)
+        .flatMap(each -> ((Constants) each).byFormer.entrySet().stream())
         .filter(pair -> pair.getValue().equals(constant)).map(Map.Entry::getKey);
   }
 
   /** Returns the names of so many values by position, or null unless the versions agree on them. */
-  List<Value> namesOf(int count) {
+  public List<Value> namesOf(int count) {
     List<List<Value>> exact = beginnings(count, size -> size == count);
     List<List<Value>> found = exact.isEmpty() ? beginnings(count, size -> size > count) : exact;
     return found.size() == 1 ? found.get(0) : null;
   }
 
   private List<List<Value>> beginnings(int count, IntPredicate ofSize) {
-    return schemas.stream().filter(each -> each.isRecord() && ofSize.test(each.positional.size()))
-        .map(each -> each.positional.stream().limit(count).map(Property::name).toList()).distinct().toList();
+    return schemas.stream().filter(each -> each.isRecord() && ofSize.test(each.fields().components().size()))
+        .map(each -> each.fields().components().stream().limit(count).<Value>map(Field::name).toList())
+        .distinct().toList();
   }
 }

@@ -1,4 +1,4 @@
-package io.holdfast.model;
+package io.holdfast.schema;
 
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -7,20 +7,22 @@ import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The empty collections that stand for missing components. They are recognised by their identity: released versions
  * passed null, which a record's constructor may replace by a default of its own.
  */
-final class ImpliedDefaults {
-  static final Value LIST = new ListValue(List.of());
-  static final Value SET = new SetValue(Set.of(), false);
-  static final Value MAP = new DictValue(Map.of());
+@ApiStatus.Internal
+public final class ImpliedDefaults {
+  public static final Value LIST = new ListValue(List.of());
+  public static final Value SET = new SetValue(Set.of(), false);
+  public static final Value MAP = new DictValue(Map.of());
 
   private ImpliedDefaults() {
   }
 
-  static boolean isOne(Value part) {
+  public static boolean isOne(Value part) {
     return part == LIST || part == SET || part == MAP;
   }
 }

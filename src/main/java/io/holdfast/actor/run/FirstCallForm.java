@@ -1,0 +1,155 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.schema.Fields;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.Scalar;
+import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.Type;
+import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Named;
+import io.holdfast.schema.Union;
+import io.holdfast.schema.Walk;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.FloatValue;
+import io.holdfast.value.ForeignValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.PythonInstance;
+import io.holdfast.value.SetValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** The text of which version 0.5 makes its fingerprints. Journals have those, so nothing here may ever change. */
+final class FirstCallForm {
+  private static final int MOST_DIGITS = 1_000;
+  private static final double GREATEST_EXACT = 1L << 53;
+
+  private FirstCallForm() {
+  }
+
+  /** Returns the arguments as that version got them over HTTP: with floats for the decimals in some unions. */
+  static DictValue withFloats(DictValue arguments, Fields parameters) {
+    return (DictValue) new Walk() {
+      @Override
+      protected Value single(Value value, Type type, Place at) {
+        return isGuessed() && at.key() != null && type instanceof Scalar its && its.kind() == ScalarKind.DECIMAL
+            && !(its.isForeign() && value instanceof StringValue) && its.read(value) instanceof BigDecimal exact
+            ? Value.of(exact.doubleValue()) : value;
+      }
+
+      @Override
+      protected Value record(DictValue record, Fields fields, Place at) {
+        return fields.wrapped() instanceof Scalar its && record.get("value") instanceof StringValue text
+            && its.read(text) instanceof BigDecimal exact ? Value.of(exact.doubleValue()) : map(record, fields, at);
+      }
+    }.of(arguments, parameters);
+  }
+
+  /** It sees through null and through one name, and into no union. */
+  private static Type visible(Type type) {
+    if (type instanceof Union union) {
+      List<Type> members = union.members().stream().filter(each -> each != Type.NULL).toList();
+      return members.size() == 1 ? visible(members.get(0)) : Type.ANYTHING;
+    }
+    Type target = type instanceof Named named ? named.target() : type;
+    return target instanceof Named || target instanceof Union ? Type.ANYTHING : target;
+  }
+
+  /** Each form shows where it ends, so no two values have the same. */
+  private static StringBuilder write(Value value, Type declared, StringBuilder out) {
+    Type schema = visible(declared);
+    boolean isSet = schema instanceof Items items && items.isUnique();
+    Object meaning = meaningOf(value, schema);
+    if (meaning != null) {
+      return text(meaning.toString(), out.append('='));
+    } else if (value instanceof StringValue string) {
+      return text(string.value(), out);
+    } else if (value instanceof IntValue number) {
+      return out.append(number.value()).append(';');
+    } else if (value instanceof FloatValue number && number.value() == Math.rint(number.value())
+        && Math.abs(number.value()) <= GREATEST_EXACT) {
+      return out.append((long) number.value()).append(';');
+    } else if (value instanceof DictValue dict) {
+      return entries(dict.entries(), schema, out);
+    } else if (value instanceof ListValue list) {
+      return items(list.items(), schema, isSet, out);
+    } else if (value instanceof TupleValue tuple) {
+      return items(tuple.items(), schema, isSet, out);
+    } else if (value instanceof SetValue set) {
+      return items(set.members(), schema, true, out);
+    } else if (value instanceof ForeignValue foreign) {
+      return foreign(foreign, schema, out);
+    }
+    return out.append(ValueJson.toText(value)).append(';');
+  }
+
+  /** Returns the decimal, time, duration or UUID that the value stands for, or null. */
+  private static Object meaningOf(Value value, Type schema) {
+    Object read = schema instanceof Scalar scalar && scalar.kind().isSpelled() ? scalar.read(value) : null;
+    return read instanceof BigDecimal number && number.precision() <= MOST_DIGITS ? ScalarKind.key(number) : read;
+  }
+
+  /** UTF-8 has no form for half of a surrogate pair, so surrogates are written as numbers. */
+  static StringBuilder text(String text, StringBuilder out) {
+    out.append('"');
+    for (int i = 0; i < text.length(); i++) {
+      char next = text.charAt(i);
+      if (next == '"' || next == '\\' || Character.isSurrogate(next)) {
+        out.append('\\').append((int) next).append(';');
+      } else {
+        out.append(next);
+      }
+    }
+    return out.append('"');
+  }
+
+  /** A deployment may add a parameter or a component with a default, so a default counts as left out. */
+  static StringBuilder entries(Map<Value, Value> entries, Type schema, StringBuilder out) {
+    List<String> all = new ArrayList<>(entries.size());
+    entries.forEach((key, value) -> {
+      Field property = schema.fields().find(key);
+      Type own = property != null ? property.type() : orAny(schema.part(key));
+      String written = canonical(value, own);
+      if (property == null || property.absent() == null || !written.equals(canonical(property.absent(), own))) {
+        all.add(canonical(property == null ? key : property.name(), Type.ANYTHING) + written);
+      }
+    });
+    all.sort(null);
+    return out.append('{').append(String.join("", all)).append('}');
+  }
+
+  private static StringBuilder items(Collection<Value> items, Type schema, boolean isSet, StringBuilder out) {
+    List<String> all = new ArrayList<>(items.size());
+    items.forEach(item -> all.add(canonical(item, schema instanceof Items its ? its.item() : Type.ANYTHING)));
+    if (isSet) {
+      all.sort(null);
+    }
+    return out.append('[').append(String.join("", all)).append(']');
+  }
+
+  private static StringBuilder foreign(ForeignValue value, Type schema, StringBuilder out) {
+    PythonInstance instance = PythonInstance.of(value);
+    if (instance == null) {
+      return write(value.parts(), Type.ANYTHING, text(value.type(), out.append('<')));
+    } else if (schema.isRecord() && instance.arguments().isEmpty() && instance.built() instanceof DictValue state) {
+      return entries(state.entries(), schema, out);
+    }
+    return write(Value.list(Value.list(instance.arguments()), Value.list(instance.steps())), Type.ANYTHING,
+        text(instance.name(), out.append('<')));
+  }
+
+  private static String canonical(Value value, Type schema) {
+    return write(value, schema, new StringBuilder()).toString();
+  }
+
+  private static Type orAny(Type schema) {
+    return schema == null ? Type.ANYTHING : schema;
+  }
+}
