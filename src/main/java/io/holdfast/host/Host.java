@@ -618,6 +618,13 @@ public final class Host implements Shareable {
     return Optional.ofNullable(ActorNames.type(object)).flatMap(actors.classes()::runningSchema);
   }
 
+  /** Shows the operator a warning about the class of this actor, if this host has one. */
+  @ApiStatus.Internal
+  public void warnOf(String object, String sentence) {
+    Optional.ofNullable(ActorNames.type(object)).map(actors.classes()::find)
+        .ifPresent(its -> its.warnings().add(sentence));
+  }
+
   /**
    * Adds a type after the start. Adding the same class again has no effect.
    *

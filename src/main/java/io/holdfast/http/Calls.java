@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ final class Calls {
   static final String NUMBER = "Holdfast-Call";
   /** The client has the answers of all calls below this number. */
   static final String FLOOR = "Holdfast-Floor";
+  private static final String WARNING = "Holdfast-Warning";
   private static final String TIMEOUT = "timeout";
 
   private final Host host;
@@ -128,11 +130,25 @@ final class Calls {
   void post(RoutingContext request) {
     String object = request.pathParam("name");
     String operation = request.pathParam("operation");
+    warnOfQuery(request, object, operation);
     if (object == null && TypedBodies.MENDS.contains(operation)) {
       typed.mend(request, operation);
     } else if (object == null || !typed.call(request, object, operation)) {
       HttpAnswers.answer(request, call(request, object == null ? "" : object, operation,
           arguments(Requests.body(request))));
+    }
+  }
+
+  /** A call takes no arguments from the query. Proxies add parameters of their own, so it is not refused. */
+  private void warnOfQuery(RoutingContext request, String object, String operation) {
+    if (!Set.of(TIMEOUT, TypedBodies.CONVERT).containsAll(request.queryParams().names())) {
+      request.response().putHeader(WARNING, "parameters of the query were not used; send arguments in the body");
+      request.addHeadersEndHandler(ended -> {
+        if (object != null && request.response().getStatusCode() == 200) {
+          host.warnOf(object, "A call of " + operation + " over HTTP has run without the parameters in its query. "
+              + "Send arguments in the body, as JSON.");
+        }
+      });
     }
   }
 

@@ -33,7 +33,7 @@ import java.util.Set;
  */
 final class TypedBodies {
   static final Set<String> MENDS = Set.of("mend_state", "mend_entry");
-  private static final String CONVERT = "convert";
+  static final String CONVERT = "convert";
 
   private final Host host;
   private final Calls calls;

@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
@@ -90,6 +91,7 @@ public final class JavaSchemas {
   private final Map<Value, Value> definitions = new LinkedHashMap<>();
   private final Set<String> ignoredMarks = new LinkedHashSet<>();
   private boolean hasMarks;
+  private int unchecked; // how many types with @JsonTypeInfo are around the present one
 
   private static void scalar(DictValue schema, Class<?>... types) {
     Arrays.stream(types).forEach(type -> SCALARS.put(type, schema));
@@ -155,7 +157,8 @@ public final class JavaSchemas {
   /** A state is stored by its components, even if it has a {@code @JsonValue}. */
   private DictValue describeState(Class<?> record) {
     JavaType type = TYPES.constructType(record);
-    return JacksonMarks.isOneValue(record) ? object(StoredFields.plain(type), null, record.getName()) : describe(type);
+    return JacksonMarks.isOneValue(record) ? object(StoredFields.plain(type), Map.of(), record.getName())
+        : describe(type);
   }
 
   private DictValue document(DictValue root) {
@@ -186,7 +189,7 @@ public final class JavaSchemas {
   }
 
   private DictValue parameters(OperationModel operation) {
-    return object(StoredFields.of(operation), null,
+    return object(StoredFields.of(operation), Map.of(),
         operation.method().getDeclaringClass().getName() + "." + operation.method().getName());
   }
 
@@ -214,7 +217,7 @@ public final class JavaSchemas {
   }
 
   private DictValue reference(JavaType type, boolean hasTag) {
-    List<Object> key = List.of(type, hasTag);
+    List<Object> key = List.of(type, hasTag, unchecked > 0);
     String name = names.get(key);
     if (name == null) {
       String simple = type.getRawClass().getSimpleName();
@@ -250,12 +253,32 @@ public final class JavaSchemas {
         ignoredMarks.add("@Formerly and @Default have no effect in " + raw.getName() + ", because Jackson's "
             + "annotations decide its whole form; use @JsonAlias and its constructor");
       }
-      return ANY;
+      return subtypes(type);
     } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
       fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
     }
-    return object(fields, !hasTag ? null : with(DictValue.of("const", tagOf(raw)), "x-formerly",
-        formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName())), raw.getName());
+    return object(fields, !hasTag ? Map.of() : Map.of(SealedConversion.TYPE, with(DictValue.of("const", tagOf(raw)),
+        "x-formerly", formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
+  }
+
+  /** Describes what {@code @JsonTypeInfo} writes. Marks for versions have no effect there, so none is reported. */
+  private DictValue subtypes(JavaType type) {
+    Set<String> ignoredBefore = Set.copyOf(ignoredMarks);
+    boolean hadMarks = hasMarks;
+    unchecked++;
+    List<Value> members = new ArrayList<>();
+    for (StoredFields.Subtype each : StoredFields.subtypesOf(type)) {
+      DictValue id = DictValue.of("const", each.id());
+      DictValue record = object(each.fields(), each.property() == null ? Map.of() : Map.of(each.property(), id), "");
+      members.add(each.inclusion() == JsonTypeInfo.As.WRAPPER_ARRAY
+          ? DictValue.of("type", "array", "prefixItems", Value.list(id, record))
+          : each.inclusion() == JsonTypeInfo.As.WRAPPER_OBJECT
+              ? DictValue.of("properties", DictValue.of(each.id(), record), "required", List.of(each.id())) : record);
+    }
+    unchecked--;
+    ignoredMarks.retainAll(ignoredBefore);
+    hasMarks = hadMarks;
+    return with(ANY, "x-members", members);
   }
 
   private static Value tagOf(Class<?> record) {
@@ -278,17 +301,19 @@ public final class JavaSchemas {
             .forEach(name -> former.add(Value.list(name, stored.get(field.getName()))));
       }
     }
+    EnumConversion.annotatedNames(type).entrySet().stream().filter(each -> used.add(Value.of(each.getKey())))
+        .forEach(each -> former.add(JavaValues.toValue(List.of(each.getKey(), each.getValue()))));
     return with(with(with(DictValue.of("type", "string"), "enum", List.copyOf(stored.values())),
         "x-names", List.copyOf(stored.keySet())), "x-former-values", former);
   }
 
-  private DictValue object(StoredFields fields, DictValue tag, String owner) {
-    Map<Value, Value> properties = new LinkedHashMap<>(tag == null ? Map.of() : Map.of(SealedConversion.TYPE, tag));
+  private DictValue object(StoredFields fields, Map<Value, Value> tag, String owner) {
+    Map<Value, Value> properties = new LinkedHashMap<>(tag);
     List<Value> required = new ArrayList<>(properties.keySet());
     Set<Value> used = fields.all().stream().map(StoredFields.StoredField::name).collect(Collectors.toSet());
     for (StoredFields.StoredField field : fields.all()) {
-      Value absent = fields.isBean() ? null : defaultOf(field, owner);
-      boolean mayBeOmitted = field.mayBeOmitted();
+      Value absent = fields.isBean() || unchecked > 0 ? null : defaultOf(field, owner);
+      boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0;
       if (ImpliedDefaults.isOne(absent) && RecordForm.isExact()) { // the conversion then reads null, or refuses
         absent = null;
         mayBeOmitted = !field.isParameter();
@@ -301,7 +326,7 @@ public final class JavaSchemas {
       for (Map.Entry<String, Object> keyword : field.keywords().entrySet()) {
         property = with(property, keyword.getKey(), keyword.getValue());
       }
-      properties.put(field.name(),
+      properties.putIfAbsent(field.name(),
           with(with(property, "x-omitted", mayBeOmitted), "x-other-names", field.otherNames()));
       if (absent == null ? !mayBeOmitted && !fields.isBean() : field.isDemanded() && ImpliedDefaults.isOne(absent)) {
         required.add(field.name());

@@ -4,11 +4,17 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.holdfast.value.Ordering;
@@ -19,6 +25,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -46,6 +53,34 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     StoredField(Value name, JavaType type, Default absent, Formerly formerly, boolean mayBeOmitted) {
       this(name, type, absent, formerly, mayBeOmitted, false, List.of(), Map.of(), false);
     }
+  }
+
+  /** A class below {@code @JsonTypeInfo}. The property that has its id is null if the id is elsewhere. */
+  record Subtype(String id, JsonTypeInfo.As inclusion, Value property, StoredFields fields) {
+  }
+
+  /** Those that Jackson knows of. */
+  static List<Subtype> subtypesOf(JavaType type) {
+    ObjectMapper mapper = BeanConversion.MAPPER;
+    SerializationConfig config = mapper.getSerializationConfig();
+    try {
+      TypeSerializer ids = mapper.getSerializerFactory().createTypeSerializer(config, type);
+      return ids == null ? List.of() : mapper.getSubtypeResolver()
+          .collectAndResolveSubtypesByClass(config, config.introspectClassAnnotations(type).getClassInfo()).stream()
+          .map(NamedType::getType).distinct().filter(type.getRawClass()::isAssignableFrom)
+          .sorted(Comparator.comparing(Class::getName)).map(each -> TYPES.constructSpecializedType(type, each))
+          .filter(each -> !each.isAbstract() && !each.getRawClass().isAnnotationPresent(JsonDeserialize.class))
+          .map(each -> subtype(each, ids)).toList();
+    } catch (JsonMappingException | RuntimeException fromUsersResolver) {
+      return List.of();
+    }
+  }
+
+  private static Subtype subtype(JavaType type, TypeSerializer ids) {
+    return new Subtype(ids.getTypeIdResolver() == null ? ""
+        : Objects.requireNonNull(ids.getTypeIdResolver().idFromValueAndType(null, type.getRawClass())),
+        ids.getTypeInclusion(), ids.getPropertyName() == null ? null : Value.of(ids.getPropertyName()),
+        properties(type, BeanConversion.MAPPER, Map.of()));
   }
 
   static StoredFields of(OperationModel operation) {
@@ -136,12 +171,15 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
         .anyMatch(each -> each.isAnnotationPresent(Formerly.class) || each.isAnnotationPresent(Default.class));
   }
 
-  /** The components come first and in their order, because that is also the order in a key. */
   private static StoredFields byJackson(JavaType type, ObjectMapper mapper, Map<Value, StoredField> components) {
     BeanDescription written = mapper.getSerializationConfig().introspect(type);
-    if (AnnotatedRecord.isFreeForm(written) || written.getObjectIdInfo() != null) {
-      return null;
-    }
+    return AnnotatedRecord.isFreeForm(written) || written.getObjectIdInfo() != null ? null
+        : properties(type, mapper, components);
+  }
+
+  /** The components come first and in their order, because that is also the order in a key. */
+  private static StoredFields properties(JavaType type, ObjectMapper mapper, Map<Value, StoredField> components) {
+    BeanDescription written = mapper.getSerializationConfig().introspect(type);
     Map<Value, StoredField> fields = new LinkedHashMap<>();
     components.forEach((name, each) -> fields.put(name,
         new StoredField(name, each.type, each.absent, each.formerly, true, false, List.of(), HIDDEN, false)));

@@ -170,7 +170,7 @@ class TypedConditionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(quoteCharacter = '`', value = {"zip='9'", "zip=‘9’", "zip=1*", "zip=%1%", "zip=None"})
+  @CsvSource(quoteCharacter = '`', value = {"zip=‘9’", "zip=1*", "zip=%1%", "zip=None"})
   void theSyntaxOfAnotherLanguageIsRefusedOnlyByAStrictClass(String condition) {
     assertThatThrownBy(() -> found(condition, true)).hasMessageContaining("exactly the text");
     assertThat(found(condition, false)).isEmpty();

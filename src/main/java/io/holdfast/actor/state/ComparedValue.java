@@ -31,6 +31,7 @@ final class ComparedValue {
   private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]*");
   /** As in JSON, so that {@code 007} is text. */
   private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,99})(\\.\\d{1,100})?([eE][-+]?\\d{1,3})?");
+  private static final Pattern QUOTED = Pattern.compile("'[^']*'");
   private static final Pattern DIGITS = Pattern.compile("-?\\d{1,18}");
   private static final Pattern YEAR_OR_MONTH = Pattern.compile("\\d{4}(-\\d\\d)?");
 
@@ -49,6 +50,8 @@ final class ComparedValue {
   final Value value;
   /** Null if the value has quotes or brackets, or comes from a program. A word may also mean what it spells. */
   final String word;
+  /** Null unless it is in single quotes. It then also equals a text that has those quotes. */
+  final Value withQuotes;
   private final ExactJson json = new ExactJson();
   private final Map<Type, Reading> readings = new HashMap<>();
   private final boolean isWritten;
@@ -67,8 +70,10 @@ final class ComparedValue {
     String text = isWritten ? ((StringValue) given).value() : null;
     boolean isNull = isWritten && (text.equals("null") || Decoder.isNull(text, declared));
     boolean isJson = isWritten && (Decoder.isJson(text, declared) || !isStrict && isListOrMap(text));
-    value = isNull ? Value.none() : isJson ? Decoder.ofPerson(json, null).untyped(text) : given;
-    word = isNull || isJson ? null : text;
+    withQuotes = isWritten && !isByOrder && QUOTED.matcher(text).matches() ? given : null;
+    value = isNull ? Value.none() : isJson ? Decoder.ofPerson(json, null).untyped(text)
+        : withQuotes != null ? Value.of(text.substring(1, text.length() - 1)) : given;
+    word = isNull || isJson || withQuotes != null ? null : text;
     number = word != null || !(value instanceof StringValue) ? numberIn(value) : null;
     time = keyOf(ScalarKind.MOMENT, value);
   }

@@ -182,7 +182,7 @@ public final class StateCondition {
     ScalarKind kind = type.kind();
     Outcome declared = value.asDeclared(part, type);
     boolean isLoose = kind == ScalarKind.TEXT && !view.isStrict();
-    Outcome outcome = declared != null && !isLoose ? declared
+    Outcome outcome = part.equals(value.withQuotes) ? new Outcome(true, 0) : declared != null && !isLoose ? declared
         : isMember && kind != null && !isLoose && !isByOrder() ? new Outcome(false, null) // it means another member
         : value.asStored(part, kind == null);
     if (declared != null && isLoose && holds(declared) != holds(outcome)) {

@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -117,21 +116,18 @@ final class StatePath {
   /** Returns the parts that a condition compares. A name leads into each element of a list. */
   List<StatePart> allIn(DictValue state, Type type) {
     List<StatePart> found = new ArrayList<>(1);
-    collect(new StatePart(state, type, null), 0, found::add);
+    collect(new StatePart(state, type, null), 0, found);
     return found;
   }
 
-  private void collect(StatePart part, int depth, Consumer<StatePart> found) {
+  private void collect(StatePart part, int depth, List<StatePart> found) {
     if (depth == steps.size()) {
-      found.accept(part);
+      found.add(part);
       return;
     }
     Type member = part.member();
     Field its = field(member, depth);
-    if (part.value != null && part.type.core() instanceof Union union && union.isUnchecked()) { // it may lack any field
-      collect(new StatePart(part.value, member == union ? Type.ANYTHING : member, null), depth,
-          each -> found.accept(new StatePart(each.value, each.type, null)));
-    } else if (its == null && member.fields().wrapped() != null && part.value instanceof DictValue) {
+    if (its == null && member.fields().wrapped() != null && part.value instanceof DictValue) {
       collect(part.unwrapped(), depth, found);
     } else if (ValueParts.itemsOf(part.value) != null && !isIndex(depth) && !member.isRecord()) {
       elementsOf(part).forEach(element -> collect(element, depth, found));
