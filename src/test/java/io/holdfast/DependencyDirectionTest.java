@@ -12,6 +12,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.types.BuiltInTypes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +46,7 @@ class DependencyDirectionTest {
         .layer("overview").definedBy("io.holdfast.overview..")
         .layer("journal").definedBy("io.holdfast.journal..")
         .layer("model").definedBy("io.holdfast.model..")
+        .layer("schema").definedBy("io.holdfast.schema..")
         .layer("error").definedBy("io.holdfast.error..")
         .layer("pickle").definedBy("io.holdfast.pickle..")
         .layer("python").definedBy("io.holdfast.python..")
@@ -49,6 +55,7 @@ class DependencyDirectionTest {
         .layer("system").definedBy("io.holdfast.system..")
         .withOptionalLayers(true)
         .whereLayer("system").mayNotAccessAnyLayer()
+        .whereLayer("schema").mayOnlyAccessLayers("value", "error")
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
         .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
@@ -81,6 +88,30 @@ class DependencyDirectionTest {
   @ValueSource(strings = {"io.holdfast.types", "io.holdfast.cli"})
   void subPackagesHaveNoCycles(String parent) {
     slices().matching(parent + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @Test
+  void noCycleInTheModelIsLarge() {
+    UnaryOperator<String> outer = name -> name.replaceFirst("\\$.*", "");
+    Map<String, Set<String>> reached = new HashMap<>();
+    CLASSES.that(resideInAPackage("io.holdfast.model..")).forEach(each -> each.getDirectDependenciesFromSelf()
+        .forEach(use -> reached.computeIfAbsent(outer.apply(each.getName()), first -> new HashSet<>())
+            .add(outer.apply(use.getTargetClass().getBaseComponentType().getName()))));
+    reached.forEach((through, further) -> reached.values().stream().filter(each -> each.contains(through))
+        .forEach(each -> each.addAll(further)));
+    assertThat(reached).hasSizeGreaterThan(50);
+    reached.forEach((name, others) -> assertThat(others.stream()
+        .filter(other -> reached.getOrDefault(other, Set.of()).contains(name))).hasSizeLessThanOrEqualTo(25));
+  }
+
+  /** Users import the whole package. These cannot move, because the first two releases did not mark them internal. */
+  @Test
+  void theModelHasNoFurtherInternalClasses() {
+    assertThat(CLASSES.that(resideInAPackage("io.holdfast.model")).stream()
+        .filter(each -> each.isTopLevelClass() && each.isAnnotatedWith("org.jetbrains.annotations.ApiStatus$Internal"))
+        .map(each -> each.getSimpleName())).containsOnly("Call", "CallData", "CallTarget", "ClientId", "FunctionModel",
+            "Guard", "Names", "OperationModel", "Options", "Origin", "ParameterModel", "PromisedCall", "RecordShape",
+            "StateModel", "TypeModel");
   }
 
   @Test

@@ -4,7 +4,7 @@ import io.holdfast.access.Users;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.session.Session;
-import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;

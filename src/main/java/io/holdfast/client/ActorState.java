@@ -1,9 +1,9 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.TypedReads;
+import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;

@@ -6,7 +6,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.TypedProxies;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.model.Guard;
-import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.call.IdempotencyKey;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,7 +2,7 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.TypedReads;
+import io.holdfast.model.binding.TypedReads;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;

@@ -1,7 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.host.HostOperations;
-import io.holdfast.model.TypedReads;
+import io.holdfast.model.binding.TypedReads;
 import io.holdfast.schema.ClassSchema;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

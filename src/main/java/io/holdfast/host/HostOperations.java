@@ -1,11 +1,11 @@
 package io.holdfast.host;
 
-import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.BatchedCall;
 import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ChangedEntries;

@@ -8,7 +8,7 @@ import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.HostService;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.model.RecordForm;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.object.Clock;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Context;

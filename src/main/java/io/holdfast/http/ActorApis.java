@@ -2,12 +2,12 @@ package io.holdfast.http;
 
 import io.holdfast.api.ClassApi;
 import io.holdfast.host.Host;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;

@@ -6,7 +6,7 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
-import io.holdfast.model.ShownResults;
+import io.holdfast.model.call.ShownResults;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;

@@ -2,7 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.access.UserToken;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.call.IdempotencyKey;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

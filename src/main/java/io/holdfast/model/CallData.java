@@ -1,5 +1,7 @@
 package io.holdfast.model;
 
+import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.model.call.TraceContext;
 import org.jetbrains.annotations.ApiStatus;
 
 /**

@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.model.call.Sender;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;

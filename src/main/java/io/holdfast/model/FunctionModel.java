@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.Serializable;

@@ -1,19 +1,17 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeBindings;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.ScalarConversions;
+import io.holdfast.model.binding.SortedParts;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.SetValue;
-import io.holdfast.value.StringValue;
-import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,41 +100,5 @@ public final class JavaValues {
   private static Collection<Object> all(Collection<Value> values, Collection<Object> objects) {
     values.forEach(each -> objects.add(toJava(each)));
     return objects;
-  }
-
-  // ---------------------------------------------------------------- what conversions share
-
-  /** The items of a list, tuple or set. */
-  static Collection<Value> items(Value value) {
-    return value instanceof TupleValue tuple ? tuple.items()
-        : value instanceof SetValue set ? set.members() : ((ListValue) value).items();
-  }
-
-  /** Of what JSON has no word for, the text. */
-  static JsonObject toJson(DictValue dict) {
-    Map<String, Object> entries = new LinkedHashMap<>();
-    dict.entries().forEach((key, item) -> entries.put(((StringValue) key).value(), json(item)));
-    return new JsonObject(entries);
-  }
-
-  /** As above. */
-  static JsonArray toJson(Collection<Value> items) {
-    List<Object> list = new ArrayList<>(items.size());
-    items.forEach(item -> list.add(json(item)));
-    return new JsonArray(list);
-  }
-
-  private static Object json(Value value) {
-    if (value instanceof DictValue dict) {
-      return toJson(dict);
-    } else if (value instanceof ListValue || value instanceof TupleValue || value instanceof SetValue) {
-      return toJson(items(value));
-    }
-    if (value instanceof IntValue number && number.value() == (int) number.value()) {
-      return (int) number.value(); // as a JSON parser does
-    }
-    Object object = toJava(value);
-    return object instanceof Number || object instanceof Boolean || object instanceof byte[]
-        || object instanceof Instant || object == null ? object : object.toString();
   }
 }

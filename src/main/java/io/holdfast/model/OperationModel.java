@@ -5,6 +5,13 @@ import com.fasterxml.jackson.databind.type.TypeBindings;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.LazyHandle;
+import io.holdfast.model.binding.RecordForm;
+import io.holdfast.model.binding.RoundTrip;
+import io.holdfast.model.call.CallVersions;
+import io.holdfast.model.marks.FormerArguments;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -204,7 +211,7 @@ public final class OperationModel {
   }
 
   /** See {@link Operation#formerly} and {@link Formerly}. */
-  List<String> formerly() {
+  public List<String> formerly() {
     return formerly;
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.type.TypeBindings;
+import io.holdfast.model.binding.Conversions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;

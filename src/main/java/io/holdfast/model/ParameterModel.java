@@ -2,6 +2,9 @@ package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeBindings;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.marks.Changeable;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.lang.reflect.Parameter;
@@ -77,7 +80,7 @@ public final class ParameterModel {
     return changeable;
   }
 
-  Conversion conversion() {
+  public Conversion conversion() {
     return conversion;
   }
 }

@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.binding.UnfitPart;
 import io.holdfast.value.Value;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;

@@ -3,7 +3,18 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.model.binding.ContainerUse;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.JavaSchemas;
+import io.holdfast.model.binding.LazyHandle;
+import io.holdfast.model.binding.StoredKind;
+import io.holdfast.model.binding.UnfitPart;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.schema.ImpliedDefaults;
+import io.holdfast.schema.ReadFor;
+import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.RecordEntries;
@@ -22,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,6 +44,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class RecordShape implements Conversion {
   private static final int SCALAR_WEIGHT = 8;
+  private static final Value STATE = Value.of("state");
+  private static final List<Value> OF_CHANGE = Stream.of("actor", "key", "number", "version").map(Value::of).toList();
   private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
   private static final MethodType CONSTRUCTOR = MethodType.methodType(Object.class, Object[].class);
 
@@ -53,10 +67,10 @@ public final class RecordShape implements Conversion {
   private RecordShape(Class<?> fact, Conversions parts) {
     this(TypeFactory.defaultInstance().constructType(fact), parts);
     if (!parts.annotatedRecords().isEmpty()) { // a snapshot must not lose what a replay has read, in whichever fact
-      StoredRecords stored = new StoredRecords(Arrays.stream(fact.getInterfaces()).filter(Class::isSealed).findFirst()
-          .orElse(fact));
-      Arrays.setAll(conversions, i -> Conversion.of(conversions[i].expects(), stored.converting(conversions[i]::toJava),
-          stored.converting(conversions[i]::toValue)));
+      Class<?> facts = Arrays.stream(fact.getInterfaces()).filter(Class::isSealed).findFirst().orElse(fact);
+      Arrays.setAll(conversions, i -> Conversion.of(conversions[i].expects(),
+          ContainerUse.converting(facts, conversions[i]::toJava),
+          ContainerUse.converting(facts, conversions[i]::toValue)));
     }
   }
 
@@ -64,7 +78,7 @@ public final class RecordShape implements Conversion {
    * @param parts finds the conversions of the components
    * @throws IllegalArgumentException when a component can never be a value, or the record cannot be read
    */
-  RecordShape(JavaType record, Conversions parts) {
+  public RecordShape(JavaType record, Conversions parts) {
     type = record.getRawClass();
     if (!type.isRecord()) {
       throw new IllegalArgumentException(type.getName() + " is not a record");
@@ -135,7 +149,7 @@ public final class RecordShape implements Conversion {
   public Object toJava(Value value) {
     Object[] arguments = new Object[names.length];
     if (value instanceof DictValue given) {
-      DictValue dict = state == null ? given : TypedReads.inChange(given, state);
+      DictValue dict = state == null ? given : inChange(given, state);
       boolean lacksCollection = false;
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
@@ -155,6 +169,23 @@ public final class RecordShape implements Conversion {
     return construct(arguments);
   }
 
+  /** A consumer may take an item of {@link ChangesTo} as any record with a {@code state}. Other values stay. */
+  private static DictValue inChange(DictValue item, Class<?> state) {
+    Value stored = item.entries().get(STATE);
+    if (stored == null || !item.entries().keySet().containsAll(OF_CHANGE)) {
+      return item;
+    }
+    Map<Value, Value> all = new LinkedHashMap<>(item.entries());
+    try {
+      all.put(STATE, new ReadPolicy(ReadFor.TYPED_READ, Strictness.around(state), List::of)
+          .read(stored, JavaSchemas.of(state)));
+    } catch (IllegalArgumentException unfit) {
+      throw new IllegalArgumentException(unfit.getMessage() + ". 'holdfast migrate' sends the states again, in the "
+          + "form of their class", unfit);
+    }
+    return new DictValue(all);
+  }
+
   /** Passes null for each missing collection for which the constructor has a default. */
   private void leaveToConstructor(DictValue dict, Object[] arguments) {
     for (int i = 0; i < names.length; i++) {
@@ -171,7 +202,7 @@ public final class RecordShape implements Conversion {
   }
 
   /** Returns a copy of the record with other values for the components at these indexes. */
-  Object with(Object record, Map<Integer, Value> replaced) {
+  public Object with(Object record, Map<Integer, Value> replaced) {
     Object[] arguments = new Object[names.length];
     Arrays.setAll(arguments, i -> replaced.containsKey(i) ? part(i, replaced.get(i)) : part(record, i));
     return construct(arguments);
@@ -271,7 +302,7 @@ public final class RecordShape implements Conversion {
     return weight;
   }
 
-  Object part(Object record, int index) {
+  public Object part(Object record, int index) {
     try {
       return (Object) accessors[index].invokeExact(record);
     } catch (RuntimeException | Error e) {

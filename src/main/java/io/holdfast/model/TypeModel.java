@@ -3,6 +3,7 @@ package io.holdfast.model;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.model.binding.Conversions;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
@@ -261,7 +262,7 @@ public final class TypeModel {
     }
   }
 
-  boolean storesAnnotatedRecords() {
+  public boolean storesAnnotatedRecords() {
     return storesAnnotatedRecords;
   }
 

@@ -1,5 +1,8 @@
 package io.holdfast.model;
 
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.marks.LeftOutIfUnfit;
+import io.holdfast.model.marks.NullIfUnfit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;

@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.Caller;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;

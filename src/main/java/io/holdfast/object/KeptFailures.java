@@ -8,7 +8,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import org.jetbrains.annotations.ApiStatus;
 
 /**

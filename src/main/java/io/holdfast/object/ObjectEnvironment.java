@@ -4,7 +4,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.TurnStamp;
-import io.holdfast.model.Author;
+import io.holdfast.model.call.Author;
 import io.holdfast.overview.Loss;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;

@@ -1,11 +1,11 @@
 package io.holdfast.object;
 
 import io.holdfast.model.Call;
-import io.holdfast.model.CallSpan;
-import io.holdfast.model.LogBackend;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
+import io.holdfast.model.call.CallSpan;
+import io.holdfast.system.LogBackend;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

@@ -4,7 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TypedProxies;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;

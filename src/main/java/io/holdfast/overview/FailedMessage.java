@@ -1,7 +1,7 @@
 package io.holdfast.overview;
 
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.ParameterNames;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.UnsetNotes;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;

@@ -1,6 +1,6 @@
 package io.holdfast.overview;
 
-import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;

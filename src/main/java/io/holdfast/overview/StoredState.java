@@ -1,6 +1,6 @@
 package io.holdfast.overview;
 
-import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import java.util.List;
 import java.util.Map;

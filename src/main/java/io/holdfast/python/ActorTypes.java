@@ -1,10 +1,10 @@
 package io.holdfast.python;
 
 import io.holdfast.host.Host;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.value.RefValue;
 import java.util.List;
 import java.util.Map;

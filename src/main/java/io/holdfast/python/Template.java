@@ -1,8 +1,8 @@
 package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.Names;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.IntValue;

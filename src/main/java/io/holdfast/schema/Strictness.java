@@ -1,6 +1,7 @@
 package io.holdfast.schema;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -35,6 +36,11 @@ public final class Strictness {
   /** Returns that of a plain class or an interface, whose warnings go only to the log. */
   public static Strictness of(Class<?> type) {
     return OF_CLASS.get(type);
+  }
+
+  /** Returns that of the class in which this record is declared. */
+  public static Strictness around(Class<?> record) {
+    return of(Objects.requireNonNullElse(record.getDeclaringClass(), record));
   }
 
   /** Returns that of a class which implements this declaration. The mark may be on either. */

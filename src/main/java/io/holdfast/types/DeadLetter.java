@@ -1,6 +1,6 @@
 package io.holdfast.types;
 
-import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.holdfast.types;
 
 import io.holdfast.model.Default;
-import io.holdfast.model.FormerArguments;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.FormerArguments;
 import io.vertx.core.Future;
 import java.util.Optional;
 

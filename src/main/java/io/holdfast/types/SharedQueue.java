@@ -1,11 +1,11 @@
 package io.holdfast.types;
 
 import io.holdfast.model.Default;
-import io.holdfast.model.LeftOutIfUnfit;
-import io.holdfast.model.NullIfUnfit;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.LeftOutIfUnfit;
+import io.holdfast.model.marks.NullIfUnfit;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.holdfast.wire;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.ErrorConversion;
+import io.holdfast.model.binding.ErrorConversion;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;

@@ -23,7 +23,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.SharedType;
-import io.holdfast.model.TypedProxies;
+import io.holdfast.model.call.TypedProxies;
 import io.holdfast.object.ManualLoop;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.overview.ActorUse;

@@ -12,9 +12,9 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
-import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.CallSchemas;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.Warnings;
@@ -111,7 +111,7 @@ class StateSearchTest {
   @Test
   void aFloatEqualsTheNumberThatWasWrittenForIt() {
     assertThat(StateCondition.of(List.of(Value.of("rate=0.1"), Value.of("rate<=0.1"), Value.of("rate>0.09")),
-        new ClassView("rated", new JavaSchemas().ofActor(TypeModel.of(AnyActor.class),
+        new ClassView("rated", new CallSchemas().ofActor(TypeModel.of(AnyActor.class),
             StateModel.ofActor(Rated.class, Rated.class), Map.of(), List.of()), List.of(), new Warnings())))
         .allMatch(each -> each.holdsFor(new StateSet(1, DictValue.of("rate", (double) 0.1f))));
   }

@@ -11,10 +11,10 @@ import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.AnyActor;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.CallSchemas;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.schema.forms.Decoder;
@@ -79,7 +79,7 @@ class TypedConditionsTest {
   private final Warnings warnings = new Warnings();
 
   private static ClassSchema schema(boolean isStrict) {
-    Map<Value, Value> document = new HashMap<>(new JavaSchemas().ofActor(TypeModel.of(AnyActor.class),
+    Map<Value, Value> document = new HashMap<>(new CallSchemas().ofActor(TypeModel.of(AnyActor.class),
         StateModel.ofActor(Parcel.class, Parcel.class), Map.of(), List.of()).toValue().entries());
     document.put(Value.of("strict"), Value.of(isStrict));
     return ClassSchema.parse(new DictValue(document));

@@ -1,9 +1,9 @@
 package io.holdfast.contract;
 
-import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.Value;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.deser.std.NumberDeserializers.NumberDeseri
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

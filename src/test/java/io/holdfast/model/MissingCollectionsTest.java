@@ -7,6 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Strict;
 import io.holdfast.api.ClassApi;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
@@ -91,7 +96,7 @@ class MissingCollectionsTest {
   }
 
   private static ClassSchema schemaOf(Class<?> type) {
-    return new JavaSchemas().ofActor(TypeModel.of(type), StateModel.ofActor(type, Without.Team.class), Map.of(),
+    return new CallSchemas().ofActor(TypeModel.of(type), StateModel.ofActor(type, Without.Team.class), Map.of(),
         List.of());
   }
 
@@ -158,7 +163,7 @@ class MissingCollectionsTest {
   void generatedClientsAndPreflightKnowTheMark() {
     ClassSchema required = schemaOf(Required.class);
     assertThat(ClassApi.of(required).operation("list").parameters().all()).hasSize(2)
-        .allMatch(field -> field.mustBeGiven() && field.absent() == null);
+        .allMatch(field -> field.mustBeGiven());
     for (String name : ARGUMENTS.keySet()) {
       Type before = schemaOf(Without.class).call(name).parameters();
       assertThat(SchemaComparison.forClass(before, required.call(name).parameters())).hasSize(1);

@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.model.call.TraceContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

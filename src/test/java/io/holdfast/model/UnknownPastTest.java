@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.client.ActorState;
+import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
@@ -64,7 +69,7 @@ class UnknownPastTest {
   private final Strictness lenient = Strictness.of(Mailer.class, Mailer.class, warnings);
 
   private static ClassSchema schemaOf(Class<?> state) {
-    return new JavaSchemas().ofActor(TypeModel.of(Mailer.class), StateModel.ofActor(state, state), Map.of(), List.of());
+    return new CallSchemas().ofActor(TypeModel.of(Mailer.class), StateModel.ofActor(state, state), Map.of(), List.of());
   }
 
   private static DictValue json(String form, String contact) {

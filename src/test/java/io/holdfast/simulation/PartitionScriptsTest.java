@@ -11,7 +11,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;

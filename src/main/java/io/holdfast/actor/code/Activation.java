@@ -3,7 +3,7 @@ package io.holdfast.actor.code;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.OperationContext;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -1,7 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.model.Call;
-import io.holdfast.model.ClassRevision;
+import io.holdfast.model.binding.ClassRevision;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;

@@ -2,9 +2,9 @@ package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.EntryModel;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.UpgradeParts;
+import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.binding.UpgradeParts;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;

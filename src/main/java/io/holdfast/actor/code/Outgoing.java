@@ -9,7 +9,7 @@ import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.ParameterNames;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.List;

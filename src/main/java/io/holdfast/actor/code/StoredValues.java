@@ -1,7 +1,7 @@
 package io.holdfast.actor.code;
 
 import io.holdfast.actor.store.ActorFact.StateSet;
-import io.holdfast.model.SortedParts;
+import io.holdfast.model.binding.SortedParts;
 import io.holdfast.overview.StoredEntry;
 import java.util.List;
 import java.util.Map;

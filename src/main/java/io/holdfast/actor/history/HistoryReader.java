@@ -8,7 +8,7 @@ import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.RecordSieve;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnStamp;
-import io.holdfast.model.Author;
+import io.holdfast.model.call.Author;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ChangeCaller;
 import io.holdfast.overview.EntryChange;

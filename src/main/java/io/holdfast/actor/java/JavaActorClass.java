@@ -16,20 +16,20 @@ import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.Call;
 import io.holdfast.model.ChangesTo;
-import io.holdfast.model.ClassRevision;
 import io.holdfast.model.Internal;
-import io.holdfast.model.JavaSchemas;
 import io.holdfast.model.Names;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.SortedParts;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.CallSchemas;
+import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
@@ -112,7 +112,7 @@ public final class JavaActorClass implements ActorClass {
 
   private ClassSchema describe(Map<String, EntryForm> entries, boolean reports) {
     Downgrader.requireComplete(state, entries.values());
-    JavaSchemas schemas = new JavaSchemas();
+    CallSchemas schemas = new CallSchemas();
     ClassSchema described = schemas.ofActor(type.model(), state,
         entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())),
         entries.values().stream().filter(each -> each.upgrade() == null).map(EntryForm::name).sorted().toList());

@@ -5,7 +5,7 @@ import io.holdfast.actor.store.BacklogIndex;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.actor.store.BacklogRows;
 import io.holdfast.actor.store.BacklogRows.Row;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.actor.store.BacklogIndex.Receiver;
 import io.holdfast.actor.store.BacklogRows.Row;
 import io.holdfast.actor.store.MessageBodies;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

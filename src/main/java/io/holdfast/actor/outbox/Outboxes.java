@@ -16,7 +16,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.types.pool.WorkerReports;

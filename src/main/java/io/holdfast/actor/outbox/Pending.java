@@ -3,7 +3,7 @@ package io.holdfast.actor.outbox;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A message or a task whose end is not durable yet. All but {@link #dispatch} needs the lock of {@link Outboxes}. */

@@ -4,12 +4,12 @@ import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.Author;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.Author;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A progress report of an attempt, as a call of the actor that has made the task. */

@@ -25,7 +25,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Origin;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.system.Backoff;

@@ -3,7 +3,7 @@ package io.holdfast.actor.run;
 import static io.holdfast.actor.run.FirstCallForm.text;
 
 import io.holdfast.model.Arguments;
-import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.forms.Canonical;

@@ -3,7 +3,7 @@ package io.holdfast.actor.run;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFile;
 import io.holdfast.actor.store.ActorFile.Due;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.vertx.core.Future;

@@ -4,7 +4,7 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AnswerKept;
 import io.holdfast.actor.store.FirstAnswer;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -6,12 +6,12 @@ import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
-import io.holdfast.model.Author;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.Author;
+import io.holdfast.model.call.TraceContext;
 import io.holdfast.system.Backoff;
 
 /** The call of a reminder that is due. It needs no number: the reminder ends in the record of its operation. */

@@ -11,7 +11,7 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.model.Call;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.UserObject;

@@ -3,7 +3,7 @@ package io.holdfast.actor.state;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.RecordForm;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields.Field;

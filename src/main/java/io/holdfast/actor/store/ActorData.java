@@ -13,7 +13,7 @@ import io.holdfast.actor.store.ActorFact.SortedStateSet;
 import io.holdfast.actor.store.ActorFact.StateNumbered;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.SortedParts;
+import io.holdfast.model.binding.SortedParts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.journal.format.SinceProtocol;
-import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.ParameterNames;
-import io.holdfast.model.SortedParts;
+import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ParameterNames;
+import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

@@ -1,7 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.QuotaAccount;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.ReminderEnded;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.ActorFact.Traced;
-import io.holdfast.model.TraceContext;
+import io.holdfast.model.call.TraceContext;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;

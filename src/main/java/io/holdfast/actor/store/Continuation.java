@@ -1,7 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.ParameterNames;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;

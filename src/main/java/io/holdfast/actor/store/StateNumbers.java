@@ -6,7 +6,7 @@ import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.journal.Replica.Captured;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;

@@ -1,9 +1,9 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.client.SharedObjects;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.Value;

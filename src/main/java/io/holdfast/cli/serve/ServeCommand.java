@@ -7,7 +7,7 @@ import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.model.Names;
-import io.holdfast.model.RecordForm;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.server.ServeInput;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.ExitCode;

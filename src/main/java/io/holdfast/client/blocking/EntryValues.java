@@ -2,8 +2,8 @@ package io.holdfast.client.blocking;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.OperationModel;
-import io.holdfast.model.StoredRecords;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.StoredRecords;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;

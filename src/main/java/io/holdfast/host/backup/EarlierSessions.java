@@ -9,7 +9,7 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.Turn;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.types.BuiltInTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -30,7 +30,7 @@ import io.holdfast.journal.tools.ExportLine.SessionLine;
 import io.holdfast.journal.tools.ExportLine.TypeLine;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.ObjectType;
 import io.holdfast.system.WorkDirectory;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.function.BiConsumer;

@@ -21,7 +21,7 @@ import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.NeededAnswers;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;

@@ -12,7 +12,7 @@ import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -17,7 +17,7 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;

@@ -8,7 +8,7 @@ import io.holdfast.host.session.SessionMessages.Checked;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
 import io.holdfast.model.ClientId;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.SessionLedger.Client;
 import io.holdfast.wire.LruMap;
 import io.vertx.core.Future;

@@ -8,7 +8,7 @@ import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
-import io.holdfast.model.Sender;
+import io.holdfast.model.call.Sender;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.wire.LruMap;
 import java.util.ArrayList;

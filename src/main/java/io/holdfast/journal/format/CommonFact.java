@@ -1,6 +1,6 @@
 package io.holdfast.journal.format;
 
-import io.holdfast.model.Bookkeeping;
+import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import org.jetbrains.annotations.ApiStatus;

@@ -1,7 +1,7 @@
 package io.holdfast.journal.format;
 
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.RecordShape;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.value.Value;
 import java.util.Collections;
 import java.util.HashMap;

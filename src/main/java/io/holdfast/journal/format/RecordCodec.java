@@ -17,7 +17,7 @@ import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.StoredRecord.Turn;
-import io.holdfast.model.Author;
+import io.holdfast.model.call.Author;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;

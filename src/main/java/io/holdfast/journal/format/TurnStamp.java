@@ -1,6 +1,6 @@
 package io.holdfast.journal.format;
 
-import io.holdfast.model.Author;
+import io.holdfast.model.call.Author;
 import org.jetbrains.annotations.ApiStatus;
 
 /**

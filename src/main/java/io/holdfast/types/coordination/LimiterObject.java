@@ -2,9 +2,9 @@ package io.holdfast.types.coordination;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.Changeable;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
 import io.holdfast.object.SharedObject;

@@ -1,7 +1,7 @@
 package io.holdfast.types.lock;
 
-import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
+import io.holdfast.model.marks.Changeable;
 import io.holdfast.types.SharedSemaphore;
 import org.jetbrains.annotations.ApiStatus;
 

@@ -1,7 +1,7 @@
 package io.holdfast.types.pool;
 
-import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Optional;

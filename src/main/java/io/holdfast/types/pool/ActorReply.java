@@ -2,8 +2,8 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.model.AbsentIfEmpty;
-import io.holdfast.model.ErrorConversion;
+import io.holdfast.model.binding.ErrorConversion;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.ListValue;

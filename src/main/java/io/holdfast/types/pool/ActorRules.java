@@ -2,9 +2,9 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.AbsentIfEmpty;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;

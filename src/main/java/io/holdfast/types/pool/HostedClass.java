@@ -2,7 +2,7 @@ package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.holdfast.types.pool;
 
-import io.holdfast.model.AbsentIfEmpty;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import java.util.List;
 import java.util.Optional;
 

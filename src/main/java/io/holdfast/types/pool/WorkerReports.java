@@ -1,14 +1,14 @@
 package io.holdfast.types.pool;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.model.ActorNames;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.ParameterNames;
+import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;

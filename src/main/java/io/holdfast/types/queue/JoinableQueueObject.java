@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
-import io.holdfast.model.Changeable;
 import io.holdfast.model.Default;
+import io.holdfast.model.marks.Changeable;
 import io.holdfast.types.SharedJoinableQueue;
 import io.holdfast.value.Value;
 import org.jetbrains.annotations.ApiStatus;

@@ -1,7 +1,7 @@
 package io.holdfast.types.queue;
 
 import io.holdfast.journal.format.SinceProtocol;
-import io.holdfast.model.Bookkeeping;
+import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.value.Value;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.holdfast.types.schedule;
 
 import io.holdfast.journal.format.SinceProtocol;
-import io.holdfast.model.Bookkeeping;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.types.SharedSchedule.Missed;
 import java.util.Optional;

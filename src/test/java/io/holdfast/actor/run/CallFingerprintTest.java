@@ -3,7 +3,7 @@ package io.holdfast.actor.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.model.Arguments;
-import io.holdfast.model.IdempotencyKey;
+import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.TypeParser;
 import io.holdfast.value.DictValue;

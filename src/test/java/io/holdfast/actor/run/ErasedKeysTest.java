@@ -3,7 +3,7 @@ package io.holdfast.actor.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.model.ActorNames;
+import io.holdfast.model.call.ActorNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -17,7 +17,7 @@ import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
-import io.holdfast.model.Author;
+import io.holdfast.model.call.Author;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;

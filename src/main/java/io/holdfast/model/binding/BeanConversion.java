@@ -1,0 +1,163 @@
+package io.holdfast.model.binding;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.holdfast.model.JavaValues;
+import io.holdfast.value.Value;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Modifier;
+import java.util.Iterator;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.stream.BaseStream;
+import java.util.stream.Collectors;
+
+/**
+ * A class of the user's that is no record: Jackson finds its properties, and they become a dict. The values of the
+ * properties convert as everywhere else, see {@link BeanProperties}.
+ */
+final class BeanConversion implements Conversion {
+  static final ObjectMapper MAPPER = BeanProperties.mapper();
+
+  private final JavaType type;
+  private final ObjectMapper mapper;
+
+  private BeanConversion(JavaType type, ObjectMapper mapper) {
+    this.type = type;
+    this.mapper = mapper;
+  }
+
+  /** For {@link AnnotatedRecord}, which has checked the components. */
+  static Conversion ofRecord(JavaType type, ObjectMapper mapper) {
+    return new BeanConversion(type, mapper);
+  }
+
+  /**
+   * @param parts finds the conversions of the properties
+   * @param reads whether such objects are made of values, too
+   * @throws IllegalArgumentException when Jackson can make no dict of the class, or nothing of a dict
+   */
+  static Conversion of(JavaType type, Conversions parts, boolean reads) {
+    Class<?> raw = type.getRawClass();
+    requireData(raw);
+    if (!reads && Modifier.isAbstract(raw.getModifiers())) { // what is returned has a class of its own
+      return Conversion.of("any value", value -> value, JavaValues::toValue);
+    }
+    BeanDescription written = MAPPER.getSerializationConfig().introspect(type);
+    boolean annotated = written.getClassInfo().hasAnnotation(JsonSerialize.class);
+    if (!annotated && written.findJsonValueAccessor() == null) {
+      requireProperties(type, written, parts);
+    }
+    if (reads && !canBeMade(type, written.findJsonValueAccessor() != null)) {
+      throw new IllegalArgumentException(raw.getName() + " can be written but not read back: Jackson finds no way to "
+          + "make one; make it a record, or give it a constructor without parameters or a @JsonCreator");
+    }
+    return new BeanConversion(type, MAPPER);
+  }
+
+  /** Classes of Java's own that have no conversion hold threads, files, connections …, which no copy can be. */
+  private static void requireData(Class<?> raw) {
+    for (Class<?> each = raw; each != null && each != Object.class; each = each.getSuperclass()) {
+      String name = each.getName();
+      if (each.isPrimitive() || name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("jdk.")
+          || name.startsWith("sun.") || name.startsWith("io.vertx.") || name.startsWith("io.netty.")) {
+        throw new IllegalArgumentException(raw.getName() + " can never be a value; use " + instead(each));
+      }
+    }
+  }
+
+  private static String instead(Class<?> type) {
+    if (Future.class.isAssignableFrom(type) || CompletionStage.class.isAssignableFrom(type)) {
+      return "io.vertx.core.Future as the result of the method";
+    }
+    if (Iterator.class.isAssignableFrom(type) || BaseStream.class.isAssignableFrom(type)) {
+      return "a List";
+    }
+    return InputStream.class.isAssignableFrom(type) ? "byte[] or Buffer"
+        : "text, a number, a record or another type of docs/java-values.md";
+  }
+
+  private static void requireProperties(JavaType type, BeanDescription written, Conversions parts) {
+    boolean any = false;
+    for (BeanPropertyDefinition property : written.findProperties()) {
+      if (property.couldSerialize()) {
+        any = true;
+        if (BeanProperties.isOurs(property.getAccessor())) {
+          try {
+            parts.of(property.getPrimaryType());
+          } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("property '" + property.getName() + "' of "
+                + type.getRawClass().getName() + ": " + e.getMessage(), e);
+          }
+        }
+      }
+    }
+    if (!any && !written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
+      throw new IllegalArgumentException(type.getRawClass().getName() + " can never be a value: it has no public "
+          + "getters or fields; make it a record");
+    }
+  }
+
+  private static boolean canBeMade(JavaType type, boolean ofOneValue) {
+    Class<?> raw = type.getRawClass();
+    if (raw.isAnnotationPresent(JsonTypeInfo.class) || raw.isAnnotationPresent(JsonDeserialize.class)) {
+      return true;
+    }
+    if (type.isAbstract()) {
+      return false;
+    }
+    DeserializationContext context = ((DefaultDeserializationContext) MAPPER.getDeserializationContext())
+        .createDummyInstance(MAPPER.getDeserializationConfig());
+    try {
+      ValueInstantiator maker = context.getFactory().findValueInstantiator(context,
+          MAPPER.getDeserializationConfig().introspect(type));
+      return ofOneValue ? maker.canInstantiate() : maker.canCreateUsingDefault() || maker.canCreateUsingDelegate()
+          || maker.canCreateFromObjectWith();
+    } catch (JsonMappingException e) {
+      throw new IllegalArgumentException(raw.getName() + ": " + e.getOriginalMessage(), e);
+    }
+  }
+
+  @Override
+  public String expects() {
+    return "a dict with the properties of " + type.getRawClass().getSimpleName();
+  }
+
+  @Override
+  public Object toJava(Value value) {
+    try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
+      BeanProperties.write(tokens, value);
+      return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
+    } catch (IOException e) {
+      String fields = !(e instanceof JsonMappingException located) ? "" : located.getPath().stream()
+          .map(step -> step.getFieldName() != null ? step.getFieldName() : Integer.toString(step.getIndex()))
+          .collect(Collectors.joining("."));
+      throw fields.isEmpty() ? new IllegalArgumentException(BeanProperties.message(e), e)
+          : UnfitPart.inField(fields, BeanProperties.message(e), e.getCause());
+    }
+  }
+
+  @Override
+  public Value toValue(Object object) {
+    if (object == null) {
+      return Value.none();
+    }
+    try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
+      (type.isRecordType() ? mapper.writerFor(type) : mapper.writer()).writeValue(tokens, object);
+      return JavaValues.toValue(mapper.readValue(tokens.asParserOnFirstToken(), Object.class));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(BeanProperties.message(e), e);
+    }
+  }
+}

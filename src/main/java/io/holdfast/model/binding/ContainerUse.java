@@ -1,0 +1,102 @@
+package io.holdfast.model.binding;
+
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The container whose values this thread converts. Once this process has read a part from it that the annotations would
+ * lose, it writes such parts there again.
+ *
+ * @param container the name of an object, or the class that stands for the facts of a declared type
+ */
+@ApiStatus.Internal
+public record ContainerUse(Object container, boolean compares, boolean keepsAll) {
+  private static final int MOST_CONTAINERS = 100_000;
+  private static final ThreadLocal<ContainerUse> CURRENT = new ThreadLocal<>();
+  /** A change follows its read closely, so the container that was used longest ago can be forgotten. */
+  private static final Map<Object, Boolean> WITH_HIDDEN_PARTS = Collections.synchronizedMap(
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Object, Boolean> eldest) {
+          return size() > MOST_CONTAINERS;
+        }
+      });
+  /** A batch has only one attempt, so it must expect a record in the form in which that was read. */
+  private static final WeakIdentitySet READ_AS_PLAIN = new WeakIdentitySet();
+
+  public static <A, B> Function<A, B> converting(Object container, Function<A, B> conversion) {
+    return from -> new ContainerUse(container, false, false).apply(() -> conversion.apply(from));
+  }
+
+  <T> T apply(Supplier<T> conversion) {
+    return with(this, conversion);
+  }
+
+  private boolean keepsHidden() {
+    return keepsAll || WITH_HIDDEN_PARTS.get(container) != null;
+  }
+
+  private static <T> T with(ContainerUse use, Supplier<T> conversion) {
+    ContainerUse outer = CURRENT.get();
+    CURRENT.set(use);
+    try {
+      return conversion.get();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  // ---------------------------------------------------------------- for the outermost annotated record of a value
+
+  static boolean isConverting() {
+    return CURRENT.get() != null && RecordForm.current() == RecordForm.ANNOTATED;
+  }
+
+  static boolean keepsHiddenParts() {
+    return isConverting() && CURRENT.get().keepsHidden();
+  }
+
+  static Object read(AnnotatedRecord type, Value stored) {
+    ContainerUse use = CURRENT.get();
+    return with(null, () -> {
+      Object record = type.toJava(stored);
+      if (record != null && (stored instanceof TupleValue || type.mayBePlain(stored))) {
+        Value annotated = RecordForm.ANNOTATED.attempt(() -> type.toValue(record));
+        Value plain = stored.equals(annotated) ? null : RecordForm.PLAIN.attempt(() -> type.toValue(record));
+        if (stored.equals(plain)) {
+          READ_AS_PLAIN.add(record);
+        }
+        if (plain != null && !RecordForm.ANNOTATED.restores(type, annotated, plain)) {
+          WITH_HIDDEN_PARTS.put(use.container(), true);
+        }
+      }
+      return record;
+    });
+  }
+
+  static Value write(AnnotatedRecord type, Object record) {
+    ContainerUse use = CURRENT.get();
+    return with(null, () -> {
+      if (use.compares() && READ_AS_PLAIN.contains(record)) {
+        return RecordForm.PLAIN.apply(() -> type.toValue(record));
+      } else if (use.keepsHidden()) {
+        Value plain = RecordForm.PLAIN.attempt(() -> type.toValue(record));
+        if (!RecordForm.ANNOTATED.restores(type, RecordForm.ANNOTATED.attempt(() -> type.toValue(record)), plain)
+            && RecordForm.ANNOTATED.restores(type, plain, plain)) {
+          return plain;
+        }
+      }
+      if (!use.compares()) {
+        READ_AS_PLAIN.remove(record);
+        type.warnOfHiddenPart(record);
+      }
+      return type.toValue(record);
+    });
+  }
+}

@@ -1,0 +1,95 @@
+package io.holdfast.model.binding;
+
+import io.holdfast.schema.Strictness;
+import io.holdfast.schema.ValueParts;
+import io.holdfast.value.Value;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * How records with Jackson's annotations are written, and how a value that fits several forms is read. The form applies
+ * to a thread, because Jackson passes no argument on to nested conversions.
+ */
+@ApiStatus.Internal
+public enum RecordForm {
+  /** All components in snake case, as version 0.3 wrote them. */
+  PLAIN,
+  /** As the annotations say. Where they cannot be followed, the record is plain. */
+  ANNOTATED,
+  /** As the annotations say. Where they cannot be followed, the record is refused, as in version 0.4. */
+  ANNOTATED_ONLY,
+  /** Only for states: as the annotations say, with the hidden components. A record that still loses data is plain. */
+  WITH_HIDDEN;
+
+  private static final String SETTING = System.getProperty("holdfast.valueForms",
+      System.getenv().getOrDefault("HOLDFAST_VALUE_FORMS", ""));
+  private static final ThreadLocal<RecordForm> CURRENT = new ThreadLocal<>();
+
+  /**
+   * Returns the form that the setting of this process selects.
+   *
+   * @throws IllegalArgumentException if the setting is invalid
+   */
+  public static RecordForm configured() {
+    return parse(SETTING);
+  }
+
+  public static RecordForm parse(String setting) {
+    return switch (setting) {
+      case "0.3", "0.3-exact" -> PLAIN;
+      case "0.4", "0.4-exact", "" -> ANNOTATED;
+      default -> throw new IllegalArgumentException("HOLDFAST_VALUE_FORMS, or the system property holdfast.valueForms, "
+          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, or remove it");
+    };
+  }
+
+  /**
+   * Whether a missing collection is null, a search takes no defaults, and the shell converts no argument, as before
+   * version 0.5. That needs a suffix, because programs of 0.5 have set 0.3 or 0.4 without getting any of this.
+   */
+  public static boolean isExact() {
+    return SETTING.endsWith("-exact");
+  }
+
+  static boolean isSetExplicitly() {
+    return !SETTING.isEmpty();
+  }
+
+  public static RecordForm current() {
+    RecordForm form = CURRENT.get();
+    return form == null ? configured() : form;
+  }
+
+  /** Runs a conversion for a class that may be strict. */
+  public static <T> T checked(Strictness strictness, Supplier<T> conversion) {
+    return strictness.isStrict() && current() != PLAIN ? ANNOTATED_ONLY.apply(conversion) : conversion.get();
+  }
+
+  /** Runs a conversion in this form. */
+  public <T> T apply(Supplier<T> conversion) {
+    RecordForm outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      return conversion.get();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  /** The same, but returns null if the conversion fails. A user's serializer may throw anything at another form. */
+  <T> T attempt(Supplier<T> conversion) {
+    try {
+      return apply(conversion);
+    } catch (RuntimeException | StackOverflowError otherForm) { // a hidden component may contain itself
+      return null;
+    }
+  }
+
+  /** Returns true if reading the value in this form gives an object that has this plain form. */
+  boolean restores(Conversion conversion, Value value, Value plain) {
+    return value != null && ValueParts.isSame(plain, attempt(() -> {
+      Object copy = conversion.toJava(value);
+      return PLAIN.apply(() -> conversion.toValue(copy));
+    }));
+  }
+}

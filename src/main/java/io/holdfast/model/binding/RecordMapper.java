@@ -1,0 +1,140 @@
+package io.holdfast.model.binding;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.AccessorNamingStrategy;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
+import com.fasterxml.jackson.databind.introspect.DefaultAccessorNamingStrategy;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import io.holdfast.model.Names;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Jackson for records that have its annotations. What no annotation speaks of stays as in any record: components are
+ * in snake case, and other methods are no properties.
+ */
+final class RecordMapper {
+  private static final AnnotationIntrospector JACKSON = new JacksonAnnotationIntrospector();
+  private static final ObjectMapper MAPPER = mapper();
+
+  private RecordMapper() {
+  }
+
+  /** A record with {@code @JsonTypeInfo} may be read as its interface, so it is written as that is. */
+  static ObjectMapper of(JavaType record) {
+    return MAPPER.getSerializationConfig().introspectClassAnnotations(record).getClassInfo()
+        .hasAnnotation(JsonTypeInfo.class) ? BeanConversion.MAPPER : MAPPER;
+  }
+
+  /** These annotations reach into a component, so its usual conversion would skip them. */
+  static boolean isLeftToJackson(Annotated component) {
+    JsonDeserialize reader = component.getAnnotation(JsonDeserialize.class);
+    return Stream.of(JsonSerialize.class, JsonAnyGetter.class, JsonAnySetter.class, JsonIncludeProperties.class)
+        .anyMatch(component::hasAnnotation) || reader != null && reader.as() == Void.class
+        || component.hasAnnotation(JsonIgnoreProperties.class)
+            && JacksonMarks.matters(component.getAnnotation(JsonIgnoreProperties.class));
+  }
+
+  private static ObjectMapper mapper() {
+    ObjectMapper mapper = BeanProperties.mapper();
+    return mapper.setAccessorNaming(new OnlyComponents())
+        .setAnnotationIntrospector(new InSnakeCase(mapper.getSerializationConfig().getAnnotationIntrospector()));
+  }
+
+  private static final class InSnakeCase extends AnnotationIntrospectorPair {
+    private static final long serialVersionUID = 1;
+
+    InSnakeCase(AnnotationIntrospector annotations) {
+      super(annotations, NopAnnotationIntrospector.instance);
+    }
+
+    @Override
+    public Object findNamingStrategy(AnnotatedClass type) {
+      Object declared = super.findNamingStrategy(type);
+      return declared != null || !type.getRawType().isRecord() ? declared : new PropertyNamingStrategies.NamingBase() {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String translate(String name) {
+          return Names.snakeCase(name);
+        }
+      };
+    }
+
+    @Override
+    public Object findSerializer(Annotated property) {
+      return isLeftToJackson(property) ? JACKSON.findSerializer(property) : super.findSerializer(property);
+    }
+
+    @Override
+    public Object findDeserializer(Annotated property) {
+      return isLeftToJackson(property) ? JACKSON.findDeserializer(property) : super.findDeserializer(property);
+    }
+
+    @Override
+    public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
+      JsonIgnoreProperties.Value declared = super.findPropertyIgnoralByName(config, annotated);
+      return declared == null ? null : declared.withIgnored(inBothCases(declared.getIgnored()));
+    }
+
+    @Override
+    public JsonIncludeProperties.Value findPropertyInclusionByName(MapperConfig<?> config, Annotated annotated) {
+      JsonIncludeProperties.Value declared = super.findPropertyInclusionByName(config, annotated);
+      return declared == null || declared.getIncluded() == null ? declared
+          : new Included(inBothCases(declared.getIncluded()));
+    }
+
+    /** These annotations list Java's names, and Jackson compares them with the written ones. */
+    private static Set<String> inBothCases(Set<String> names) {
+      return names.stream().flatMap(name -> Stream.of(name, Names.snakeCase(name))).collect(Collectors.toSet());
+    }
+  }
+
+  private static final class Included extends JsonIncludeProperties.Value {
+    private static final long serialVersionUID = 1;
+
+    Included(Set<String> names) {
+      super(names);
+    }
+  }
+
+  private static final class OnlyComponents extends DefaultAccessorNamingStrategy.Provider {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public AccessorNamingStrategy forRecord(MapperConfig<?> config, AnnotatedClass record) {
+      return new DefaultAccessorNamingStrategy.RecordNaming(config, record) {
+        @Override
+        public String findNameForRegularGetter(AnnotatedMethod method, String name) {
+          return _fieldNames.contains(name) || isMarked(method) ? super.findNameForRegularGetter(method, name) : null;
+        }
+
+        @Override
+        public String findNameForIsGetter(AnnotatedMethod method, String name) {
+          return isMarked(method) ? super.findNameForIsGetter(method, name) : null;
+        }
+      };
+    }
+
+    private static boolean isMarked(AnnotatedMethod method) {
+      return Arrays.stream(method.getAnnotated().getAnnotations()).anyMatch(JacksonMarks::matters);
+    }
+  }
+}

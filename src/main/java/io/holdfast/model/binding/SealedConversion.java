@@ -1,0 +1,107 @@
+package io.holdfast.model.binding;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.Names;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.TupleValue;
+import io.holdfast.value.Value;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A sealed interface whose classes are records: the record's dict with one more entry, {@code type}, the record's name
+ * in snake case.
+ */
+final class SealedConversion implements Conversion {
+  static final StringValue TYPE = new StringValue("type");
+
+  private final Map<StringValue, Conversion> byName = new LinkedHashMap<>();
+  private final Map<Class<?>, StringValue> names = new LinkedHashMap<>();
+
+  SealedConversion(JavaType type, Conversions parts) {
+    add(type, type.getRawClass(), parts);
+  }
+
+  /** Whether it permits records only. An interface with {@code @JsonTypeInfo} is left to Jackson. */
+  static boolean isOne(Class<?> type) {
+    if (!type.isSealed() || type.isAnnotationPresent(JsonTypeInfo.class)) {
+      return false;
+    }
+    for (Class<?> permitted : type.getPermittedSubclasses()) {
+      if (!permitted.isRecord() && !isOne(permitted)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void add(JavaType type, Class<?> sealed, Conversions parts) {
+    for (Class<?> permitted : sealed.getPermittedSubclasses()) {
+      if (!permitted.isRecord()) {
+        add(type, permitted, parts);
+        continue;
+      }
+      StringValue name = new StringValue(Names.snakeCase(permitted.getSimpleName()));
+      Conversion record = parts.record(TypeFactory.defaultInstance().constructSpecializedType(type, permitted));
+      if (Arrays.stream(permitted.getRecordComponents()).map(RecordComponent::getName).map(Names::snakeCase)
+          .anyMatch(TYPE.value()::equals) || byName.put(name, record) != null) {
+        throw new IllegalArgumentException("the records of " + type.getRawClass().getName() + " are told apart by an "
+            + "entry 'type' with their names: rename " + permitted.getSimpleName() + ", or its component 'type'");
+      }
+      names.put(permitted, name);
+    }
+  }
+
+  @Override
+  public String expects() {
+    return "a dict whose type is one of "
+        + byName.keySet().stream().map(StringValue::value).collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public Object toJava(Value value) {
+    boolean key = value instanceof TupleValue tuple && tuple.items().size() == 2;
+    Value name = key ? ((TupleValue) value).items().get(0) : value instanceof DictValue dict ? dict.entries().get(TYPE)
+        : null;
+    Conversion record = name instanceof StringValue ? byName.get(name) : null;
+    if (record == null) {
+      throw Conversion.not(value);
+    }
+    if (!key && record instanceof AnnotatedRecord annotated && annotated.isPlainBeside(TYPE, (DictValue) value)) {
+      return RecordForm.PLAIN.apply(() -> record.toJava(value));
+    }
+    return record.toJava(key ? ((TupleValue) value).items().get(1) : value);
+  }
+
+  /** The record's name, and its key. */
+  @Override
+  public Value toKey(Object object) {
+    StringValue name = names.get(object.getClass());
+    return Value.tuple(name, byName.get(name).toKey(object));
+  }
+
+  @Override
+  public Value toValue(Object object) {
+    if (object == null) {
+      return Value.none();
+    }
+    StringValue name = names.get(object.getClass());
+    Map<Value, Value> entries = new LinkedHashMap<>();
+    entries.put(TYPE, name);
+    if (!(byName.get(name).toValue(object) instanceof DictValue record) || record.entries().containsKey(TYPE)) {
+      if (RecordForm.current() != RecordForm.ANNOTATED_ONLY) {
+        return RecordForm.PLAIN.apply(() -> toValue(object));
+      }
+      throw new IllegalArgumentException("the annotations of " + object.getClass().getName() + " leave no room for "
+          + "the entry 'type' of its sealed interface; remove them, or mark the interface @JsonTypeInfo");
+    }
+    entries.putAll(record.entries());
+    return new DictValue(entries);
+  }
+}

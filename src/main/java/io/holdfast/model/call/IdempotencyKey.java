@@ -1,0 +1,45 @@
+package io.holdfast.model.call;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Call;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * The name that a caller has given to a call of an actor. The actor runs the first call with this key, and gives its
+ * answer to each later call of the same user.
+ *
+ * @param text 1 to {@value #LONGEST} characters
+ */
+@ApiStatus.Internal
+public record IdempotencyKey(String text) {
+  /** The name of the field in the body of a call. */
+  public static final String FIELD = "idempotency_key";
+  /** The field that is true in the greeting of a host that knows keys. An earlier host would ignore them. */
+  public static final String FEATURE = "idempotency_keys";
+  public static final int LONGEST = 255;
+
+  /**
+   * Checks the text.
+   *
+   * @throws BadArguments if it is empty or too long
+   */
+  public IdempotencyKey {
+    int length = text.codePointCount(0, text.length());
+    if (length == 0 || length > LONGEST) {
+      throw new BadArguments("an idempotency key has 1 to " + LONGEST + " characters, but this one has " + length
+          + "; use a UUID, or the id of the event that causes the call");
+    }
+  }
+
+  /** Returns the error for a call that has a key, but is no operation of an actor's class. */
+  public static BadArguments refusalOf(Call call) {
+    return new BadArguments(call + " did not run: only the operations of an actor's class take an idempotency key; "
+        + "leave the key out");
+  }
+
+  /** Returns the error for a call whose key the actor knows with another operation or other arguments. */
+  public static BadArguments reusedBy(Call call) {
+    return new BadArguments(call + " did not run: its idempotency key was used with another operation or other "
+        + "arguments, and that call has run; repeat it as it was, or use a new key if you mean a further call");
+  }
+}

@@ -1,0 +1,59 @@
+package io.holdfast.model.call;
+
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.schema.Strictness;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.function.BiFunction;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Makes proxies of a type's interface that hand each operation to a function. */
+@ApiStatus.Internal
+public final class TypedProxies {
+  private TypedProxies() {
+  }
+
+  /** @param calls gets each operation with its arguments; its answer is converted to what the method returns */
+  public static Object of(TypeModel model, BiFunction<OperationModel, Arguments, Future<Value>> calls) {
+    return of(model, Strictness.of(model.declaration()), calls);
+  }
+
+  /** The same for a sender that has its own strictness. */
+  public static Object of(TypeModel model, Strictness sender,
+      BiFunction<OperationModel, Arguments, Future<Value>> calls) {
+    return withObjects(model, (operation, arguments) ->
+        calls.apply(operation, values(model, operation, arguments, sender)).map(operation::resultObject));
+  }
+
+  /** The same without conversions. */
+  public static Object withObjects(TypeModel model, BiFunction<OperationModel, Object[], Object> calls) {
+    Class<?> type = model.declaration();
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+      OperationModel operation = model.operation(method);
+      if (operation != null) {
+        return calls.apply(operation, arguments);
+      } else if (method.isDefault()) {
+        return InvocationHandler.invokeDefault(proxy, method, arguments);
+      }
+      return switch (method.getName()) {
+        case "equals" -> proxy == arguments[0];
+        case "hashCode" -> System.identityHashCode(proxy);
+        default -> "a proxy of a " + model.name();
+      };
+    });
+  }
+
+  /** @throws BadArguments if one has no value */
+  public static Arguments values(TypeModel model, OperationModel operation, Object[] arguments, Strictness sender) {
+    try {
+      return operation.arguments(arguments, sender);
+    } catch (IllegalArgumentException e) {
+      throw new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage());
+    }
+  }
+}
