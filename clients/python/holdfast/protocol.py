@@ -405,7 +405,7 @@ class Session:
             "language": "python",
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",
             "proof": _base64(_proof(settings.key, b"holdfast client 1", challenge, nonce))}
-        if not settings.instances:
+        if not settings.instances or settings.user is not None:  # a user gets no pickles of others
             wish["data_only"] = True
         if settings.idle is not None:
             wish["idle"] = int(settings.idle * 1000)

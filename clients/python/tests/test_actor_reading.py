@@ -380,3 +380,13 @@ class OnAHostTest(DeployingCase):
         self.assertEqual((5, [5], ["a"], "a"), asyncio.run(read()))
         self.m.mend(old, 1, lambda state: setattr(state, "balance", 6))
         self.assertEqual({"funds": 6, "pinned": True}, self.m.state(self.type, 1))
+
+
+class ReorderedTupleTest(DeployingCase):
+    def test_a_strict_class_goes_by_the_names_and_any_other_warns(self) -> None:
+        old, new = ("class Line(NamedTuple):\n    %s: int\n    %s: int" % names for names in (("x", "y"), ("y", "x")))
+        self.assertEqual("Line(y=2, x=1)", repr(self.through_pickle(old, "Line(x=1, y=2)", new, False)))
+        self.strict = False
+        with self.assertLogs("holdfast") as logs:
+            self.through_pickle(old, "Line(x=1, y=2)", new, False)
+        self.assertIn("Line in another order", logs.output[0])

@@ -26,7 +26,7 @@ RELEASE_0_5 = pathlib.Path(PACKAGES, "../../src/test/released/124251ae/files.tar
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 if HAS_PYDANTIC:
     with mock.patch.dict(actor_names.defined):  # or later private hosts would run these
-        from .profiles import ANN, CASES, SECRET
+        from .profiles import ANN, CASES, SECRET, Person, Profile, Public
 
 
 class HttpCase(unittest.TestCase):
@@ -35,7 +35,11 @@ class HttpCase(unittest.TestCase):
         self.addCleanup(self.stack.close)
         self.directory = self.stack.enter_context(tempfile.TemporaryDirectory())
         self.key = secrets.token_hex(16)
-        host = self.stack.enter_context(self.running([*command(), "serve", "--in-memory", *(
+        users = pathlib.Path(self.directory, "users.json")
+        users.touch(0o600)
+        users.write_text(json.dumps({"users": {"ana": {"key": self.key[::-1], "permissions": [
+            {"objects": ["profile/*"], "operations": ["*"]}]}}}))
+        host = self.stack.enter_context(self.running([*command(), "serve", "--in-memory", "--users", users, *(
             part for each in ("--bridge", "--python", "--http") for part in (each, "127.0.0.1:0"))]))
         self.at = json.loads(host.stdout.readline().removeprefix("READY "))
         self.http = http.client.HTTPConnection(self.at["http"].removeprefix("http://").partition("/")[0],
@@ -114,6 +118,18 @@ class ShownTest(HttpCase):
         self.assertEqual(CASES["dict"][1], self.over_http("lenient/1", "dict"))
         self.assertEqual("tests.profiles.User",
                          self.over_http("lenient/1", "subclass", "?tagged=true")["$foreign"]["type"])
+
+    def test_a_user_gets_the_annotated_class(self) -> None:
+        self.stack.enter_context(self.worker())
+        wanted = {name: value for name, (_, value, _) in CASES.items() if name.startswith(("model", "time"))}
+        wanted.update(subclass=Public(**ANN), subclass_list=[Public(**ANN), None], dataclass=Person(**ANN),
+                      dataclass_map={1: (2, Person(**ANN))})
+        for instances in False, True:
+            with holdfast.Manager(self.at["bridge"], self.key[::-1].encode(), user="ana", instances=instances) as m:
+                for name, value in wanted.items():
+                    with self.subTest(name, instances=instances):
+                        self.assertEqual(value, getattr(m.actor(Profile, 1), "get_" + name)())
+                self.assertRaisesRegex(TypeError, "only as a pickle", m.actor(Profile, 1).get_cycle)
 
     def test_states_entries_errors_and_the_document_agree(self) -> None:
         self.stack.enter_context(self.worker())

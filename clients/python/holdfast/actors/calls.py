@@ -1,4 +1,5 @@
 """The arguments and the result of a method of an actor, on their way between its caller and its worker."""
+import contextlib
 import copy
 import functools
 import inspect
@@ -13,6 +14,7 @@ from ..remembered_schemas import OtherSchemas, schemas_from, with_schemas
 from ..values import encoded
 from .context import running_class
 from .data.arguments import argument, has_rules_within, require_repeatable
+from .data.described import with_stand_ins
 from .data.formerly import former_names, marks_in, successors
 from .data.forms import LeftOut
 from .data.hints import hints_of, signature_of
@@ -288,6 +290,22 @@ class Method:
                                 % (self.name, misfit)) from None
             return data
 
+    def result_of_user(self, data: Any, other_schemas: OtherSchemas) -> Any:
+        """What could not travel as data, such as a subclass, becomes an instance of the annotated class."""
+        described = None
+        with contextlib.suppress(Exception):  # whatever a description or a class does
+            described = with_stand_ins(data) if converts(self.result) else data
+            if described is not data and not StandIn.within(result := self.result_of(described, other_schemas)):
+                return result
+        try:
+            return self.result_of(data, other_schemas)
+        except TypeError:
+            if described is data:
+                raise
+        raise TypeError("%s has taken effect, but its result has an instance that travels only as a pickle, which a "
+                        "user of the host does not get. Return exactly the annotated classes, without secrets"
+                        % self.name)
+
     def _each(self, args: Sequence[Any], named: Dict[str, Any], convert: Convert) -> Arguments:
         hints = self._by_position + [self._more] * len(args)
         return ([convert(each, hint) for each, hint in zip(args, hints)],
@@ -356,6 +374,8 @@ def through_proxy(kind: Any, name: str, line: Any, call: Callable[..., Any], /, 
         args, named = method.sent(args, named, line.settings.user is not None)  # type: ignore[assignment]
 
     def shown(result: Any, schemas: OtherSchemas = tuple) -> Any:
+        if method is not None and line.settings.user is not None:
+            return method.result_of_user(result, schemas)
         return result if method is None else method.result_of(result, schemas)
 
     def remembered() -> Any:

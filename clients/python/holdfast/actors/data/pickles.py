@@ -85,9 +85,9 @@ def opened(load: Load, actors: Tuple[Any, ...], imports: bool) -> Any:
         found = _imported(module, name) if imports else None
         own = found or known.get((module, name)) or known.get(name)
         if own is None or as_data and (isinstance(own, enum.EnumMeta) or dataclasses.is_dataclass(own)):
-            return _stand_in(module, name)
+            return stand_in(module, name)
         if as_data and hasattr(own, "_fields") and issubclass(own, tuple):
-            return _tuple_or(own, _stand_in(module, name))
+            return _tuple_or(own, stand_in(module, name))
         return found or _without_constructor(own)
 
     try:
@@ -96,17 +96,17 @@ def opened(load: Load, actors: Tuple[Any, ...], imports: bool) -> Any:
         return load(functools.partial(find, as_data=True))
 
 
-def _stand_in(module: str, name: str) -> Any:
+def stand_in(module: str, name: str) -> Any:
     return type("StandIn", (StandIn,), {"origin": module + "." + name})
 
 
-def _tuple_or(kind: Any, stand_in: Any) -> Any:
+def _tuple_or(kind: Any, other: Any) -> Any:
     """The pickle of a named tuple may have more or fewer fields than its class has now."""
     def new(_: Any, *args: Any) -> Any:
         try:
             return kind.__new__(kind, *args)
         except TypeError:
-            return stand_in(*args)
+            return other(*args)
     return type("Maker", (), {"__new__": new})
 
 

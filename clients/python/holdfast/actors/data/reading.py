@@ -369,6 +369,8 @@ class Fitting:
 
     def _other_than_dict(self, data: Any, shape: Record, place: Place) -> Any:
         items = data.args if isinstance(data, StandIn) and data.args else data
+        if is_named_tuple(shape.kind) and not (shape.in_model or self._reader.only_looks):
+            self._warn_if_reordered(shape, place)
         if is_named_tuple(shape.kind) and type(items) in (list, tuple):
             names = names_by_position(len(items), list(shape.fields), self._reader, place)
             if names is None:
@@ -389,6 +391,13 @@ class Fitting:
                 self._require_no_other_member(class_name(data), shape, place)
             return self._record(parts, shape, place, data if class_name(data) == shape.name else None)
         return self._wrong_type(data, shape, place)
+
+    def _warn_if_reordered(self, shape: Record, place: Place) -> None:
+        """The pickle of a named tuple says neither the names of its fields nor which version has made it."""
+        for node in () if self._reader.rules.is_strict else self._reader.others_at(place):
+            if any(its != own and its in shape.fields for its, own in zip(node.get("properties", ()), shape.fields)):
+                self._reader.rules.warn("another version has the fields of %s in another order, so the arguments that "
+                                        "it has sent are swapped. Keep the order" % shape.name, "they travel by name")
 
     def _require_no_other_member(self, tag: str, shape: Record, place: Place) -> None:
         """A class may have been renamed, but not if a later version has both in a union."""
