@@ -12,3 +12,9 @@ FULL = os.environ.get("HOLDFAST_TESTS", "")
 
 starts_hosts = unittest.skipUnless(CI or os.environ.get("HOLDFAST_COMMAND"),
                                    "HOLDFAST_COMMAND does not say how to start a host")
+
+
+def slow(test):
+    """Skips a test or a class if PythonClientIT names it as one that it runs for a release."""
+    is_later = "%s.%s" % (test.__module__, test.__qualname__) in os.environ.get("HOLDFAST_TEST_LATER", "").split()
+    return unittest.skipIf(is_later, "it runs for a release")(test)

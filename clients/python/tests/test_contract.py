@@ -11,7 +11,7 @@ from holdfast.sync import Connection
 from holdfast.values import Opener
 
 from . import cases
-from .host import HOST, KEY, LOSSY
+from .host import HOST, KEY, LOSSY, slow
 
 
 
@@ -83,6 +83,7 @@ class ContractTest(unittest.TestCase):
     def test_threads(self):
         self.check(for_threads, HOST)
 
+    @slow
     def test_asyncio(self):
         self.check(ForAsyncio, HOST)
 

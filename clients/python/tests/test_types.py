@@ -154,10 +154,10 @@ def programs_of(guide):
 
 @unittest.skipUnless(MYPY or importlib.util.find_spec("mypy"), "mypy is not installed")
 class TypesTest(unittest.TestCase):
-    def check(self, *programs, settings=""):
+    def check(self, *programs, settings="", sources=()):
         with tempfile.TemporaryDirectory() as directory:
             pathlib.Path(directory, "mypy.ini").write_text("[mypy]\n" + settings)
-            files = []
+            files = list(sources)
             for number, program in enumerate(programs):
                 files.append(os.path.join(directory, "program%d.py" % number))
                 with open(files[-1], "w", encoding="utf-8") as file:
@@ -168,9 +168,10 @@ class TypesTest(unittest.TestCase):
                 env=dict(os.environ, PYTHONPATH=MYPY, MYPYPATH=PACKAGES))
         self.assertEqual(0, said.returncode, said.stdout)
 
-    def test_annotations_and_the_examples_of_all_guides(self):
+    def test_the_client_annotations_and_the_examples_of_all_guides(self):
         guides = [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
-        self.check(ANNOTATED, *(program for guide in guides for program in programs_of(guide)))
+        self.check(ANNOTATED, *(program for guide in guides for program in programs_of(guide)),
+                   sources=[os.path.join(PACKAGES, "holdfast"), ROOT / "examples/python-client/seats.py"])
 
     def test_with_the_plugin_asyncio_awaits_each_call_of_an_actor(self):
         self.check(AWAITED, settings="plugins = %s" % os.path.join(PACKAGES, "holdfast", "mypy_plugin.py"))

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.SuiteOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +39,8 @@ public final class HoldfastProcess implements AutoCloseable {
 
     @Override
     public String toString() {
-      return "exit code " + code + "\nout: " + String.join("\n     ", out) + "\nerr: " + String.join("\n     ", err);
+      return SuiteOutput.failures(String.join("\n", out) + "\n" + String.join("\n", err)) + "exit code " + code
+          + "\nout: " + String.join("\n     ", out) + "\nerr: " + String.join("\n     ", err);
     }
   }
 
@@ -194,8 +196,9 @@ public final class HoldfastProcess implements AutoCloseable {
   Ended ended(long deadlineS) throws Exception {
     if (!process.waitFor(deadlineS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new AssertionError("the process did not end within " + deadlineS + " s; it had said "
-          + allOut.getNow(out));
+      List<String> said = List.copyOf(allOut.getNow(out));
+      throw new AssertionError(SuiteOutput.running(String.join("\n", said)).orElse("the process")
+          + " did not end within " + deadlineS + " s; it had said " + said);
     }
     return new Ended(process.exitValue(), allOut.get(DEADLINE_S, TimeUnit.SECONDS), allErr.get(DEADLINE_S,
         TimeUnit.SECONDS));

@@ -33,7 +33,13 @@ class PythonClientIT extends ContractHost {
   private static final List<String> SLOWEST = List.of("tests.test_endings", "tests.test_private",
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
       "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
-      "tests.test_names", "tests.test_revert", "tests.test_actor_batches", "tests.test_shown_results");
+      "tests.test_names", "tests.test_revert", "tests.test_actor_batches", "tests.test_shown_results",
+      "tests.test_odd_actors", "tests.test_aio_pool", "tests.test_actor_types");
+  /** These are marked {@code slow}, and the rest of their modules is quick. */
+  private static final List<String> SLOW_PARTS = List.of("tests.test_migration.WorkerTest",
+      "tests.test_contract.ContractTest.test_asyncio",
+      "tests.test_actors.PrivateHostTest.test_a_type_beyond_the_limit_is_refused",
+      "tests.test_actors.PrivateHostTest.test_calls_beyond_the_threads_of_a_worker_wait");
 
   /** The newest first. */
   private static List<PythonScript.Interpreter> pythons() {
@@ -61,7 +67,9 @@ class PythonClientIT extends ContractHost {
     }
     LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), Seeds.of(1)).open());
     try {
-      PythonScript.unittest(pythons().get(0), environment(network.port()), SECONDS, modules);
+      Map<String, String> environment = new HashMap<>(environment(network.port()));
+      environment.put("HOLDFAST_TEST_LATER", String.join(" ", SLOW_PARTS));
+      PythonScript.unittest(pythons().get(0), environment, SECONDS, modules);
       assertThat(network.broken()).as("the network breaks connections").isGreaterThan(100);
     } finally {
       await(network.close());
@@ -71,7 +79,8 @@ class PythonClientIT extends ContractHost {
   @ReleaseTest
   @Test
   void itsSlowestTestsPassToo() throws IOException {
-    PythonScript.unittest(pythons().get(0), environment(0), SECONDS, SLOWEST.toArray(String[]::new));
+    PythonScript.unittest(pythons().get(0), environment(0), SECONDS,
+        Stream.concat(SLOWEST.stream(), SLOW_PARTS.stream()).toArray(String[]::new));
   }
 
   @ReleaseTest

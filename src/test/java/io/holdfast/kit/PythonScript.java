@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +33,6 @@ public final class PythonScript {
   private static final int OLDEST = 8;
   private static final int SECONDS = 180;
   /** What unittest prints when a test begins. */
-  private static final Pattern TEST = Pattern.compile("^test\\w* \\(\\S+\\)", Pattern.MULTILINE);
   /** Kept, because it takes seconds to try them all. */
   private static final Map<Integer, Interpreter> BY_VERSION = new TreeMap<>(Comparator.reverseOrder());
 
@@ -185,7 +183,12 @@ public final class PythonScript {
         fail(latestTest(errors).orElse(String.join(" ", command)) + " did not end within " + seconds + " s: "
             + Files.readString(errors));
       }
-      assertThat(process.exitValue()).as("exit of %s: %s", command, Files.readString(errors)).isZero();
+      if (process.exitValue() != 0) {
+        String said = Files.readString(errors);
+        String failed = SuiteOutput.failures(said + "\n" + Files.readString(output));
+        assertThat(process.exitValue()).as("%sexit of %s: %s", !failed.isEmpty() ? failed
+            : latestTest(errors).map(test -> "ended in " + test + "; ").orElse(""), command, said).isZero();
+      }
       return Files.readAllLines(output);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
@@ -209,8 +212,7 @@ public final class PythonScript {
   }
 
   private static Optional<String> latestTest(Path errors) throws IOException {
-    return TEST.matcher(new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)).results()
-        .map(MatchResult::group).reduce((earlier, later) -> later);
+    return SuiteOutput.running(new String(Files.readAllBytes(errors), StandardCharsets.UTF_8));
   }
 
   /** The operation that serves a method of Python's type: the one of that name, or the one that says so. */
