@@ -19,6 +19,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
@@ -39,7 +40,7 @@ final class Calls {
   static final String NUMBER = "Holdfast-Call";
   /** The client has the answers of all calls below this number. */
   static final String FLOOR = "Holdfast-Floor";
-  private static final String WARNING = "Holdfast-Warning";
+  private static final String IGNORED = "299 holdfast \"a part of the query was ignored; send arguments as the body\"";
   private static final String TIMEOUT = "timeout";
 
   private final Host host;
@@ -142,11 +143,14 @@ final class Calls {
   /** A call takes no arguments from the query. Proxies add parameters of their own, so it is not refused. */
   private void warnOfQuery(RoutingContext request, String object, String operation) {
     if (!Set.of(TIMEOUT, TypedBodies.CONVERT).containsAll(request.queryParams().names())) {
-      request.response().putHeader(WARNING, "parameters of the query were not used; send arguments in the body");
       request.addHeadersEndHandler(ended -> {
+        request.response().headers().add("Warning", IGNORED);
         if (object != null && request.response().getStatusCode() == 200) {
-          host.warnOf(object, "A call of " + operation + " over HTTP has run without the parameters in its query. "
-              + "Send arguments in the body, as JSON.");
+          // Ever new names would crowd out the other warnings, so only a parameter is named.
+          String lost = apis.here(object).operation(operation).parameters().names().stream().map(ValueParts::text)
+              .filter(request.queryParams()::contains).findFirst().map(name -> "'" + name + "'").orElse("what was");
+          host.warnOf(object, "A call of " + operation + " over HTTP has ignored " + lost + " in its query. Send "
+              + "arguments in the body, as JSON.");
         }
       });
     }

@@ -28,8 +28,11 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.Default;
+import io.holdfast.model.Formerly;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.SharedType;
 import io.holdfast.model.call.Author;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.object.ManualLoop;
@@ -183,12 +186,12 @@ class IdempotencyKeysTest {
         .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).containsExactly(
             "['state_set',{'version':1,'state':{'total':5}}]",
             "['answer_kept',{'generation':1,'id':'NnM_Peapr6aYoCOUo0F0','until_ms':1735689700000,"
-                + "'answer':['dEL1N_TMD2rhsu2qsqpDwW3A',5]}]");
+                + "'answer':['dEL1N_TMD2rhsu2qsqpDwW3A4tgxvKBaMq79',5]}]");
     assertThat(((KeptFacts) snapshot().get(1)).facts())
         .map(fact -> new String(fact, StandardCharsets.UTF_8).replace('"', '\'')).endsWith(
-            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':68}]",
+            "['answers_counted',{'generation':1,'first_ms':1735689700000,'last_ms':1735689700000,'bytes':80}]",
             "['answers_stored',{'generation':1,'answers':[['NnM_Peapr6aYoCOUo0F0',1735689700000,"
-                + "['dEL1N_TMD2rhsu2qsqpDwW3A',5]]]}]");
+                + "['dEL1N_TMD2rhsu2qsqpDwW3A4tgxvKBaMq79',5]]]}]");
   }
 
   @Test
@@ -211,6 +214,42 @@ class IdempotencyKeysTest {
     assertGives(5, start(same.asking(same.target(), "pay",
         Arguments.named(DictValue.of("currency", "EUR", "cents", 5.0))), "").answer());
     assertGives(5, call(null, "total"));
+  }
+
+  /** A later version of the till. */
+  @SharedType("till")
+  public interface RenamedTill {
+    @Formerly("pay")
+    Future<Long> charge(@Formerly("cents") long amount, @Default("\"EUR\"") String currency);
+  }
+
+  public static final class RenamedTillActor extends Actor<TillActor.State> implements RenamedTill {
+    @Override
+    protected TillActor.State initial() {
+      return new TillActor.State(0);
+    }
+
+    @Override
+    public Future<Long> charge(long amount, String currency) {
+      setState(new TillActor.State(state().total() + amount));
+      return Future.succeededFuture(state().total());
+    }
+  }
+
+  @Test
+  void aRepeatMayHaveTheNamesOfAnotherVersion() {
+    assertGives(5, call("a", "pay", 5));
+    classes.add(this, Actors.of(RenamedTillActor.class).read());
+    lead(List.copyOf(log));
+    CallData same = data("till/1", "a", "charge");
+    assertGives(5, start(same.asking(same.target(), "charge", Arguments.named(DictValue.of("amount", 5))), "")
+        .answer());
+    assertGives(5, call("a", "pay", 5));
+    assertThat(call("a", "charge", 6).cause()).hasMessageContaining("use a new key");
+    assertGives(12, call("b", "charge", 7));
+    classes.add(this, Actors.of(TillActor.class).read());
+    lead(List.copyOf(log));
+    assertGives(12, call("b", "pay", 7, "EUR"));
   }
 
   @Test

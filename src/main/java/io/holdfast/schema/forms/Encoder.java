@@ -225,7 +225,8 @@ public final class Encoder extends Walk {
       return ForeignValue.plain(url);
     }
     boolean mayBeRecord = declared.hasParts() && (instance == null || instance.isNew()
-        || declared.alternatives().stream().allMatch(Fields.class::isInstance));
+        || declared.alternatives().stream()
+            .allMatch(each -> each instanceof Fields fields && !(fields.wrapped() instanceof Scalar)));
     return within == Within.PICKLED_MODEL || mayBeRecord || hasModel(foreign) ? withheld(foreign.type()) : foreign;
   }
 
