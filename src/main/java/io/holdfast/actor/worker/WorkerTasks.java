@@ -85,7 +85,7 @@ final class WorkerTasks extends TaskCode {
         run.loop().wallMs(), Optional.empty(), Optional.of(run.terms().timeoutMs()), Optional.empty(),
         Optional.ofNullable(run.data().trace()).map(TraceContext::headers), Optional.empty(),
         Optional.of(attempt)).with(WorkerTurn.versionsOf(run.classes(), type));
-    PromisedCall inPool = WorkerTurn.act(turn.ofCall(ParameterNames.of(run.arguments())),
+    PromisedCall inPool = WorkerTurn.act(turn.withNames(ParameterNames.of(run.arguments())),
         ParameterNames.strip(run.arguments()), false, Call.NO_DEADLINE, null);
     run.answer().onComplete(ended -> inPool.cancel());
     inPool.answer().map(WorkerTurn::outcomeIn)

@@ -265,7 +265,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       storedVersion = home.classes().storedVersion(type);
       List<Value> names = activation.cause().isTriedAgain() ? ParameterNames.of(call.arguments()) : null;
       // Only so many reminders run at a time, so one that waited would hold up those of other types.
-      attempt = act(turn().ofCall(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
+      attempt = act(turn().withNames(names), withoutNames(), activation.cause() != Activation.Cause.REMINDER,
           attemptDeadlineMs(), activation.origin());
       attempt.answer().onSuccess(this::answered).onFailure(e -> home.run(() -> failed(Call.errorOf(e))));
       home.host().deliver(attempt, false);

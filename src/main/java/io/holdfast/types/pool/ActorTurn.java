@@ -154,7 +154,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
 
   /** The same turn for a call of the user's code, which takes verdicts. @param stored its names, or null */
   @ApiStatus.Internal
-  public ActorTurn ofCall(List<Value> stored) {
+  public ActorTurn withNames(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
         trace, takesPlans, task, entries, entriesToken, versions, Optional.ofNullable(stored), takesBatches, shown,
         hasBacklog, Optional.of(true));
