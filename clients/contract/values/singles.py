@@ -1,0 +1,116 @@
+"""Cases that are no scalar in a container. Their classes differ between the recording and later runs."""
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any, Callable
+
+from listeners import Listeners
+from openapi import OpenApi
+from outcomes import Outcomes
+
+JAVA = """
+@SharedType("java_singles") interface java_singles {
+  record Receipt(%s) {}
+  record Nothing() {}
+  class Line { public long unitPrice; }
+  Future<Receipt> pay(long cents);
+  Future<Long> refund(@Default("1") long javacents);
+  Future<Long> price(Line line);
+  Future<Long> order(Set<BigDecimal> members, Map<Long, Long> entries, List<Long> items);
+  @Strict class Code extends Actor<Nothing> implements java_singles {
+    protected Nothing initial() { return new Nothing(); }
+    public Future<Receipt> pay(long cents) { return Future.succeededFuture(new Receipt(cents)); }
+    public Future<Long> refund(long javacents) { return Future.succeededFuture(javacents); }
+    public Future<Long> price(Line line) { return Future.succeededFuture(line.unitPrice); }
+    public Future<Long> order(Set<BigDecimal> members, Map<Long, Long> entries, List<Long> items) {
+      return Future.succeededFuture(items.get(0));
+    }
+  }
+}"""
+PYTHON = """
+@dataclass
+class Receipt:
+    %s
+
+class Terms(BaseModel):
+    days: int = 7
+
+class python_singles(holdfast.Actor, type="python_singles", strict=True):
+    terms: Optional[Terms] = None
+
+    def pay(self, cents: int) -> Receipt:
+        return Receipt(cents)
+
+    def refund(self, pythoncents: int = 1) -> int:
+        return pythoncents
+
+    def order(self, members: set[Decimal], entries: dict[int, int], items: list[int]) -> int:
+        return items[0]
+
+    def agree(self) -> None:
+        self.terms = Terms()
+
+    def given(self) -> list[str]:
+        return sorted(self.terms.model_fields_set)
+"""
+
+
+def source(language: str, is_earlier: bool) -> str:
+    if language == "java":
+        return JAVA % ("long total" if is_earlier else '@Formerly("total") long amount')
+    return PYTHON % ("total: int" if is_earlier else 'amount: Annotated[int, holdfast.Formerly("total")]')
+
+
+class Singles:
+    def __init__(self, language: str, host: Listeners, api: OpenApi, outcomes: Outcomes) -> None:
+        self.language, self.host, self.api, self.outcomes = language, host, api, outcomes
+        self.actor = f"/api/actors/{language}_singles/see/"
+        self.unused: list[tuple[str, str]] = []
+
+    def expect(self, check: str, given: str, expected: Any, actual: Any) -> None:
+        self.outcomes.expect(self.language + "/singles", check, "http", given, expected, actual)
+
+    def check(self) -> Callable[[Path], None]:
+        """Returns the check of the log, which runs last."""
+        self.renamed_result()
+        self.order()
+        self.stray_input(f"refund?{self.language}cents=5", "", self.language + "cents")
+        if self.language == "java":
+            self.stray_input("price", '{"line": {"unit_price": 5}}', "unit_price")
+        else:
+            self.unset_field()
+        return self.warnings
+
+    def renamed_result(self) -> None:
+        answer = self.host.http(self.actor + "pay", "[5]", "before the rename")
+        if not self.outcomes.records:
+            fits = self.api.fits(answer.value, self.api.schema(self.language + "_singles", "pay", "result"))
+            self.expect("d replay after a rename", "pay [5]", {"replay": True, "fits": True, "result": {"amount": 5}},
+                        {"replay": answer.is_replay, "fits": fits, "result": answer.error or answer.value})
+
+    def order(self) -> None:
+        for body, due in (('[["1.5", "2"], {"7": 1, "8": 2}, [1, 2]]', "200"),
+                          ('{"items": [1, 2], "entries": {"8": 2, "7": 1}, "members": [2, "1.50"]}', "a replay"),
+                          ('[["1.5", "2"], {"7": 1, "8": 2}, [2, 1]]', "400"),
+                          ('[["1.5", "2"], {"7": 2, "8": 1}, [1, 2]]', "400")):
+            answer = self.host.http(self.actor + "order", body, self.outcomes.label)
+            self.expect("b order", body, due, "a replay" if answer.is_replay else str(answer.status))
+
+    def stray_input(self, route: str, body: str, name: str) -> None:
+        """The 5 must be used, or the answer or the log must name it."""
+        answer = self.host.http(self.actor + route, body)
+        if answer.value != 5 and name not in answer.error + answer.warning:
+            self.unused.append((f"{route} {body}", name))
+
+    def warnings(self, log: Path) -> None:
+        for given, name in self.unused:
+            due = "a warning that names " + name
+            self.expect("a unused input", given, due, due if name in log.read_text("utf-8") else "none")
+
+    def unset_field(self) -> None:
+        """A default that is not stored would change with the class."""
+        actor = "/api/actors/python_singles/terms/"
+        self.host.http(actor + "agree", "")
+        stored = self.host.http(actor + "state?tagged=true").value["state"]["terms"]
+        self.expect("d an unset field is stored", "Terms()", 7, stored.get("days"))
+        self.expect("a an unset field stays unset", "Terms()", [], self.host.http(actor + "given", "").value)
