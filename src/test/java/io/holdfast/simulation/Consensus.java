@@ -31,6 +31,8 @@ final class Consensus {
   final Map<String, SimulatedLog> logs = new TreeMap<>();
   List<String> voters = List.of();
   Snapshot snapshot = new Snapshot(0, List.of());
+  /** Then each hand-over fails. */
+  boolean refusesTransfers;
   private final World world;
   private final SimulatedNetwork network;
   private final Consumer<StoredRecord> committed;
@@ -151,7 +153,7 @@ final class Consensus {
 
   /** The leader has ended its lease, and lets that voter take over at once. Returns whether it has. */
   boolean transfer(SimulatedLog from, SimulatedLog to) {
-    boolean works = from == leader && hasQuorum(to) && follows(to);
+    boolean works = !refusesTransfers && from == leader && hasQuorum(to) && follows(to);
     if (works) {
       elect(to, world.random.nextBoolean());
       to.heartbeat();

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.host.session.Session;
@@ -64,6 +65,27 @@ class LeaderChangeScriptsTest {
   void anObjectThatTheLeadersOwnProgramCreatesIsMadeByTheNext() {
     script(cluster -> assertThat(amidItsEntry(cluster, cluster.follower(), () -> create(cluster.leader())).name())
         .isEqualTo("hits"));
+  }
+
+  @Test
+  void callsThatWaitAtALeaderWhichStopsWithoutAHandOverGoOnAtTheNext() {
+    script(cluster -> {
+      SimulatedHost at = cluster.withoutVote();
+      SimulatedHost leader = cluster.leader();
+      cluster.create("queue", "jobs");
+      Future<Value> item = at.call(Caller.anonymous(), "jobs", "get");
+      Future<Value> state = cluster.command(at, "actor_state", Value.of("courier/0"), Value.of(0));
+      cluster.world.run(200);
+      cluster.consensus.refusesTransfers = true;
+      cluster.world.await("the stop", leader.ask(Host::stop));
+      leader.kill();
+      cluster.settle();
+      cluster.world.await("a put", at.call(Caller.anonymous(), "jobs", "put", Value.of(7)));
+      cluster.world.await("a change", at.call(Caller.anonymous(), "courier/0", "bring", Value.of(cluster.ledger),
+          Value.of("id"), Value.of(0)));
+      assertThat(cluster.world.await("the item", item)).isEqualTo(Value.of(7));
+      cluster.world.await("the state", state);
+    });
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -58,6 +59,7 @@ final class Forwarder {
   private final Layouts layouts;
   private final Consumer<Call> here;
   private final Supplier<String> whyNoLeader;
+  private final BooleanSupplier isStopping;
   private final Set<Trip> waiting = new LinkedHashSet<>();
   /** While it is not 0, new calls for the leader queue up, so that they do not overtake those that wait. */
   private final AtomicInteger ahead = new AtomicInteger();
@@ -67,7 +69,7 @@ final class Forwarder {
 
   /** @param here has this node route a call anew */
   Forwarder(Leadership leadership, NodeLink link, ObjectPlaces places, Scheduler clock, Layouts layouts,
-      Consumer<Call> here, Supplier<String> whyNoLeader) {
+      Consumer<Call> here, Supplier<String> whyNoLeader, BooleanSupplier isStopping) {
     this.layouts = layouts;
     this.leadership = leadership;
     this.link = link;
@@ -75,6 +77,7 @@ final class Forwarder {
     this.clock = clock;
     this.here = here;
     this.whyNoLeader = whyNoLeader;
+    this.isStopping = isStopping;
   }
 
   // ---------------------------------------------------------------- sending
@@ -132,7 +135,8 @@ final class Forwarder {
     if (term == null || mustQueue() && !(call instanceof NodeCall)) {
       return false;
     }
-    call.rescuedBy((failed, failure) -> endedWith(term, failure) && rescue(failed, failure));
+    call.rescuedBy((failed, failure) -> (endedWith(term, failure) || failed instanceof NodeCall && endedByStop(failure))
+        && rescue(failed, failure));
     return true;
   }
 
@@ -153,6 +157,7 @@ final class Forwarder {
       }
       Future<A> answer = handler.answer(from, message);
       return clock.here(answer).transform(done -> leadership.role().term() != term || endedWith(term, done.cause())
+          || endedByStop(done.cause()) && !leadership.nodeId().equals(from)
           ? Future.failedFuture(NodeLink.ELSEWHERE) : answer);
     });
   }
@@ -168,6 +173,11 @@ final class Forwarder {
 
   private static boolean endedWith(Term term, Throwable failure) {
     return term.isOver() && (failure instanceof Unavailable || failure instanceof Unknown || failure instanceof Broken);
+  }
+
+  /** A host may stop in its term: its hand-over has failed, or it was elected again. Other hosts' calls outlive it. */
+  private boolean endedByStop(Throwable failure) {
+    return (failure instanceof Unavailable || failure instanceof Unknown) && isStopping.getAsBoolean();
   }
 
   private boolean rescue(Call call, HoldfastException failure) {

@@ -65,7 +65,7 @@ final class PartitionCore implements PartitionEvents {
     copy = new OwnCopy(index, node.first, local, node.layouts, node.clock);
     places = new ObjectPlaces(leadership.nodeId(), node.peers::mayBeThere);
     forwarder = new Forwarder(leadership, node.link, places, node.clock, node.layouts, node.routeAgain,
-        this::whyNoLeader);
+        this::whyNoLeader, () -> local.router().isClosed());
     names = new ClusterNames(leadership, forwarder, node.link, places, local, node.layouts);
     voters = new Voters(copy, node.peers, node.link, leadership, node.layouts, node.clock);
     succession = new Succession(leadership, copy, node.peers, voters, node.link, forwarder, names, node.clock,
@@ -196,7 +196,7 @@ final class PartitionCore implements PartitionEvents {
 
   /** Runs a call of another node, or returns it there. */
   void receive(NodeCall call) {
-    if (local.router().isClosed() && !leads()) { // this host is stopping, and has handed over
+    if (local.router().isClosed()) { // this host is stopping, so the call is for the next leader
       call.notHere(null);
     } else if (!local.router().callHere(call)) {
       String name = call.target().name();
