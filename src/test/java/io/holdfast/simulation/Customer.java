@@ -2,48 +2,100 @@ package io.holdfast.simulation;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Downgrade;
+import io.holdfast.actor.Entries;
+import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Internal;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * An actor that makes a request of the {@link Ledger}, one of another customer, and a task. Each continuation adds its
- * own id to the ledger, so {@link Promises} sees which ones have run, and how often.
+ * The actor on which all workloads act. Each operation that changes it <i>books</i> an id: it adds an entry with that
+ * key, and adds the entry's amount to its state. {@link Books} sees that in the log. Version 1 stores euros, and
+ * version 2 stores cents.
  */
 @SharedType("customer")
 public interface Customer {
-  SimulatedHost.Deployment DEPLOYMENT = new SimulatedHost.Deployment(() -> Actors.of(CustomerActor.class)
-      .withTasks(Work.class, Customer::work, 2), List.of(Ledger.TYPE));
-  /** Each follows the id of the order. */
-  List<String> STEPS = List.of(" asked", " passed", " worked");
+  List<String> NAMES = List.of("customer/0", "customer/1", "customer/2", "customer/3");
+  String LINES = "lines";
+  /** This and the following are appended to an id. */
+  String SENT = " sent";
+  String ASKED = " asked";
+  String PASSED = " passed";
+  String WORKED = " worked";
   String THEN = " then";
   String OR_ELSE = " else";
+  String RANG = " rang ";
 
   /** Tasks. */
   interface Work {
     Future<String> on(String id);
   }
 
-  Future<Boolean> order(String ledger, String id, String other);
+  /** What the running class makes of the state and the entries, in euros. */
+  record Statement(long total, Map<String, Long> lines) {
+  }
 
-  /** Adds the id if it has added an even number so far. */
+  @Operation(reads = true)
+  Future<Statement> statement();
+
+  /** Returns the new total. Throws if the number of bookings leaves this remainder when divided by 4. */
+  Future<Long> pay(String id, int declinedAt);
+
+  /** Sends the id to the ledger, through so many other customers. */
+  Future<Boolean> bring(String id, String ledger, int hops);
+
+  /** Changes nothing unless the number of bookings is even. */
+  Future<Boolean> bringIfEven(String id, String ledger);
+
+  /** Makes a request of the ledger, a request of the other customer, and a task. */
+  Future<Boolean> order(String id, String ledger, String other);
+
+  /** Throws unless the number of bookings is even. */
   @Internal
-  Future<String> take(String ledger, String id);
+  Future<String> take(String id, String ledger);
 
   @Internal
-  Future<Void> added(Boolean result, String ledger, String id);
+  Future<Boolean> added(Boolean result, String id, String ledger);
 
   @Internal
-  Future<Void> got(String id, String ledger);
+  Future<Boolean> got(String id, String ledger);
 
   @Internal
-  Future<Void> cancel(HoldfastException error, String ledger, String id);
+  Future<Boolean> cancel(HoldfastException error, String id, String ledger);
+
+  /** Sets a reminder that lasts for so many periods. With 0 periods, cancels the reminder. */
+  Future<Boolean> plan(String id, String name, long periodMs, int periods);
+
+  @Internal
+  Future<Boolean> ring(String id, String name, long lastMs);
+
+  /** Deletes the actor, and sends the id to the ledger. Changes nothing if the actor has no state. */
+  Future<Boolean> close(String id, String ledger);
+
+  /** The classes of a host that runs this version. */
+  static SimulatedHost.Deployment deployment(long version) {
+    return new SimulatedHost.Deployment(() -> (version == 1 ? Actors.of(InEuros.class) : Actors.of(InCents.class))
+        .withTasks(Work.class, Customer::work, 2), List.of(Ledger.TYPE));
+  }
+
+  /** The euros that the booking of this id adds. */
+  static long amountOf(String id) {
+    return 1 + Math.floorMod(id.hashCode(), 9);
+  }
 
   /** Succeeds, fails or hangs. */
   private static Future<String> work(String id) {
@@ -52,56 +104,153 @@ public interface Customer {
         : Promise.<String>promise().future();
   }
 
-  /** Counts what it has sent to the ledger. */
-  final class CustomerActor extends Actor<CustomerActor.Sent> implements Customer {
-    record Sent(int ids) {
+  /** The state, and also an entry, which counts one booking. Only operators write the note. */
+  record Sum(long amount, int bookings, String note) {
+    static Sum of(Object stored) {
+      return JavaValues.toJava(JavaValues.toValue(stored), Sum.class);
+    }
+
+    Sum inCents() {
+      return new Sum(amount * 100, bookings, note);
+    }
+
+    Sum inEuros() {
+      return new Sum(amount / 100, bookings, note);
+    }
+  }
+
+  /** Version 1. */
+  @Strict
+  class InEuros extends Actor<Sum> implements Customer {
+    final Entries<String, Sum> lines = entries(LINES, String.class, Sum.class);
+
+    long unitsPerEuro() {
+      return 1;
     }
 
     @Override
-    protected Sent initial() {
-      return new Sent(0);
+    protected Sum initial() {
+      return new Sum(0, 0, "");
     }
 
-    @Override
-    public Future<Boolean> order(String ledger, String id, String other) {
-      List<String> ids = STEPS.stream().map(id::concat).toList();
-      request(ObjectCall.of(ledger, "add_if_even", ids.get(0), 0), Boolean.class)
-          .then((Customer own, Boolean result) -> own.added(result, ledger, ids.get(0)))
-          .orElse((Customer own, HoldfastException error) -> own.cancel(error, ledger, ids.get(0)));
-      request(Customer.class, other, customer -> customer.take(ledger, ids.get(1)))
-          .then((Customer own, String taken) -> own.got(taken, ledger))
-          .orElse((Customer own, HoldfastException error) -> own.cancel(error, ledger, ids.get(1)));
-      task(Work.class, work -> work.on(ids.get(2))).timeout(Duration.ofMillis(300)).attempts(3)
-          .pauses(Duration.ofMillis(50), Duration.ofMillis(400))
-          .then((Customer own, String done) -> own.got(done, ledger))
-          .orElse((Customer own, HoldfastException error) -> own.cancel(error, ledger, ids.get(2)));
+    private Future<Boolean> book(String id) {
+      long amount = amountOf(id) * unitsPerEuro();
+      lines.put(id, new Sum(amount, 1, ""));
+      setState(new Sum(state().amount() + amount, state().bookings() + 1, state().note()));
       return Future.succeededFuture(true);
     }
 
     @Override
-    public Future<String> take(String ledger, String id) {
-      return state().ids() % 2 == 0 ? add(ledger, id).map(id) : Future.failedFuture("odd");
+    public Future<Statement> statement() {
+      return lines.ascending(10_000).map(all -> new Statement(state().amount() / unitsPerEuro(), all.stream()
+          .collect(Collectors.toMap(Map.Entry::getKey, line -> line.getValue().amount() / unitsPerEuro()))));
     }
 
     @Override
-    public Future<Void> added(Boolean result, String ledger, String id) {
-      return add(ledger, id + (result ? THEN : " has another result"));
+    public Future<Long> pay(String id, int declinedAt) {
+      return state().bookings() % 4 == declinedAt ? Future.failedFuture(new Failed("Declined", "at " + now()))
+          : book(id).map(state().amount() / unitsPerEuro());
     }
 
     @Override
-    public Future<Void> got(String id, String ledger) {
-      return add(ledger, id + THEN);
+    public Future<Boolean> bring(String id, String ledger, int hops) {
+      if (hops == 0) {
+        send(ObjectCall.of(ledger, "add", id + SENT));
+      } else {
+        send(Customer.class, String.valueOf(hops - 1), Customer::bring, id + SENT, ledger, hops - 1);
+      }
+      return book(id);
     }
 
     @Override
-    public Future<Void> cancel(HoldfastException error, String ledger, String id) {
-      return add(ledger, id + OR_ELSE);
+    public Future<Boolean> bringIfEven(String id, String ledger) {
+      return state().bookings() % 2 == 0 ? bring(id, ledger, 0) : Future.succeededFuture(false);
     }
 
-    private Future<Void> add(String ledger, String id) {
-      setState(new Sent(state().ids() + 1));
-      send(ObjectCall.of(ledger, "add", id));
-      return Future.succeededFuture();
+    @Override
+    public Future<Boolean> order(String id, String ledger, String other) {
+      request(ObjectCall.of(ledger, "add_if_even", id + ASKED, 0), Boolean.class)
+          .then(Customer::added, id + ASKED, ledger).orElse(Customer::cancel, id + ASKED, ledger);
+      request(Customer.class, other, Customer::take, id + PASSED, ledger)
+          .then(Customer::got, ledger).orElse(Customer::cancel, id + PASSED, ledger);
+      task(Work.class, Work::on, id + WORKED).timeout(Duration.ofMillis(300)).attempts(3)
+          .pauses(Duration.ofMillis(50), Duration.ofMillis(400))
+          .then(Customer::got, ledger).orElse(Customer::cancel, id + WORKED, ledger);
+      return book(id);
+    }
+
+    @Override
+    public Future<String> take(String id, String ledger) {
+      return state().bookings() % 2 == 0 ? bring(id, ledger, 0).map(id) : Future.failedFuture("odd");
+    }
+
+    @Override
+    public Future<Boolean> added(Boolean result, String id, String ledger) {
+      return bring(id + (result ? THEN : " has another result"), ledger, 0);
+    }
+
+    @Override
+    public Future<Boolean> got(String id, String ledger) {
+      return bring(id + THEN, ledger, 0);
+    }
+
+    @Override
+    public Future<Boolean> cancel(HoldfastException error, String id, String ledger) {
+      return bring(id + OR_ELSE, ledger, 0);
+    }
+
+    @Override
+    public Future<Boolean> plan(String id, String name, long periodMs, int periods) {
+      switch (periods) {
+        case 0 -> cancelReminder(name);
+        case 1 -> remind(name, Duration.ofMillis(periodMs), Customer::ring, id, name, Long.MAX_VALUE);
+        default -> remindEvery(name, Duration.ofMillis(periodMs), Customer::ring, id, name,
+            now().toEpochMilli() + periods * periodMs);
+      }
+      return book(id);
+    }
+
+    /** The booked id ends with the reminder's next time, or with 0 if it has none. */
+    @Override
+    public Future<Boolean> ring(String id, String name, long lastMs) {
+      if (now().toEpochMilli() >= lastMs) {
+        cancelReminder(name);
+      }
+      return book(id + RANG + reminder(name).map(Instant::toEpochMilli).orElse(0L));
+    }
+
+    @Override
+    public Future<Boolean> close(String id, String ledger) {
+      boolean isOpen = state().bookings() > 0;
+      if (isOpen) {
+        send(ObjectCall.of(ledger, "add", id));
+        delete();
+      }
+      return Future.succeededFuture(isOpen);
+    }
+  }
+
+  /** Version 2. */
+  @Strict
+  @StateVersion(2)
+  final class InCents extends InEuros implements Downgrade<Sum> {
+    public InCents() {
+      lines.upgradeWith((version, old) -> Sum.of(old).inCents()).downgradeWith((version, line) -> line.inEuros());
+    }
+
+    @Override
+    long unitsPerEuro() {
+      return 100;
+    }
+
+    @Override
+    protected Sum upgrade(long version, Map<String, Object> parts) {
+      return Sum.of(parts).inCents();
+    }
+
+    @Override
+    public Object downgrade(long version, Sum state) {
+      return state.inEuros();
     }
   }
 }

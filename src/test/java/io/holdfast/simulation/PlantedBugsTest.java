@@ -1,5 +1,15 @@
 package io.holdfast.simulation;
 
+import static io.holdfast.simulation.Workload.Kind.CALLS;
+import static io.holdfast.simulation.Workload.Kind.DELETIONS;
+import static io.holdfast.simulation.Workload.Kind.EDITS;
+import static io.holdfast.simulation.Workload.Kind.KEYS;
+import static io.holdfast.simulation.Workload.Kind.MESSAGES;
+import static io.holdfast.simulation.Workload.Kind.ORDERS;
+import static io.holdfast.simulation.Workload.Kind.QUEUE;
+import static io.holdfast.simulation.Workload.Kind.REMINDERS;
+import static io.holdfast.simulation.Workload.Kind.SEARCHES;
+import static io.holdfast.simulation.Workload.Kind.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.SourceCode;
@@ -12,6 +22,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,59 +38,106 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ReleaseTest
 class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
+  /** These need races that are too rare for the seeds of the continuous build, which must find the others. */
+  private static final Set<Bug> RARE = EnumSet.of(Bug.TRUSTS_ITS_LEASE_FOR_EVER, Bug.REPEATS_A_CALL_WITHOUT_A_NUMBER,
+      Bug.SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN, Bug.LETS_AN_ENDED_SESSION_COME_BACK,
+      Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE, Bug.ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR);
 
-  /** A class, a piece of its source, what replaces that, and what the simulation says. */
+  /**
+   * The workload that should find the bug, or null for a {@link FoundingRun}. Then a class, a piece of its source, what
+   * replaces that, and what the simulation says.
+   */
   enum Bug {
-    ANSWERS_BEFORE_A_QUORUM_HAS_IT("journal.write.LeaderTerm", "toVoters.accept(batch.entry());",
+    ANSWERS_BEFORE_A_QUORUM_HAS_IT(CALLS, "journal.write.LeaderTerm",
+        "toVoters.accept(batch.entry());",
         "toVoters.accept(batch.entry()); batch.kept();", "the log"),
-    TRUSTS_ITS_LEASE_FOR_EVER("journal.write.LeaderTerm", "nanos.getAsLong() - trustedUntilNs < 0", "true",
+    TRUSTS_ITS_LEASE_FOR_EVER(CALLS, "journal.write.LeaderTerm",
+        "nanos.getAsLong() - trustedUntilNs < 0", "true",
         "a read gave"),
-    KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN("host.objects.Partition", "objects.disown(index, reason)",
+    KEEPS_OBJECTS_THAT_IT_DOES_NOT_OWN(CALLS, "host.objects.Partition",
+        "objects.disown(index, reason)",
         "Future.succeededFuture()", ""),
-    FORGETS_ANSWERS_WITH_THE_LEADER("object.ObjectSessions",
+    FORGETS_ANSWERS_WITH_THE_LEADER(CALLS, "object.ObjectSessions",
         "session.restore(answer.callId(), answer.result(), answer.failure(), ways(answer.removed(), ways));", "",
         "ran"),
-    REPEATS_A_CALL_WITHOUT_A_NUMBER("host.cluster.Forwarder", "mayRunTwice || call.caller().repeatable()", "true",
+    REPEATS_A_CALL_WITHOUT_A_NUMBER(CALLS, "host.cluster.Forwarder",
+        "mayRunTwice || call.caller().repeatable()", "true",
         "ran"),
-    SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN("host.cluster.Forwarder", "call.fail(new Unknown(why));\n        return;",
-        "call.fail(new Unavailable(why));\n        return;", "ran, though"),
-    LETS_AN_ENDED_SESSION_COME_BACK("host.session.SessionRegistry", "ended.put(id, last);", "", "ran"),
-    CHANGES_A_SESSION_ON_ANY_THREAD("host.session.Connections", "return clock.ask(() -> {\n      Line before",
+    SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN(CALLS, "host.cluster.Forwarder",
+        "call.fail(new Unknown(why));\n        return;",
+        "call.fail(new Unavailable(why));\n        return;", "Unavailable"),
+    LETS_AN_ENDED_SESSION_COME_BACK(CALLS, "host.session.SessionRegistry",
+        "ended.put(id, last);", "", "ran"),
+    CHANGES_A_SESSION_ON_ANY_THREAD(CALLS, "host.session.Connections",
+        "return clock.ask(() -> {\n      Line before",
         "return ((java.util.function.Function<Supplier<Future<T>>, Future<T>>) Supplier::get).apply(() -> {\n"
             + "      Line before", "only the core's thread"),
-    FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE("object.CallChecks", "call.keepAnswer();", "", "ran, though"),
-    ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR("host.session.Ledgers", "Collections.max(all.<Long>list())", "floor",
+    FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE(CALLS, "object.CallChecks",
+        "call.keepAnswer();", "", "ran, though"),
+    ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR(QUEUE, "host.session.Ledgers",
+        "Collections.max(all.<Long>list())", "floor",
         "has come back"),
-    TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES("actor.outbox.MessageRelay", "Math.min(earliest, latest + 1)",
+    TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES(MESSAGES, "actor.outbox.MessageRelay",
+        "Math.min(earliest, latest + 1)",
         "latest + 1_000", "every message of an actor has arrived"),
-    GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS("journal.format.LogHead", "own == null ?", "true ?", "number of another"),
-    FORGETS_CONTINUATIONS_WITH_THE_LEADER("actor.store.ActorData", "outcomes.snapshot()",
-        "Stream.<ActorFact>empty()", "every message of an actor has arrived"),
-    ENDS_A_TASK_THAT_NEVER_BEGAN("actor.java.TaskClass", "run.began();", "", "cannot go from Offered"),
-    COMMITS_WHILE_AN_OPERATION_RUNS("actor.run.ActorObject", "last = become(IDLE);", "last = phase;", "broke"),
-    FOUNDS_WITH_ANY_HOSTS("host.cluster.Founders", "2 * away.size() < deciding.size()", "true", "a second log"),
-    IGNORES_WHAT_HOSTS_HAVE_ACCEPTED("host.cluster.Founding", "!each.accepted.isEmpty()", "false", ""),
-    FORGETS_ITS_CONSENT("host.cluster.Founding", "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
-    LEAVES_A_FOUNDING_HALF_DONE("host.cluster.Founding", "step(() -> begin(own));", "", "all hosts are ready");
+    GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS(CALLS, "journal.format.LogHead",
+        "own == null ?", "true ?", "number of another"),
+    FORGETS_CONTINUATIONS_WITH_THE_LEADER(ORDERS, "actor.store.ActorData",
+        "outcomes.snapshot()",
+        "Stream.<ActorFact>empty()", ""),
+    ENDS_A_TASK_THAT_NEVER_BEGAN(ORDERS, "actor.java.TaskClass",
+        "run.began();", "", "cannot go from Offered"),
+    COMMITS_WHILE_AN_OPERATION_RUNS(ORDERS, "actor.run.ActorObject",
+        "last = become(IDLE);", "last = phase;", "broke"),
+    FORGETS_KEYS_IN_A_SNAPSHOT(KEYS, "actor.store.ActorData",
+        "facts.addAll(answers.generations());", "", "ran"),
+    KEEPS_NO_EXCEPTION_FOR_A_KEY(KEYS, "actor.run.ActorObject",
+        "KeyedCall.isKept(failure)", "false", "ran"),
+    KEEPS_THE_ENTRIES_OF_A_DELETED_ACTOR(DELETIONS, "actor.store.ActorData",
+        "stateBytes = 0;\n      entries = Map.of();", "stateBytes = 0;", "the books"),
+    KEEPS_THE_REMINDERS_OF_A_DELETED_ACTOR(REMINDERS, "actor.store.ActorData",
+        "reminders.clear();", "", "its reminder had ended"),
+    FORGETS_REMINDERS_IN_A_SNAPSHOT(REMINDERS, "actor.store.ActorData",
+        "Stream.of(reminders, outbox, failed)", "Stream.of(outbox, failed)", "reminder has ended"),
+    SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "host.routing.StateService",
+        "Optional.of(partition + 1 + \":\")))\n", "Optional.empty()))\n", "a search has found"),
+    MIGRATES_ENTRIES_WITHOUT_CONVERTING(VERSIONS, "actor.state.ActorMigration",
+        "before.key(), all.get(i).value()", "before.key(), before.value()", "$migrate has changed the books wrongly"),
+    ENDS_A_ROLLBACK_WITH_THE_FIRST_RESTART(VERSIONS, "host.objects.Migrations",
+        "one != null && one.version() > stored", "false", "the rollback has ended"),
+    REVERTS_WHAT_HAS_CHANGED_MEANWHILE(EDITS, "actor.state.ActorRevert",
+        "asked.number() != number", "false", "$revert has changed the books wrongly"),
+    REVERTS_ENTRIES_WITHOUT_CONVERTING(EDITS, "actor.state.ActorRevert",
+        "values.entries().get(name)", "page.get(name)", "$revert has changed the books wrongly"),
+    GIVES_UP_A_READ_WITH_ITS_LEADER(SEARCHES, "host.routing.StateService",
+        "tries > 1", "false", "a failover"),
+    FOUNDS_WITH_ANY_HOSTS(null, "host.cluster.Founders",
+        "2 * away.size() < deciding.size()", "true", "a second log"),
+    IGNORES_WHAT_HOSTS_HAVE_ACCEPTED(null, "host.cluster.Founding",
+        "!each.accepted.isEmpty()", "false", ""),
+    FORGETS_ITS_CONSENT(null, "host.cluster.Founding",
+        "Consent.of(log.note(Note.FOUNDING))", "Consent.of(List.of())", ""),
+    LEAVES_A_FOUNDING_HALF_DONE(null, "host.cluster.Founding",
+        "step(() -> begin(own));", "", "all hosts are ready");
 
+    private final Workload.Kind workload;
     private final String name;
     private final String right;
     private final String wrong;
     private final String finding;
 
-    Bug(String name, String right, String wrong, String finding) {
+    Bug(Workload.Kind workload, String name, String right, String wrong, String finding) {
+      this.workload = workload;
       this.name = "io.holdfast." + name;
       this.right = right;
       this.wrong = wrong;
       this.finding = finding;
     }
 
-    /** The kind of run that should find it. */
-    Method run(ClassLoader loader) throws ReflectiveOperationException {
-      boolean founds = compareTo(FOUNDS_WITH_ANY_HOSTS) >= 0;
-      return loader.loadClass((founds ? FoundingRun.class : RandomRun.class).getName()).getMethod(
-          !founds && compareTo(FORGETS_CONTINUATIONS_WITH_THE_LEADER) >= 0 ? "withOrders"
-              : founds || compareTo(ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR) < 0 ? "of" : "withPartitions", long.class);
+    /** Leaves out the seeds that do not draw its workload. */
+    long[] seeds() {
+      return LongStream.rangeClosed(1, workload == null || RARE.contains(this) ? MOST_SEEDS : SimulationTest.USUAL_SEEDS)
+          .filter(seed -> workload == null || Mix.of(seed).workloads().contains(workload)).toArray();
     }
 
     void plant(Path classes) throws Exception {
@@ -108,15 +170,32 @@ class PlantedBugsTest {
     }
   }
 
+  /** The way into the classes of a {@link WithBug}. */
+  public static final class Runs {
+    public static void run(boolean founds, long seed, Path files) {
+      if (founds) {
+        FoundingRun.of(seed);
+      } else {
+        RandomRun.of(seed, files, new Coverage());
+      }
+    }
+  }
+
+  @Test
+  void theContinuousBuildFindsABugOfEachWorkload() {
+    assertThat(Stream.of(Bug.values()).filter(bug -> !RARE.contains(bug)).map(bug -> bug.workload))
+        .contains(Workload.Kind.values());
+  }
+
   @ParameterizedTest
   @EnumSource
-  void aPlantedBugIsFound(Bug bug, @TempDir Path classes) throws Exception {
+  void aPlantedBugIsFound(Bug bug, @TempDir Path classes, @TempDir Path files) throws Exception {
     bug.plant(classes);
     try (WithBug loader = new WithBug(classes)) {
-      Method run = bug.run(loader);
-      for (long seed = 1; seed <= MOST_SEEDS; seed++) {
+      Method run = loader.loadClass(Runs.class.getName()).getMethod("run", boolean.class, long.class, Path.class);
+      for (long seed : bug.seeds()) {
         try {
-          run.invoke(null, seed);
+          run.invoke(null, bug.workload == null, seed, files);
         } catch (InvocationTargetException found) {
           String finding = found.getCause().getMessage().lines().findFirst().orElseThrow();
           System.out.println(bug + ": " + finding);
@@ -125,6 +204,6 @@ class PlantedBugsTest {
         }
       }
     }
-    throw new AssertionError(bug + " was not found with " + MOST_SEEDS + " seeds");
+    throw new AssertionError(bug + " was not found with " + bug.seeds().length + " seeds");
   }
 }

@@ -3,7 +3,6 @@ package io.holdfast.simulation;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,26 +10,31 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Compares what clients are told with what the log has committed, at the moment at which either happens. */
 final class Promises {
-  private static final String CONTINUED = " has continued";
-
   private final World world;
   private final List<String> ledger = new ArrayList<>();
   private final Set<String> committed = new HashSet<>();
   private final Map<String, String> mustNotRun = new HashMap<>(); // ids, and why
   private final Set<String> mustArrive = new LinkedHashSet<>();
   private final Set<String> endedSessions = new HashSet<>(); // each with a partition
-  private final Set<Value> confirmedItems = new HashSet<>();
   private final Map<Long, String> types = new HashMap<>(); // by incarnation
+  private final List<Consumer<StoredRecord>> watchers = new ArrayList<>();
   private PartitionLayout layout = PartitionLayout.UNDIVIDED;
 
   Promises(World world) {
     this.world = world;
   }
 
+  /** The watcher sees each record of all partitions when it is committed. */
+  void watch(Consumer<StoredRecord> watcher) {
+    watchers.add(watcher);
+  }
+
   void committed(int partition, StoredRecord record) {
+    watchers.forEach(watcher -> watcher.accept(record));
     if (record instanceof JournalRecord.Made made) {
       world.require(types.put(made.incarnation(), made.type()) == null, () -> made + " has the number of another");
       world.require(layout.partitionOf(made.object()) == partition, () -> made + " is in partition " + partition);
@@ -46,32 +50,18 @@ final class Promises {
 
   private void added(String id) {
     world.note("the log has " + id);
+    ledger.add(id);
+    ran(id);
+  }
+
+  /** The log has the change with this id. */
+  void ran(String id) {
     world.require(committed.add(id), () -> id + " ran twice");
     world.require(!mustNotRun.containsKey(id), () -> id + " ran, though " + mustNotRun.get(id));
-    ledger.add(id);
     mustArrive.remove(id);
-    if (id.endsWith(Customer.THEN) || id.endsWith(Customer.OR_ELSE)) {
-      continued(id.substring(0, id.lastIndexOf(' ')), id.endsWith(Customer.THEN));
-    }
   }
 
-  /** Exactly one continuation runs, and it says the truth about a request. */
-  private void continued(String step, boolean hasSucceeded) {
-    world.require(committed.add(step + CONTINUED), () -> "both continuations of " + step + " ran");
-    mustArrive.remove(step + CONTINUED);
-    if (!hasSucceeded) {
-      neverRuns(step, "its orElse ran");
-    } else if (!step.endsWith(Customer.STEPS.get(2))) {
-      sent(step);
-    }
-  }
-
-  /** A customer has acknowledged this order. */
-  void ordered(String id) {
-    Customer.STEPS.forEach(step -> sent(id + step + CONTINUED));
-  }
-
-  /** The ids that the log has. */
+  /** The ids that the log has of the ledger. */
   List<String> ledger() {
     return ledger;
   }
@@ -115,14 +105,5 @@ final class Promises {
 
   PartitionLayout layout() {
     return layout;
-  }
-
-  /** A change was acknowledged whose call said that its client has this item of a queue. */
-  void confirmed(Value item) {
-    confirmedItems.add(item);
-  }
-
-  void got(Value item) {
-    world.require(!confirmedItems.contains(item), () -> item + " has come back, though it was confirmed");
   }
 }

@@ -8,16 +8,24 @@ import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
+import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.IdempotencyKey;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A client that makes one call at a time, as an entrance passes it to its host. With a lease, it resumes its session at
@@ -29,6 +37,7 @@ final class SimulatedClient {
   private static final int USUAL_DELAY_US = 300;
   private static final int RETRY_MS = 200;
 
+  Consumer<FailedCall> onFailure = call -> { };
   private final World world;
   private final SimulatedCluster cluster;
   private final String name;
@@ -39,8 +48,16 @@ final class SimulatedClient {
   private long number;
   private Pending pending; // null while it makes no call
 
-  private record Pending(String object, String operation, Value[] arguments, Promise<Value> answer,
-      Set<String> sentIn) {
+  private record Pending(String object, String operation, Value[] arguments, IdempotencyKey key,
+      Promise<Value> answer, Set<String> sentIn) {
+  }
+
+  /**
+   * An error that a host has answered with.
+   *
+   * @param isRepeatable whether the call had a request id or an idempotency key
+   */
+  record FailedCall(SimulatedHost at, String operation, boolean isRepeatable, long afterMs, Throwable error) {
   }
 
   /** @param leaseMs or {@link #WITHOUT_SESSION} */
@@ -114,7 +131,12 @@ final class SimulatedClient {
 
   /** Fails with {@code Unknown} if the call may have run and cannot be repeated. */
   Future<Value> call(String object, String operation, Value... arguments) {
-    Pending made = new Pending(object, operation, arguments, Promise.promise(), new HashSet<>());
+    return call(null, object, operation, arguments);
+  }
+
+  /** The same with an idempotency key, which may be null. */
+  Future<Value> call(IdempotencyKey key, String object, String operation, Value... arguments) {
+    Pending made = new Pending(object, operation, arguments, key, Promise.promise(), new HashSet<>());
     number++;
     pending = made;
     world.note(name + " calls " + object + "." + operation + List.of(arguments));
@@ -122,6 +144,28 @@ final class SimulatedClient {
       connection.send();
     }
     return made.answer.future();
+  }
+
+  /** Calls one of the host's own operations, with Java values. */
+  <T> Future<T> command(Class<T> result, String operation, Object... arguments) {
+    return call("", operation, values(arguments)).map(value -> JavaValues.toJava(value, result));
+  }
+
+  /** Reads all pages of a search. */
+  Future<List<StoredState>> search(String prefix, List<String> where, int limit) {
+    return search(prefix, where, limit, "", new ArrayList<>());
+  }
+
+  private Future<List<StoredState>> search(String prefix, List<String> where, int limit, String after,
+      List<StoredState> found) {
+    return command(StatePage.class, "actor_states", prefix, where, after, limit).compose(page -> {
+      found.addAll(page.states());
+      return page.next().map(next -> search(prefix, where, limit, next, found)).orElse(Future.succeededFuture(found));
+    });
+  }
+
+  static Value[] values(Object... arguments) {
+    return Stream.of(arguments).map(JavaValues::toValue).toArray(Value[]::new);
   }
 
   private void answer(AsyncResult<Value> outcome) {
@@ -202,14 +246,22 @@ final class SimulatedClient {
         return;
       }
       sent.sentIn.add(String.valueOf(session));
-      PromisedCall call = new PromisedCall(CallTarget.of(sent.object), sent.operation,
-          Arguments.positional(sent.arguments), session == null ? Caller.anonymous()
-              : new Caller(session, name, number, number)) {
+      CallData data = new CallData(CallTarget.of(sent.object), sent.operation, Arguments.positional(sent.arguments),
+          session == null ? Caller.anonymous() : new Caller(session, name, number, number), Call.NO_DEADLINE, null,
+          null);
+      PromisedCall call = new PromisedCall(sent.key == null ? data : data.withIdempotencyKey(sent.key)) {
         @Override
         public boolean confirms() {
           return true;
         }
       };
+      long sentMs = world.nowMs();
+      boolean isRepeatable = session != null || sent.key != null;
+      call.answer().onFailure(error -> {
+        if (!isClosed && !cluster.promises.hasEnded(call.caller().session())) {
+          onFailure.accept(new FailedCall(at, sent.operation, isRepeatable, world.nowMs() - sentMs, error));
+        }
+      });
       call.answer().onComplete(outcome -> tell(() -> answer(isRepeat && saysNothingOfEarlier(outcome.cause())
           ? Future.failedFuture(new Unknown(outcome.cause().toString())) : outcome)));
       at.entrance.execute(() -> {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -158,6 +159,11 @@ final class SimulatedCluster {
     }
   }
 
+  /** Hosts that start from now on have these classes. */
+  void deploy(SimulatedHost.Deployment classes) {
+    usual = classes;
+  }
+
   SimulatedHost start(int machine) {
     return start(machine, usual);
   }
@@ -226,11 +232,16 @@ final class SimulatedCluster {
 
   /** Runs until these machines, and no others, keep three copies of each partition, and share copies and leads. */
   void awaitBalance(List<Integer> machines, long mostMs) {
+    awaitBalance(() -> machines, mostMs);
+  }
+
+  /** The same, while a machine may yet be removed. */
+  void awaitBalance(Supplier<List<Integer>> machines, long mostMs) {
     long[] lookedMs = {0};
-    world.until("the partitions are spread evenly over " + machines, mostMs, () -> {
+    world.until("the partitions are spread evenly over " + machines.get(), mostMs, () -> {
       boolean looks = world.nowMs() >= lookedMs[0] + 100;
       lookedMs[0] = looks ? world.nowMs() : lookedMs[0];
-      return looks && isBalanced(machines.stream().map(String::valueOf).toList());
+      return looks && isBalanced(machines.get().stream().map(String::valueOf).toList());
     });
   }
 

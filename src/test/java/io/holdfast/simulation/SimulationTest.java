@@ -19,28 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongTest
 class SimulationTest {
+  /** The continuous build runs the seeds from 1 to this. */
+  static final int USUAL_SEEDS = 65;
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
-  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(200, 500));
+  private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(USUAL_SEEDS, 500));
 
   @Test
-  void noSeedBreaksAPromise() {
-    assertNoFindings(SEEDS, RandomRun::of);
-  }
-
-  /** Such a run takes four times as long. */
-  @Test
-  void noSeedBreaksAPromiseWithPartitions() {
-    assertNoFindings((SEEDS + 4) / 5, RandomRun::withPartitions);
-  }
-
-  @Test
-  void exactlyOneContinuationOfEachRequestAndTaskTakesEffect() {
-    assertNoFindings((SEEDS + 4) / 5, RandomRun::withOrders);
-  }
-
-  @Test
-  void noSeedBreaksAPromiseWithOutboxesOnDisk(@TempDir Path directory) {
-    assertNoFindings((SEEDS + 9) / 10, seed -> RandomRun.withBacklog(seed, directory));
+  void noSeedBreaksAPromise(@TempDir Path directory) {
+    Coverage coverage = new Coverage();
+    assertNoFindings(SEEDS, seed -> RandomRun.of(seed, directory, coverage));
+    if (FIRST == 1 && SEEDS >= USUAL_SEEDS) { // other seeds may miss something by chance
+      assertThat(coverage.gaps()).as("what no seed has tested").isEmpty();
+    }
   }
 
   @Test
@@ -66,12 +56,10 @@ class SimulationTest {
   }
 
   @Test
-  void aSeedReplaysExactly() {
-    for (long seed = FIRST; seed < FIRST + 20; seed++) {
-      assertThat(RandomRun.of(seed)).as("seed %d", seed).isEqualTo(RandomRun.of(seed)).hasSizeGreaterThan(50);
-    }
-    for (long seed = FIRST; seed < FIRST + 5; seed++) {
-      assertThat(RandomRun.withPartitions(seed)).as("seed %d", seed).isEqualTo(RandomRun.withPartitions(seed));
+  void aSeedReplaysExactly(@TempDir Path one, @TempDir Path other) {
+    for (long seed = FIRST; seed < FIRST + 3; seed++) {
+      assertThat(RandomRun.of(seed, one, new Coverage())).as("seed %d", seed)
+          .isEqualTo(RandomRun.of(seed, other, new Coverage())).hasSizeGreaterThan(50);
     }
   }
 }

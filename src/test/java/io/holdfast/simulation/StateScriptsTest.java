@@ -5,22 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Auction;
-import io.holdfast.actor.Guestbook;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
-import io.holdfast.overview.EntryPage;
-import io.holdfast.overview.StatePage;
-import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
 import io.holdfast.simulation.SimulatedHost.Deployment;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,48 +43,6 @@ class StateScriptsTest {
 
   private static StoredState state(SimulatedCluster cluster, Future<Value> read) {
     return JavaValues.toJava(cluster.world.await("a state", read), StoredState.class);
-  }
-
-  @Test
-  void aSearchFindsEachActorOfAllPartitionsOnceWithTheSameNumbersWhileLeadersAreLost() {
-    script(PARTITIONS, cluster -> {
-      SimulatedHost at = caller(cluster);
-      List<String> names = IntStream.range(0, 16).mapToObj(key -> "courier/" + key).toList();
-      names.forEach(name -> bring(cluster, at, name, name));
-      List<StoredState> read = names.stream()
-          .map(name -> state(cluster, cluster.command(at, "actor_state", Value.of(name)))).toList();
-      List<StoredState> found = new ArrayList<>();
-      int pages = 0;
-      for (Optional<String> after = Optional.of(""); after.isPresent();) {
-        Future<Value> asked = cluster.command(at, "actor_states", Value.of("courier/"), Value.from(List.of("ids=1")),
-            Value.of(after.get()), Value.of(3));
-        if (++pages == 3) {
-          loseLeader(cluster, Integer.parseInt(after.get().substring(0, 1)), at);
-        }
-        StatePage page = JavaValues.toJava(cluster.world.await("a page", asked), StatePage.class);
-        found.addAll(page.states());
-        after = page.next();
-      }
-      assertThat(found).containsExactlyInAnyOrderElementsOf(read);
-    });
-  }
-
-  @Test
-  void entriesAreReadThroughEachHostAlsoWhenTheirLeaderIsLost() {
-    Deployment classes = new Deployment(() -> Actors.of(Guestbook.GuestbookActor.class), List.of(Ledger.TYPE));
-    SimulatedCluster.run(Seeds.of(0), PARTITIONS, classes, cluster -> {
-      cluster.world.until("the type is known", 60_000, () -> cluster.promises.layout().spreadsActor("guestbook/0"));
-      SimulatedHost at = cluster.withoutVote();
-      cluster.world.await("a call", at.call(Caller.anonymous(), "guestbook/0", "sign", Value.of("ana")));
-      Value[] asked = {Value.of("guestbook/0"), Value.of("guests")};
-      List<Future<Value>> pages = new ArrayList<>();
-      cluster.hosts().forEach(host -> pages.add(cluster.command(host, "actor_entries", asked)));
-      cluster.world.await("the pages", Future.all(pages));
-      pages.add(cluster.command(at, "actor_entries", asked));
-      loseLeader(cluster, cluster.promises.layout().partitionOf("guestbook/0"), at);
-      assertThat(pages).map(page -> JavaValues.toJava(cluster.world.await("a page", page), EntryPage.class).entries())
-          .containsOnly(List.of(new StoredEntry(Value.of("ana"), 1, Value.of(true))));
-    });
   }
 
   @Test

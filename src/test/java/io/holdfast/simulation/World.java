@@ -59,6 +59,10 @@ final class World {
     afterUs(ms * 1_000, action);
   }
 
+  Future<Void> pause(long ms) {
+    return Future.future(over -> after(ms, over::complete));
+  }
+
   /** Mostly up to that long, but now and then a hundred times longer: races need one side to be late. */
   long delayUs(int usualUs) {
     return 1 + random.nextInt(random.nextInt(100) == 0 ? 100 * usualUs : usualUs);

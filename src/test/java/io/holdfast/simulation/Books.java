@@ -1,0 +1,161 @@
+package io.holdfast.simulation;
+
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.store.ActorFact;
+import io.holdfast.actor.store.FactObject;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.TurnStamp;
+import io.holdfast.simulation.Book.Stored;
+import io.holdfast.value.StringValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The oracle of all workloads: each {@link Book} that each customer has had, as the log commits them. Every change must
+ * be one booking, a closing, a migration that changes no meaning, or an edit that an operator has asked for.
+ */
+final class Books {
+  private record Asked(String id, Book seen, Book wanted) {
+    /** All absent states have the number 0, so a host cannot tell them apart (docs/reference/states.md). */
+    boolean fits(Book before, Book after) {
+      return seen.actor().equals(before.actor()) && (seen == before || !seen.exists() && !before.exists())
+          && wanted.meansTheSameAs(after);
+    }
+  }
+
+  private final World world;
+  private final Promises promises;
+  private final Map<Long, String> names = new HashMap<>(); // by incarnation
+  private final Map<String, List<Book>> histories = new HashMap<>();
+  private final Set<String> waiting = new HashSet<>(); // the stored messages and reminders
+  private final List<Asked> edits = new ArrayList<>();
+  private final List<Consumer<BookChange>> watchers = new ArrayList<>();
+
+  Books(World world, Promises promises) {
+    this.world = world;
+    this.promises = promises;
+    Customer.NAMES.forEach(name -> histories.put(name,
+        new ArrayList<>(List.of(new Book(name, 0, null, new TreeMap<>())))));
+    promises.watch(this::committed);
+  }
+
+  void watch(Consumer<BookChange> watcher) {
+    watchers.add(watcher);
+  }
+
+  List<Book> history(String actor) {
+    return histories.get(actor);
+  }
+
+  Book of(String actor) {
+    return history(actor).get(history(actor).size() - 1);
+  }
+
+  List<Book> all() {
+    return Customer.NAMES.stream().map(this::of).toList();
+  }
+
+  /** This book and the customer's later books. A read that began at this book may show any of them. */
+  Stream<Book> since(Book first) {
+    return history(first.actor()).stream().skip(first.index());
+  }
+
+  /** Allows an operator's edit. Returns false if an equal edit is allowed already, so that ids would be ambiguous. */
+  boolean allow(String id, Book seen, Book wanted) {
+    return edits.stream().noneMatch(edit -> edit.fits(seen, wanted)) && edits.add(new Asked(id, seen, wanted));
+  }
+
+  /** Returns true if no customer has a message, request, task or reminder that has yet to end. */
+  boolean areAtRest() {
+    return waiting.isEmpty();
+  }
+
+  private void committed(StoredRecord record) {
+    String actor = names.get(record.incarnation());
+    if (record instanceof JournalRecord.Made made && histories.containsKey(made.object())) {
+      world.require(!of(made.object()).exists(), () -> made.object() + " is made again, though it has a state");
+      names.put(made.incarnation(), made.object());
+    } else if (actor != null && record instanceof JournalRecord.Dropped) {
+      world.require(!of(actor).exists(), () -> actor + " is dropped, though it has a state");
+    } else if (actor != null && record instanceof StoredRecord.Turn turn) {
+      Book before = of(actor);
+      Book after = before;
+      for (byte[] bytes : turn.facts()) {
+        Object fact = FactObject.STORED.facts().decode(bytes);
+        after = apply(after, fact);
+        noteWaiting(actor, fact);
+      }
+      if (turn.stamp() != null) {
+        changed(turn.stamp(), before, new Book(actor, before.index() + 1, after.state(), after.lines()));
+      } else {
+        world.require(after == before, () -> actor + " has a change that its history would not show");
+      }
+    }
+  }
+
+  /** The log stores requests, tasks and their outcomes as messages. */
+  private void noteWaiting(String actor, Object fact) {
+    if (fact instanceof ActorFact.MessageSent sent) {
+      waiting.add(actor + " message " + sent.number());
+    } else if (fact instanceof ActorFact.MessageDelivered delivered) {
+      waiting.remove(actor + " message " + delivered.number());
+    } else if (fact instanceof ActorFact.ReminderSet set) {
+      waiting.add(actor + " reminder " + set.name());
+    } else if (fact instanceof ActorFact.ReminderEnded ended) {
+      waiting.remove(actor + " reminder " + ended.name());
+    } else if (fact instanceof ActorFact.Deleted) {
+      waiting.removeIf(call -> call.startsWith(actor + " reminder "));
+    } else if (fact instanceof ActorFact.MessageFailed failed) {
+      world.require(false, () -> actor + " keeps " + failed.op() + " as failed: " + failed.error());
+    }
+  }
+
+  private static Book apply(Book book, Object fact) {
+    if (fact instanceof ActorFact.StateSet set) {
+      return book.withState(Stored.of(set.version(), set.state()));
+    } else if (fact instanceof ActorFact.EntriesCounted counted && counted.space() == 0) {
+      return book.deleted().withState(book.state());
+    } else if (fact instanceof ActorFact.EntriesWritten written) {
+      SortedMap<String, Stored> lines = new TreeMap<>(book.lines());
+      written.removed().forEach(key -> lines.remove(((StringValue) key).value()));
+      written.put().forEach(entry -> lines.put(((StringValue) entry.get(0)).value(),
+          Stored.of(written.version(), entry.get(1))));
+      return new Book(book.actor(), book.index(), book.state(), lines);
+    }
+    return fact instanceof ActorFact.Deleted ? book.deleted() : book;
+  }
+
+  private void changed(TurnStamp stamp, Book before, Book after) {
+    history(after.actor()).add(after);
+    Optional<String> id = explain(stamp.operation(), before, after);
+    world.note("the log has " + after.actor() + "." + stamp.operation() + " " + id.orElse("") + ": " + after.state());
+    world.require(id.isPresent(), () -> stamp.operation() + " has changed the books wrongly\nfrom " + before + "\nto "
+        + after);
+    id.filter(own -> !own.isEmpty()).ifPresent(promises::ran);
+    id.map(own -> new BookChange(stamp.operation(), own, stamp.timeMs(), before, after))
+        .ifPresent(change -> watchers.forEach(watcher -> watcher.accept(change)));
+  }
+
+  /** Returns the id of a right change, and nothing for a wrong change. */
+  private Optional<String> explain(String operation, Book before, Book after) {
+    return switch (operation) {
+      case "close" -> Optional.of("").filter(none -> after.meansTheSameAs(before.deleted()));
+      case StateCalls.MIGRATE -> Optional.of("").filter(none -> after.meansTheSameAs(before));
+      case StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.REVERT ->
+          edits.stream().filter(edit -> edit.fits(before, after)).map(Asked::id).findFirst();
+      default -> after.lines().keySet().stream() // also an id that is booked again, which Promises then reports
+          .filter(id -> after.lines().get(id) != before.lines().get(id))
+          .filter(id -> after.meansTheSameAs(before.withBooking(id))).findFirst();
+    };
+  }
+}

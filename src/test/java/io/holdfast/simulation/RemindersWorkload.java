@@ -1,0 +1,81 @@
+package io.holdfast.simulation;
+
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Customers set, replace and cancel reminders. A reminder comes once for each of its times, never early, and never
+ * after it was replaced, cancelled or deleted. A revert neither restores nor removes reminders, unless it deletes the
+ * customer (docs/history.md).
+ */
+final class RemindersWorkload extends Workload {
+  private record Plan(String id, String actor, String name, long periodMs, int periods, long earliestMs) {
+    Plan notBefore(long wallMs) {
+      return new Plan(id, actor, name, periodMs, periods, wallMs);
+    }
+  }
+
+  private final Goal came = new Goal("a reminder comes");
+  private final Goal repeated = new Goal("a reminder repeats");
+  private final Goal replaced = new Goal("a reminder is replaced or cancelled");
+  private final Goal deleted = new Goal("a deletion ends a reminder");
+  private final Map<String, Plan> asked = new HashMap<>(); // this and the next: by id
+  private final Map<String, Plan> waiting = new TreeMap<>();
+
+  RemindersWorkload(Scene scene) {
+    super(scene);
+  }
+
+  @Override
+  Future<?> step(SimulatedClient client, String id) {
+    long periodMs = 100 + world.random.nextInt(world.any(List.of(100, 1_000)));
+    Plan plan = new Plan(id, anyCustomer(), world.any(List.of("a", "b", "c")), periodMs,
+        world.any(List.of(0, 1, 1, 1, 3)), world.wallMs() + periodMs);
+    asked.put(id, plan);
+    return change(client, id, plan.actor, "plan", id, plan.name, periodMs, plan.periods);
+  }
+
+  @Override
+  void changed(BookChange change) {
+    Plan plan = asked.get(change.id());
+    if (plan != null) {
+      if (waiting.values().removeIf(other -> other.actor.equals(plan.actor) && other.name.equals(plan.name))) {
+        replaced.reach(plan.actor);
+      }
+      if (plan.periods > 0) {
+        waiting.put(plan.id, plan);
+      }
+    } else if (change.operation().equals("ring")) {
+      String[] parts = change.id().split(Customer.RANG);
+      rang(change, waiting.remove(parts[0]), Long.parseLong(parts[1]));
+    } else if (change.deletes() && waiting.values().removeIf(other -> other.actor.equals(change.actor()))) {
+      deleted.reach(change.actor());
+    }
+  }
+
+  private void rang(BookChange change, Plan plan, long nextMs) {
+    if (plan == null) {
+      world.require(false, () -> change.id() + ", though its reminder had ended");
+      return;
+    }
+    world.require(change.wallMs() >= plan.earliestMs, () -> change.id() + " too early: " + plan);
+    if (nextMs == 0) {
+      world.require(change.wallMs() >= asked.get(plan.id).earliestMs + (plan.periods - 1) * plan.periodMs,
+          () -> plan + " does not repeat");
+      came.reach(plan.actor);
+    } else {
+      world.require(plan.periods > 1 && nextMs <= change.wallMs() + plan.periodMs,
+          () -> plan + " has the wrong next time " + nextMs);
+      waiting.put(plan.id, plan.notBefore(nextMs));
+      repeated.reach(plan.actor);
+    }
+  }
+
+  @Override
+  void check(SimulatedClient client) {
+    world.require(waiting.isEmpty(), () -> "reminders are lost: " + waiting.values());
+  }
+}

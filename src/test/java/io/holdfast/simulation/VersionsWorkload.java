@@ -1,0 +1,165 @@
+package io.holdfast.simulation;
+
+import io.holdfast.actor.state.StateCalls;
+import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.TypeSchemas;
+import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * An operator follows docs/deploy.md while the customers are in use: deploys version 2 host by host, migrates, and
+ * perhaps rolls back. No amount changes its meaning. After a migration, all values have its version and keep it.
+ *
+ * <p>A rollback ends early if all hosts of version 2 restart or fall silent (docs/commands.md). Then the operator
+ * deploys version 2 again, and repeats the rollback, as the guide says.
+ */
+final class VersionsWorkload extends Workload {
+  private static final String TYPE = "customer";
+  private static final int RETRY_MS = 100;
+
+  private final Goal upgraded = new Goal("an operation upgrades a state");
+  private final Goal forwards = new Goal("a migration upgrades a customer");
+  private final Goal backwards = new Goal("a migration downgrades a customer");
+  private final Goal rolledBack = new Goal("version 1 changes a customer after a rollback");
+  private SimulatedClient operator;
+  private Future<?> plan;
+  private long migratedTo; // 0 while values may have either version
+  private boolean isDowngrading; // as the log says
+  private List<SimulatedHost> downgraders = List.of(); // the hosts that ran when the rollback began
+
+  VersionsWorkload(Scene scene) {
+    super(scene);
+  }
+
+  @Override
+  void start() {
+    promises.watch(this::committed);
+    operator = scene.client("operator", SimulatedClient.WITHOUT_SESSION, cluster.anyReadyHost());
+    boolean rollsBack = world.random.nextInt(3) > 0;
+    plan = think().compose(next -> deploy(2))
+        .compose(next -> rollsBack && world.random.nextBoolean() ? Future.succeededFuture() : migrate(2))
+        .compose(next -> rollsBack ? rollBack() : Future.succeededFuture())
+        .onFailure(e -> world.require(false, () -> "the operator has failed with " + e));
+  }
+
+  @Override
+  Future<?> step(SimulatedClient client, String id) {
+    return world.random.nextBoolean() ? book(client, id, anyCustomer()) : scene.audit(client, anyCustomer());
+  }
+
+  @Override
+  boolean isUnderWay() {
+    return !plan.isComplete();
+  }
+
+  private Future<Void> think() {
+    return world.pause(world.random.nextInt(500));
+  }
+
+  private Future<Void> when(BooleanSupplier condition) {
+    return condition.getAsBoolean() ? Future.succeededFuture() : world.pause(RETRY_MS).compose(next -> when(condition));
+  }
+
+  private <T> Future<T> insist(Supplier<Future<T>> call) {
+    return call.get().recover(e -> scene.excuses(e) ? world.pause(RETRY_MS).compose(next -> insist(call))
+        : Future.failedFuture(e));
+  }
+
+  private Future<Void> deploy(long version) {
+    world.note("DEPLOY version " + version);
+    cluster.deploy(Customer.deployment(version));
+    List<SimulatedHost> old = new ArrayList<>(cluster.hosts());
+    Collections.shuffle(old, world.random);
+    Future<Void> done = Future.succeededFuture();
+    for (SimulatedHost host : old) {
+      done = done.compose(next -> replace(host));
+    }
+    return done.compose(next -> think());
+  }
+
+  /** A fault may have restarted the host already, and so have given it the new classes. */
+  private Future<Void> replace(SimulatedHost old) {
+    return when(() -> old.isDead() || old.runs() && old.ready().succeeded()).compose(next -> {
+      scene.stop(old);
+      return when(old::isDead);
+    }).compose(next -> {
+      if (cluster.hosts().contains(old)) {
+        cluster.start(old.machine);
+      }
+      return when(() -> cluster.hosts().get(old.machine).ready().succeeded());
+    });
+  }
+
+  private Future<Void> migrate(long version) {
+    world.note("MIGRATE to version " + version);
+    migratedTo = 0;
+    return insist(() -> begin(version)).compose(next -> insist(() -> operator.search(TYPE + "/", List.of(), 2)))
+        .compose(found -> {
+          Future<Void> done = Future.succeededFuture();
+          for (StoredState state : found) {
+            done = done.compose(next -> migrate(state.actor(), version, Value.none()));
+          }
+          return done;
+        }).compose(next -> {
+          migratedTo = version == 2 || isDowngrading ? version : 0;
+          books.all().forEach(this::requireMigrated);
+          return think();
+        });
+  }
+
+  private Future<Long> begin(long version) {
+    List<SimulatedHost> ready = cluster.hosts().stream().filter(host -> host.ready().succeeded()).toList();
+    return operator.command(Long.class, "begin_migration", TYPE, version).onSuccess(begun -> downgraders = ready);
+  }
+
+  private Future<Void> migrate(String actor, long version, Value after) {
+    return insist(() -> operator.command(MigrationStep.class, "migrate_actor", actor, version, after))
+        .compose(step -> step.next().map(next -> migrate(actor, version, next)).orElse(Future.succeededFuture()));
+  }
+
+  private Future<Void> rollBack() {
+    return migrate(1).compose(migrated -> !isDowngrading ? rollBack()
+        : deploy(1).compose(next -> when(() -> !isDowngrading)).compose(next -> {
+          if (!books.all().stream().allMatch(book -> book.hasOnlyVersion(1))) {
+            return deploy(2).compose(again -> rollBack());
+          }
+          migratedTo = 1;
+          return think();
+        }));
+  }
+
+  private void committed(StoredRecord record) {
+    if (record instanceof TypeSchemas type && type.name().equals(TYPE) && isDowngrading != type.storedVersion() > 0) {
+      isDowngrading = !isDowngrading;
+      world.note("the log says that the rollback " + (isDowngrading ? "begins" : "ends"));
+      world.require(isDowngrading || scene.hasHadSilentHost || downgraders.stream().allMatch(scene::isGone),
+          () -> "the rollback has ended, though one of " + downgraders + " runs");
+      downgraders = List.of();
+      migratedTo = 0;
+    }
+  }
+
+  @Override
+  void changed(BookChange change) {
+    requireMigrated(change.after());
+    if (change.operation().equals(StateCalls.MIGRATE)) {
+      (change.after().hasOnlyVersion(2) ? forwards : backwards).reach(change.actor());
+    } else if (migratedTo == 1 && !isDowngrading) {
+      rolledBack.reach(change.actor());
+    } else if (change.before().exists() && change.before().hasOnlyVersion(1) && !change.after().hasOnlyVersion(1)) {
+      upgraded.reach(change.actor());
+    }
+  }
+
+  private void requireMigrated(Book book) {
+    world.require(migratedTo == 0 || book.hasOnlyVersion(migratedTo),
+        () -> book.actor() + " has another version after the migration to " + migratedTo + "\n" + book);
+  }
+}
