@@ -229,7 +229,7 @@ class Batch:
     def old_keys(self, whole: list[Case]) -> None:
         """Repeats the recorded calls. They cannot be narrowed, because each has one fingerprint for all its cases."""
         for key, first, repeat, fields in self.outcomes.old_keys(self.type):
-            cases = [case for case in whole if case.field in fields]
+            cases = promised([case for case in whole if case.field in fields], "f old key", repeat)
             if len(cases) == len(fields) and any(case in self.cases for case in cases):
                 answer = self.host.call(repeat, cases, "see", "see", key)
                 self.outcomes.expect(

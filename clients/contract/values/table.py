@@ -210,6 +210,9 @@ EXCLUDED: dict[str, Callable[[Case], bool]] = {
 UNPROMISED: dict[str, Callable[[Case, str, str], bool]] = {
     "in Java, only records make their defaults known":
         lambda c, check, listener: check == "b repeat" and listener.endswith("short") and c.has(*BEANS),
+    "in Python, the schema lacks a default whose year is no literal in the source":
+        lambda c, check, listener: check == "b repeat" and listener.endswith("short") and c.language == "python"
+        and c.has("day", "moment", "local", "offset"),
     "a result that only Python can read remains a tagged value":
         lambda c, check, listener: check in ("d result", "d replay") and listener == "http" and c.has(*ONLY_PYTHON),
     "a condition with null is about the collection itself, not about its elements":
@@ -217,6 +220,8 @@ UNPROMISED: dict[str, Callable[[Case, str, str], bool]] = {
         and c.nests(("list", "set", "frozenset"), "null"),
     "pydantic cannot read this key from its own JSON, so the model is refused":
         lambda c, check, listener: c.nests(MODELS, "key") and c.has("int_enum"),
+    "the pickles of these classes differ between versions of Python":
+        lambda c, check, listener: check == "f old key" and listener.startswith("python") and c.has("path", "fraction"),
     "a model stores bytes as text, by pydantic's own rule":
         lambda c, check, form: check == "c search" and form != "whole" and c.nests(MODELS, "bytes"),
 }
