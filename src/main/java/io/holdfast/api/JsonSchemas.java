@@ -114,8 +114,9 @@ public final class JsonSchemas {
     } else if (map.shownKeys().isText()) {
       return schema.put("propertyNames", describe(map.shownKeys()));
     }
-    return schema.put("propertyNames", typed("string").put("contentMediaType", "application/json")
-        .put("contentSchema", describe(map.shownKeys())));
+    boolean areMixed = map.keys().core() instanceof Union union && union.choices().stream().anyMatch(Type::isText);
+    return areMixed ? schema : schema.put("propertyNames", typed("string")
+        .put("contentMediaType", "application/json").put("contentSchema", describe(map.shownKeys())));
   }
 
   private JsonObject fields(Fields fields) {

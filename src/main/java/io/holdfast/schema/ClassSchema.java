@@ -40,7 +40,7 @@ public final class ClassSchema {
 
   private ClassSchema(DictValue document) {
     this.document = document;
-    text = ValueJson.toText(document);
+    text = ValueJson.toText(document).intern(); // hosts compare equal schemas often
     TypeParser parser = new TypeParser(document);
     Function<Value, CallSchema> call = described -> {
       DictValue its = TypeParser.dict(described);

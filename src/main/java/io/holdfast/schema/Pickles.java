@@ -4,6 +4,7 @@ import io.holdfast.value.BytesValue;
 import io.holdfast.value.DateTimeValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.PythonContents;
 import io.holdfast.value.PythonInstance;
@@ -13,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Reads the instances of Python's classes as data, one level at a time. It runs no code. */
@@ -27,7 +30,7 @@ public final class Pickles {
     if (!(value instanceof ForeignValue foreign)) {
       return value;
     }
-    Value data = open(foreign, type);
+    Value data = type.kind() == ScalarKind.TEXT ? text(PythonInstance.of(foreign)) : open(foreign, type);
     return data != null ? data : PythonContents.of(foreign);
   }
 
@@ -85,6 +88,18 @@ public final class Pickles {
       return state == null || state instanceof DictValue ? dict(state) : null;
     }
     return new DictValue(all);
+  }
+
+  /** Returns null unless it is one of the numbers and addresses that Python stores as text. Takes null. */
+  private static Value text(PythonInstance instance) {
+    if (instance == null || !instance.name().matches("fractions\\.Fraction|ipaddress\\.IPv(4\\w+|6Network)")) {
+      return null;
+    } else if (instance.arguments().size() == 1 && instance.arguments().get(0) instanceof IntValue address) {
+      return Value.of(Stream.of(24, 16, 8, 0).map(shift -> Long.toString(address.value() >> shift & 0xff))
+          .collect(Collectors.joining(".")));
+    }
+    String text = instance.arguments().stream().map(ValueParts::text).collect(Collectors.joining("/"));
+    return Value.of(text.replaceFirst("^(-?\\d+)/1$", "$1"));
   }
 
   /** Some versions of Python pickle the member of an enum by its name. */

@@ -104,7 +104,7 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
         }
       }
     }
-    resolver.unchecked.stream().filter(each -> !each.unknown().isEmpty() || !each.unused().isEmpty())
+    resolver.unchecked.stream().filter(each -> operation != null && each.unknown().size() + each.unused().size() > 0)
         .forEach(each -> adviseOfUnused(each, each.unused().isEmpty() ? each.unknown() : each.unused(), operation));
   }
 

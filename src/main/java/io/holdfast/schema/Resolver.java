@@ -49,13 +49,12 @@ final class Resolver extends Walk {
     } else if (!union.isUnchecked()) {
       Type member = union.choose(value);
       return super.visit(value, member instanceof Union ? byFormerTag(value, union, member, at) : member, at);
-    } else if (purpose == ReadFor.CALL) {
-      Resolver trial = new Resolver(purpose, List::of, copied);
-      trial.visit(value, union.choose(value), at);
-      unchecked.addAll(trial.misfits);
-      unchecked.addAll(trial.unchecked);
     }
-    return value;
+    Resolver inner = new Resolver(purpose, List::of, copied);
+    Value read = inner.visit(value, union.choose(value), at);
+    unchecked.addAll(inner.misfits);
+    unchecked.addAll(inner.unchecked);
+    return inner.repeatedKey == null ? read : value;
   }
 
   /** A later version may have renamed one of the reader's members. */

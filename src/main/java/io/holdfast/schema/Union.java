@@ -46,7 +46,7 @@ public final class Union implements Type {
     return members;
   }
 
-  /** Whether Jackson decides the form. The members then help to read input, and say nothing of what is stored. */
+  /** Whether Jackson decides the form. Then a value that fits no member is right, too. */
   public boolean isUnchecked() {
     return isUnchecked;
   }

@@ -57,7 +57,7 @@ final class CallFingerprint {
     return of(operation, arguments, named(arguments, parameters), parameters);
   }
 
-  static String of(String operation, Arguments arguments, DictValue named, Fields parameters) {
+  private static String of(String operation, Arguments arguments, DictValue named, Fields parameters) {
     return first(operation, named, parameters) + first(operation, named(arguments, Fields.UNKNOWN), Fields.UNKNOWN)
         + hash(text(Canonical.exact(named, parameters), text(operation, new StringBuilder())), FINGERPRINT_BYTES);
   }
@@ -67,10 +67,10 @@ final class CallFingerprint {
     return IntStream.of(0, PART, 2 * PART).anyMatch(at -> one.regionMatches(at, other, at, PART));
   }
 
-  /** Whether version 0.5 has kept this fingerprint for the same call, whose decimals it has rounded. */
-  static boolean matchesRounded(String kept, String operation, Arguments arguments, Fields parameters) {
-    return kept.length() == 2 * PART && kept.startsWith(
-        first(operation, FirstCallForm.withFloats(named(arguments, parameters), parameters), parameters));
+  /** The same, but also if version 0.5 has kept it, and has rounded decimals of the call. */
+  static boolean matches(String kept, String operation, Arguments arguments, DictValue named, Fields parameters) {
+    return match(kept, of(operation, arguments, named, parameters)) || kept.length() == 2 * PART
+        && kept.startsWith(first(operation, FirstCallForm.withFloats(named, parameters), parameters));
   }
 
   private static String first(String operation, DictValue named, Fields parameters) {

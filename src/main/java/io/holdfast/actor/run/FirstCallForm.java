@@ -25,6 +25,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The text of which version 0.5 makes its fingerprints. Journals have those, so nothing here may ever change. */
 final class FirstCallForm {
@@ -34,14 +37,22 @@ final class FirstCallForm {
   private FirstCallForm() {
   }
 
-  /** Returns the arguments as that version got them over HTTP: with floats for the decimals in some unions. */
+  /** Returns the arguments as that version got them over HTTP: with floats for the decimals in keys and some unions. */
   static DictValue withFloats(DictValue arguments, Fields parameters) {
     return (DictValue) new Walk() {
       @Override
       protected Value single(Value value, Type type, Place at) {
-        return isGuessed() && at.key() != null && type instanceof Scalar its && its.kind() == ScalarKind.DECIMAL
+        boolean wasRounded = at.key() != null
+            && (isGuessed() || Stream.iterate(at, Objects::nonNull, Place::outer).anyMatch(each -> each.key() == null));
+        return wasRounded && type instanceof Scalar its && its.kind() == ScalarKind.DECIMAL
             && !(its.isForeign() && value instanceof StringValue) && its.read(value) instanceof BigDecimal exact
             ? Value.of(exact.doubleValue()) : value;
+      }
+
+      @Override
+      protected Value recordAsKey(TupleValue key, Fields fields, Place at) {
+        return Optional.ofNullable(fields.recordOf(key, null))
+            .map(record -> fields.keyOf((DictValue) map(record, fields, at))).orElse(key);
       }
 
       @Override

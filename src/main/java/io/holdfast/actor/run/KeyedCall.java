@@ -14,6 +14,7 @@ import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.object.UserObject.Replay;
 import io.holdfast.schema.ClassSchema.CallSchema;
+import io.holdfast.schema.Fields;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.value.DictValue;
@@ -63,9 +64,7 @@ final class KeyedCall {
 
   private Future<Optional<Replay>> replay(FirstAnswer first) {
     String kept = first.fingerprint();
-    if (!CallFingerprint.match(kept, fingerprint)
-        && underOtherNames().noneMatch(each -> CallFingerprint.match(kept, each))
-        && !CallFingerprint.matchesRounded(kept, operation, call.arguments(), declared.parameters())) {
+    if (!CallFingerprint.match(kept, fingerprint) && versions().noneMatch(each -> matchesIn(each, kept))) {
       return Future.failedFuture(IdempotencyKey.reusedBy(call));
     }
     ReadPolicy reader = new ReadPolicy(ReadFor.KEPT_ANSWER,
@@ -81,15 +80,12 @@ final class KeyedCall {
             || each.getValue().formerly().contains(operation));
   }
 
-  /** The fingerprints of this call in the versions that name its operation, a parameter or a field otherwise. */
-  private Stream<String> underOtherNames() {
-    DictValue own = CallFingerprint.named(call.arguments(), declared.parameters());
-    ReadPolicy reader = new ReadPolicy(ReadFor.RENAMING, () -> List.of(declared.parameters()));
-    return versions().flatMap(other -> {
-      Value renamed = reader.read(own, other.getValue().parameters());
-      return renamed.equals(own) && other.getKey().equals(operation) ? Stream.empty() : Stream.of(
-          CallFingerprint.of(other.getKey(), call.arguments(), (DictValue) renamed, other.getValue().parameters()));
-    });
+  /** The first call may have met this version, with its names and defaults. */
+  private boolean matchesIn(Map.Entry<String, CallSchema> version, String kept) {
+    Fields parameters = version.getValue().parameters();
+    Value renamed = new ReadPolicy(ReadFor.RENAMING, () -> List.of(declared.parameters()))
+        .read(CallFingerprint.named(call.arguments(), declared.parameters()), parameters);
+    return CallFingerprint.matches(kept, version.getKey(), call.arguments(), (DictValue) renamed, parameters);
   }
 
   private Future<Optional<Replay>> room() {

@@ -25,6 +25,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.Period;
+import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ public class JavaSchemas {
     DictValue real = DictValue.of("type", "number");
     scalar(DictValue.of("type", "boolean"), boolean.class, Boolean.class);
     scalar(whole, long.class, Long.class, BigInteger.class);
-    scalar(with(whole, "format", "int32"), int.class, Integer.class, short.class, Short.class, byte.class, Byte.class);
+    scalar(with(whole, "format", "int32"), int.class, Integer.class, short.class, Short.class, byte.class, Byte.class,
+        Year.class);
     scalar(nullable(whole), OptionalInt.class, OptionalLong.class);
     scalar(real, double.class, Double.class);
     scalar(with(real, "format", "float"), float.class, Float.class);
@@ -105,7 +107,7 @@ public class JavaSchemas {
   static String formatOf(Class<?> type) {
     return SCALARS.getOrDefault(type, ANY).get("format") instanceof StringValue format
         && (type == BigDecimal.class || type == Date.class || type.getPackageName().equals("java.time"))
-        ? format.value() : null;
+        && type != Year.class ? format.value() : null;
   }
 
   private static DictValue nullable(DictValue schema) {
@@ -225,7 +227,7 @@ public class JavaSchemas {
         "x-formerly", formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
   }
 
-  /** Describes what {@code @JsonTypeInfo} writes. Marks for versions have no effect there, so none is reported. */
+  /** Describes what {@code @JsonTypeInfo} writes. No check applies there, so no mark is reported. */
   private DictValue subtypes(JavaType type) {
     Set<String> ignoredBefore = Set.copyOf(ignoredMarks);
     boolean hadMarks = hasMarks;
@@ -276,8 +278,8 @@ public class JavaSchemas {
     List<Value> required = new ArrayList<>(properties.keySet());
     Set<Value> used = fields.all().stream().map(StoredFields.StoredField::name).collect(Collectors.toSet());
     for (StoredFields.StoredField field : fields.all()) {
-      Value absent = fields.isBean() || unchecked > 0 ? null : defaultOf(field, owner);
-      boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0;
+      Value absent = fields.isBean() || unchecked > 0 && field.absent() == null ? null : defaultOf(field, owner);
+      boolean mayBeOmitted = field.mayBeOmitted() || unchecked > 0 && absent == null;
       if (ImpliedDefaults.isOne(absent) && RecordForm.isExact()) { // the conversion then reads null, or refuses
         absent = null;
         mayBeOmitted = !field.isParameter();

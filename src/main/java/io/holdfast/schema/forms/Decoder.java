@@ -206,11 +206,14 @@ public final class Decoder extends Walk {
 
   private Value member(Value given, Union union, Place at) {
     if (!(union.memberOf(given) instanceof Type.Single member)) {
-      return takesText(union) ? given : unfit(given, given, union, at);
+      return !takesText(union) ? unfit(given, given, union, at)
+          : !isStrict || union.members().contains(Type.ANYTHING) ? given
+          : Objects.requireNonNullElse(convert(given, Scalar.TEXT, null), given);
     }
     Value read = single(given, member, at);
     Fields wrapper = union.wrapperOf(member);
-    if (wrapper != null && (isOfPerson || read != given && member.kind() == ScalarKind.DECIMAL)) {
+    boolean isKey = at != null && at.key() == null;
+    if (wrapper != null && !isKey && (isOfPerson || read != given && member.kind() == ScalarKind.DECIMAL)) {
       return wrapper.wrap(read);
     }
     // As text, a decimal could become another member.
@@ -228,7 +231,9 @@ public final class Decoder extends Walk {
       return counted(given, type, at, false);
     }
     Value read = convert(given, type, before(at));
-    return read != null ? read : unfit(given, given, type, at);
+    boolean isStandard = read != null && isGuessed() && type.kind().isSpelled() // which every class reads itself
+        && UntaggedJson.writeKey(Pickles.dataOf(read, type)).equals(given) && !isCounted(type);
+    return isStandard ? given : read != null ? read : unfit(given, given, type, at);
   }
 
   private static boolean isNumber(Value value) {
@@ -268,16 +273,19 @@ public final class Decoder extends Walk {
       return given;
     }
     Mapping map = (Mapping) at.type().alternatives().get(0);
-    boolean isJson = isPlain && map.shownKeys().alternatives().stream()
-        .noneMatch(each -> each == Type.ANYTHING || each.isText());
-    Value parsed = isJson && given instanceof StringValue text ? UntaggedJson.readKey(text, json) : given;
-    Value read = visit(parsed, keys, at);
-    return arePairs(at) ? read : Objects.requireNonNullElse(asKey(read, keys), given);
+    Value read = visit(given instanceof StringValue text && isJsonKey(text, map.shownKeys())
+        ? UntaggedJson.readKey(text, json) : given, keys, at);
+    if (map.inModel()) {
+      return given instanceof StringValue ? UntaggedJson.writeKey(read) : given;
+    }
+    return map.takesPairs() ? read : Objects.requireNonNullElse(asKey(read, keys), given);
   }
 
-  private boolean arePairs(Place ofKeys) {
-    return ofKeys.container() instanceof ListValue
-        || isPlain && ofKeys.type() instanceof Mapping map && map.takesPairs() && ofKeys.container().truth();
+  /** A key is text as it stands if its type has such a text. */
+  private boolean isJsonKey(StringValue key, Type keys) {
+    Type member = keys.memberOf(key);
+    return (isPlain || isOfPerson && keys instanceof Union && key.value().equals("null")) && member != Type.ANYTHING
+        && !(member instanceof Type.Single && member.isText());
   }
 
   /** Returns the form that the value has as the key of a map, or null if it has none. */
@@ -304,7 +312,8 @@ public final class Decoder extends Walk {
 
   @Override
   protected Value withEntries(Value map, List<Map.Entry<Value, Value>> entries, boolean differs, Place ofKeys) {
-    return super.withEntries(arePairs(ofKeys) ? Value.list() : map, entries, differs || arePairs(ofKeys), ofKeys);
+    boolean needsPairs = differs && !areHashable(entries.stream().map(Map.Entry::getKey).toList());
+    return super.withEntries(needsPairs ? Value.list() : map, entries, differs, ofKeys);
   }
 
   @Override
