@@ -98,9 +98,10 @@ class _Nodes:
         if isinstance(shape, Items):
             return self._of_items(shape)
         if isinstance(shape, Pairs):
-            is_text = shape.keys.kind is str or shape.in_model and not isinstance(shape.keys, Constants)
+            is_text = shape.keys.kind is str or shape.in_model and not isinstance(
+                shape.keys, (Constants, Scalar, Described))
             has_pairs = not is_text and shape.kind is dict and (isinstance(shape.keys, (Record, Items)) or isinstance(
-                shape.keys, Choice) and any(isinstance(each, Record) for each in shape.keys.members))
+                shape.keys, Choice) and (bool(shape.keys.tagged) or Record in map(type, shape.keys.members)))
             return {"type": "object", "additionalProperties": self.of(shape.values),
                     **({} if is_text else {"propertyNames": self.of(shape.keys)}),
                     **({"x-pairs": True} if has_pairs else {})}

@@ -41,12 +41,14 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
 
   /** The members of a record, each as {@code name: type}. */
   List<String> properties(Fields fields) {
-    return Stream.concat(fields.all().stream().map(this::property),
+    return Stream.concat(fields.all().stream().map(each -> property(each, fields)),
         fields.owner().keepsUnknown() ? Stream.of("[other: string]: unknown") : Stream.empty()).toList();
   }
 
-  private String property(Field field) {
-    boolean isOptional = view == View.INPUT ? !field.mustBeGiven() : field.mayBeOmitted() || field.isHidden();
+  private String property(Field field, Fields of) {
+    boolean mayBeUnset = view == View.STORED && of.owner().inModel() && field.absent() == Value.none();
+    boolean isOptional = view == View.INPUT ? !field.mustBeGiven()
+        : field.mayBeOmitted() || field.isHidden() || mayBeUnset;
     return TypeScriptText.property(field.name().value()) + (isOptional ? "?: " : ": ") + of(field.type());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.ReleaseTest;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +20,22 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 class ValueContractIT {
   @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  void unionsKeysAndModelsHaveOneReading(@TempDir Path directory) throws Exception {
+    run(directory, "singles|^java/(typeinfo|set/sealed|key/record)/\\w+$|^python/(model/discriminated|key/union)/");
+  }
+
+  @Test
+  @ReleaseTest
   @Timeout(value = 15, unit = TimeUnit.MINUTES) // failures take further calls, which find their cases
   void eachValueHasOneReading(@TempDir Path directory) throws Exception {
+    run(directory, System.getProperty("holdfast.cases", ""));
+  }
+
+  private static void run(Path directory, String cases) throws Exception {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     List<String> command = new ArrayList<>(List.of(pydantic.python().program().toString(),
-        "clients/contract/values/run.py", "--cases=" + System.getProperty("holdfast.cases", "")));
+        "clients/contract/values/run.py", "--cases=" + cases));
     command.addAll(HostJvm.java());
     Path output = directory.resolve("output");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());

@@ -70,7 +70,7 @@ final class CallFingerprint {
   /** The same, but also if version 0.5 has kept it, and has rounded decimals of the call. */
   static boolean matches(String kept, String operation, Arguments arguments, DictValue named, Fields parameters) {
     return match(kept, of(operation, arguments, named, parameters)) || kept.length() == 2 * PART
-        && kept.startsWith(first(operation, FirstCallForm.withFloats(named, parameters), parameters));
+        && kept.startsWith(first(operation, FirstCallForm.undecoded(named, parameters), parameters));
   }
 
   private static String first(String operation, DictValue named, Fields parameters) {

@@ -8,7 +8,9 @@ import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
 import io.holdfast.schema.Type.Named;
 import io.holdfast.schema.Union;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.Walk;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ForeignValue;
@@ -37,8 +39,8 @@ final class FirstCallForm {
   private FirstCallForm() {
   }
 
-  /** Returns the arguments as that version got them over HTTP: with floats for the decimals in keys and some unions. */
-  static DictValue withFloats(DictValue arguments, Fields parameters) {
+  /** Returns the arguments as that version got them over HTTP, where it did not decode inside some keys and unions. */
+  static DictValue undecoded(DictValue arguments, Fields parameters) {
     return (DictValue) new Walk() {
       @Override
       protected Value single(Value value, Type type, Place at) {
@@ -47,6 +49,12 @@ final class FirstCallForm {
         return wasRounded && type instanceof Scalar its && its.kind() == ScalarKind.DECIMAL
             && !(its.isForeign() && value instanceof StringValue) && its.read(value) instanceof BigDecimal exact
             ? Value.of(exact.doubleValue()) : value;
+      }
+
+      @Override
+      protected Value key(Value key, Type keys, Place at) {
+        return isGuessed() && !ValueParts.hasParts(key) ? Value.of(String.valueOf(Encoder.plain(key, keys)))
+            : super.key(key, keys, at);
       }
 
       @Override

@@ -10,6 +10,7 @@ import io.holdfast.model.Names;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
+import io.holdfast.schema.Type.Mapping;
 import io.holdfast.schema.Type.Positions;
 import io.holdfast.schema.Union;
 import io.holdfast.schema.ValueParts;
@@ -153,7 +154,7 @@ public final class StateCondition {
     Type member = part.member();
     if (part.value() == null || part.value() == Value.none() || value.value == Value.none()) {
       return holds(new Outcome((part.value() == null ? Value.none() : part.value()) == value.value, null));
-    } else if (ValueParts.itemsOf(part.value()) == null || member.isRecord()
+    } else if (ValueParts.itemsOf(part.value()) == null || member.isRecord() || member instanceof Mapping
         || value.isCollection() && (itemOf(member) != ofPart || ofPart == member || ofPart == Type.ANYTHING)) {
       // In a union, text may hold the numbers and times by which the other members are ordered.
       boolean isOwn = member instanceof Type.Single && !(member.kind() == ScalarKind.TEXT && isByOrder());

@@ -13,7 +13,6 @@ import io.holdfast.schema.Union;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;

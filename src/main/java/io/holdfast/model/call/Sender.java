@@ -21,7 +21,7 @@ public sealed interface Sender {
   }
 
   /** The messages of all actors of one partition. They are numbered as the calls of a session that never ends. */
-  public sealed interface Outbox extends Sender {
+  sealed interface Outbox extends Sender {
     /** The id under which targets keep its answers. No client can have it. */
     String session();
   }
@@ -35,7 +35,7 @@ public sealed interface Sender {
   }
 
   /** That of another partition, which tells the target's a floor now and then. */
-  public record OtherOutbox(int partition) implements Outbox {
+  record OtherOutbox(int partition) implements Outbox {
     @Override
     public String session() {
       return OWN_OUTBOX.session() + "/" + partition;
@@ -43,7 +43,7 @@ public sealed interface Sender {
   }
 
   /** Who has the session of this id. @param session null for none */
-  public static Sender of(String session) {
+  static Sender of(String session) {
     String own = OWN_OUTBOX.session();
     if (session == null || !session.startsWith(own)) {
       return session == null ? NOBODY : CLIENT;
