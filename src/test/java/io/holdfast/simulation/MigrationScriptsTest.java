@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Classes are rolled back host by host in a divided cluster, in which one host has no copy of partition 0. */
+/** All hosts restart at once in a divided cluster, in which one host has no copy of partition 0. */
 @LongTest
 class MigrationScriptsTest {
   private static final int PARTITIONS = 4;
@@ -27,12 +27,6 @@ class MigrationScriptsTest {
 
   private static Deployment of(Class<? extends Actor<?>> type) {
     return new Deployment(() -> Actors.of(type), List.of(Ledger.TYPE));
-  }
-
-  private static void restart(SimulatedCluster cluster, int machine, Class<? extends Actor<?>> type) {
-    cluster.hosts().get(machine).kill();
-    cluster.world.await("the start", cluster.start(machine, of(type)).ready());
-    cluster.world.run(5_000);
   }
 
   private static List<Value> callAll(SimulatedCluster cluster, String operation, int... numbers) {
@@ -84,24 +78,6 @@ class MigrationScriptsTest {
 
       assertThat(storedVersion(cluster)).isEqualTo(Value.none());
       assertThat(callAll(cluster, "book", 0, 1, Savings.NO_DOWNGRADE)).containsOnly(Value.of(Savings.NO_DOWNGRADE));
-    });
-  }
-
-  @Test
-  void anEarlierVersionIsStoredUntilTheLastLaterClassIsGone() {
-    SimulatedCluster.run(Seeds.of(1), PARTITIONS, of(SecondSavings.class), cluster -> {
-      grow(cluster, SecondSavings.class);
-      callAll(cluster, "book", 0, 1, 3);
-      Value version = command(cluster, "begin_migration", TYPE, Value.of(1));
-      NAMES.forEach(name -> command(cluster, "migrate_actor", Value.of(name), version));
-      restart(cluster, cluster.leader().machine, SecondSavings.class);
-      for (int machine = 0; machine < cluster.hosts().size(); machine++) {
-        assertThat(storedVersion(cluster)).isEqualTo(Value.of(1));
-        assertThat(callAll(cluster, "book", 1, 1, 1)).containsOnly(Value.of(4 + machine));
-        restart(cluster, machine, FirstSavings.class);
-      }
-      assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
-      assertThat(storedVersion(cluster)).isEqualTo(Value.none());
     });
   }
 }

@@ -41,7 +41,7 @@ class PlantedBugsTest {
   /** These need races that are too rare for the seeds of the continuous build, which must find the others. */
   private static final Set<Bug> RARE = EnumSet.of(Bug.TRUSTS_ITS_LEASE_FOR_EVER, Bug.REPEATS_A_CALL_WITHOUT_A_NUMBER,
       Bug.SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN, Bug.LETS_AN_ENDED_SESSION_COME_BACK,
-      Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE, Bug.ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR);
+      Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE);
 
   /**
    * The workload that should find the bug, or null for a {@link FoundingRun}. Then a class, a piece of its source, what
@@ -79,12 +79,12 @@ class PlantedBugsTest {
         "has come back"),
     TELLS_A_PARTITION_TOO_HIGH_A_FLOOR_OF_MESSAGES(MESSAGES, "actor.outbox.MessageRelay",
         "Math.min(earliest, latest + 1)",
-        "latest + 1_000", "every message of an actor has arrived"),
+        "latest + 1_000", "delivered before"),
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS(CALLS, "journal.format.LogHead",
         "own == null ?", "true ?", "number of another"),
     FORGETS_CONTINUATIONS_WITH_THE_LEADER(ORDERS, "actor.store.ActorData",
         "outcomes.snapshot()",
-        "Stream.<ActorFact>empty()", ""),
+        "Stream.<ActorFact>empty()", "task and reminder has ended"),
     ENDS_A_TASK_THAT_NEVER_BEGAN(ORDERS, "actor.java.TaskClass",
         "run.began();", "", "cannot go from Offered"),
     COMMITS_WHILE_AN_OPERATION_RUNS(ORDERS, "actor.run.ActorObject",
@@ -199,8 +199,10 @@ class PlantedBugsTest {
         } catch (InvocationTargetException found) {
           String finding = found.getCause().getMessage().lines().findFirst().orElseThrow();
           System.out.println(bug + ": " + finding);
-          assertThat(finding).startsWith("seed ").contains(bug.finding).doesNotContain("Error", "Exception");
-          return;
+          if (finding.contains(bug.finding)) { // else another check was first with this seed
+            assertThat(finding).startsWith("seed ").doesNotContain("Error", "Exception");
+            return;
+          }
         }
       }
     }
