@@ -136,7 +136,8 @@ class PlantedBugsTest {
 
     /** Leaves out the seeds that do not draw its workload. */
     long[] seeds() {
-      return LongStream.rangeClosed(1, workload == null || RARE.contains(this) ? MOST_SEEDS : SimulationTest.USUAL_SEEDS)
+      return LongStream.rangeClosed(1, workload == null || RARE.contains(this)
+          ? MOST_SEEDS : SimulationTest.USUAL_SEEDS)
           .filter(seed -> workload == null || Mix.of(seed).workloads().contains(workload)).toArray();
     }
 

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What the workloads and the faults of one random run share: the cluster, its clients, and the books. */
 final class Scene {
@@ -22,6 +23,8 @@ final class Scene {
   final World world;
   final Books books;
   final List<SimulatedClient> clients = new ArrayList<>();
+  /** Here a workload names the calls that may be {@code Unavailable} or {@code Unknown} although a leader serves. */
+  final List<Predicate<SimulatedClient.FailedCall>> refusals = new ArrayList<>();
   /** Clients begin no further step. */
   boolean isOver;
   /** The cluster has recovered from all faults, so no call may fail because of them. */
@@ -49,8 +52,8 @@ final class Scene {
   private void requireHiddenFailover(SimulatedClient.FailedCall call) {
     boolean mayBeRepeated = call.isRepeatable() || READS.contains(call.operation());
     boolean showsFault = call.error() instanceof Unavailable || call.error() instanceof Unknown && mayBeRepeated;
-    boolean needsAllHosts = call.operation().equals("begin_migration"); // docs/commands.md
-    world.require(!showsFault || isGone(call.at()) || call.afterMs() >= WAIT_FOR_A_LEADER_MS || needsAllHosts
+    world.require(!showsFault || isGone(call.at()) || call.afterMs() >= WAIT_FOR_A_LEADER_MS
+        || refusals.stream().anyMatch(isRight -> isRight.test(call))
         || comesFromOlderClass(call.error()), () -> "a caller has noticed a failover: " + call);
   }
 

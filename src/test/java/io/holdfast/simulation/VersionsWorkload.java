@@ -1,6 +1,7 @@
 package io.holdfast.simulation;
 
 import io.holdfast.actor.state.StateCalls;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.overview.MigrationStep;
@@ -41,6 +42,8 @@ final class VersionsWorkload extends Workload {
   @Override
   void start() {
     promises.watch(this::committed);
+    // A migration begins only if all hosts answer (docs/commands.md).
+    scene.refusals.add(call -> call.operation().equals("begin_migration") || meetsEndOfRollback(call.error()));
     operator = scene.client("operator", SimulatedClient.WITHOUT_SESSION, cluster.anyReadyHost());
     boolean rollsBack = world.random.nextInt(3) > 0;
     plan = think().compose(next -> deploy(2))
@@ -120,8 +123,13 @@ final class VersionsWorkload extends Workload {
   }
 
   private Future<Void> migrate(String actor, long version, Value after) {
-    return insist(() -> operator.command(MigrationStep.class, "migrate_actor", actor, version, after))
-        .compose(step -> step.next().map(next -> migrate(actor, version, next)).orElse(Future.succeededFuture()));
+    return insist(() -> operator.command(MigrationStep.class, "migrate_actor", actor, version, after)
+        .map(MigrationStep::next).map(next -> next.orElse(null)).recover(tolerate(this::meetsEndOfRollback)))
+        .compose(next -> next == null ? Future.succeededFuture() : migrate(actor, version, next));
+  }
+
+  private boolean meetsEndOfRollback(Throwable failure) {
+    return !isDowngrading && failure instanceof Unavailable && failure.getMessage().contains("stores version 2, not 1");
   }
 
   private Future<Void> rollBack() {
