@@ -36,11 +36,4 @@ errors.Failed = class Failed extends HoldfastError {
   }
 };
 
-/** What hosts say to a call that came after the end of its object. Other calls may have waited in it. */
-const CAME_LATE = /^this reference means an earlier object |' is gone; ask for the name|' was lost with its node, /;
-
-function cameLate(error) {
-  return error instanceof errors.ObjectGone && CAME_LATE.test(error.message);
-}
-
-module.exports = { HoldfastError, cameLate, errors };
+module.exports = { HoldfastError, errors };

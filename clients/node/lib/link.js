@@ -262,6 +262,9 @@ function errorOf({ error, message }, server) {
   const type = errors[error?.code] ?? errors.Unknown;
   if (type === errors.Failed) return new type(error.message ?? error.type, decode(error));
   const said = error?.message ?? message;
+  if (type === errors.ObjectGone && error.about) {
+    return Object.defineProperty(new type(said), 'late', { value: error.late === true, writable: true });
+  }
   return new type(type === errors.BadArguments || type === errors.NoSuchOperation ? explained(said, server) : said);
 }
 

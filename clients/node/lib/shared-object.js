@@ -1,7 +1,8 @@
 'use strict';
 const { inspect } = require('node:util');
-const { HoldfastError, cameLate, errors } = require('./errors.js');
+const { HoldfastError, errors } = require('./errors.js');
 const { Reference, encode } = require('./values.js');
+const { cameLate } = require('./versions.js');
 
 /** The deadline of a call, counted from the end of its own wait. */
 const DEFAULT_TIMEOUT_MS = 30_000;

@@ -1,6 +1,9 @@
 'use strict';
 const { version } = require('../package.json');
+const { errors } = require('./errors.js');
 
+// Only this file reads the sentences in a host's errors. An older host neither sends nor forwards `about` and `late`.
+const CAME_LATE = /^this reference means an earlier object |' is gone; ask for the name|' was lost with its node, /;
 const UNKNOWN = / has no (parameter|option|operation) |^no type is called /;
 
 /**
@@ -25,4 +28,9 @@ function explained(message, server) {
     + `and this client ${version}. Upgrade the host`;
 }
 
-module.exports = { explained };
+/** Whether the object had ended before the call came. Other calls may have waited in it. */
+function cameLate(error) {
+  return error instanceof errors.ObjectGone && (error.late ?? CAME_LATE.test(error.message));
+}
+
+module.exports = { cameLate, explained };

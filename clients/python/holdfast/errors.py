@@ -1,7 +1,6 @@
 """The errors of a Holdfast host. Most are also the errors that Python's own types raise in the same case."""
 import builtins
 import queue
-import re
 import threading
 from typing import Any, Dict, Optional, Tuple, Type
 
@@ -10,6 +9,9 @@ from .times import in_own_units
 
 class HoldfastError(Exception):
     """Any error that a host reports, except those that the methods of a shared object raise themselves."""
+
+    _about: Optional[str] = None  # these two are fields of the frame; versions.py reads them
+    _late = False
 
 
 class NoSuchObject(HoldfastError, LookupError):
@@ -83,16 +85,6 @@ class Unknown(HoldfastError, ConnectionError):
 class Replaced(Unknown, ObjectGone):
     """A call was repeated after a broken connection, but its object is gone. It may have run before. It never runs on
     another object that has the name now."""
-
-
-# What hosts say to a call that came after the end of its object. Other objects may be gone, too, such as a worker's.
-_CAME_LATE = re.compile("this reference means an earlier object "
-                        "|.*' is gone; ask for the name|.*' was lost with its node, ", re.DOTALL)
-
-
-def came_late(error: HoldfastError) -> bool:
-    """Whether the object had ended before the call came, so that it cannot have run this time."""
-    return isinstance(error, ObjectGone) and _CAME_LATE.match(str(error)) is not None
 
 
 class Failed(HoldfastError):

@@ -12,12 +12,12 @@ from collections import deque
 from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
 from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
-                     Unavailable, Unknown, came_late, error_of)
+                     Unavailable, Unknown, error_of)
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
 from .values import Opener, from_json
-from .versions import explained
+from .versions import came_late, explained
 
 Address = Tuple[str, int]
 DEFAULT_PORT = 7870
@@ -352,6 +352,8 @@ class Session:
                         self.opener.instance(error.get("instance"), str(error.get("type"))))
         if isinstance(made, Failed) and error.get("instance"):
             made.__dict__["_pickle"] = from_json(error["instance"])  # the class of an actor may know what is in it
+        elif isinstance(made, HoldfastError) and "about" in error:
+            made._about, made._late = error["about"], error.get("late") is True
         return made
 
     def value(self, body: Dict[str, Any]) -> Any:

@@ -7,12 +7,13 @@ import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
 from .actor_names import proxy_type
-from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown, came_late
+from .errors import HoldfastError, NoSuchObject, ObjectGone, TooLarge, Unknown
 from .keys import key_of
 from .pages import Pages
 from .protocol import INCARNATION, Settings, prefix_of
 from .sync import Connection
 from .values import Opener, Reference, encoded
+from .versions import came_late
 
 P = TypeVar("P", bound="Proxy")
 

@@ -1,9 +1,15 @@
-"""The version of this client, and what it says about a host that is older."""
+"""The version of this client, and the only reader of the sentences in a host's errors.
+
+An older host neither sends nor forwards the fields `about` and `late`."""
 import functools
 import re
 from typing import Tuple
 
+from .errors import BadArguments, HoldfastError, ObjectGone
+
 _UNKNOWN = re.compile(" has no (parameter|option|operation) |^no type is called ")
+_CAME_LATE = re.compile("^this reference means an earlier object "
+                        "|' is gone; ask for the name|' was lost with its node, ")
 
 
 @functools.lru_cache(maxsize=None)
@@ -20,6 +26,21 @@ def version() -> str:
 def _numbers(text: str) -> Tuple[int, ...]:
     found = re.match(r"(?:holdfast/)?(\d{1,9})\.(\d{1,9})\.(\d{1,9})", text)
     return tuple(map(int, found.groups())) if found else ()
+
+
+def came_late(error: HoldfastError) -> bool:
+    """Whether the object had ended before the call came, so that it cannot have run this time."""
+    return isinstance(error, ObjectGone) and (error._late if error._about else bool(_CAME_LATE.search(str(error))))
+
+
+def is_about(error: HoldfastError, name: str) -> bool:
+    """Whether this is the object that is missing or gone."""
+    return error._about == name if error._about else "'%s'" % name in str(error)
+
+
+def lacks_type(error: HoldfastError) -> bool:
+    """Whether the host does not know the type of the object that it was to create."""
+    return isinstance(error, BadArguments) and (bool(error._about) or "no type is called " in str(error))
 
 
 def explained(message: str, server: str) -> str:

@@ -8,7 +8,7 @@ import sys
 import unittest
 
 import holdfast
-from holdfast import errors, protocol, values
+from holdfast import errors, protocol, values, versions
 from holdfast.protocol import Call, Session, Settings, addresses_of, framed, prefix_of
 from holdfast.times import in_ms, patience_of, wait_of
 
@@ -133,6 +133,22 @@ class ProtocolTest(unittest.TestCase):
         self.assertEqual(("com.example.NoMoney", ("only 4", 5)), (error.type, error.arguments))
         self.assertIsInstance(errors.error_of("Failed", "SystemExit", "1", (1,), ""), holdfast.Failed)
         self.assertIsInstance(errors.error_of("Failed", "UnicodeDecodeError", "x", ("x",), ""), holdfast.Failed)
+
+    def test_the_fields_of_an_error_are_enough_and_so_is_its_sentence(self):
+        def error(code, message, **fields):
+            return session()._error({"error": dict(fields, code=code, message=message)})
+
+        gone = "the object 'a' is gone; ask for the name again to get a new one"
+        for reads, code, sentence, fields in (
+                (versions.came_late, "ObjectGone", gone, {"late": True}),
+                (lambda it: versions.is_about(it, "a"), "NoSuchObject", "no object is called 'a'", {}),
+                (versions.lacks_type, "BadArguments", "no type is called 'a'", {})):
+            with self.subTest(code):
+                self.assertTrue(reads(error(code, "other words", about="a", **fields)))
+                self.assertTrue(reads(error(code, sentence)))
+                self.assertFalse(reads(error(code, "other words")))
+        self.assertFalse(versions.came_late(error("ObjectGone", gone, about="a")))
+        self.assertFalse(versions.is_about(error("ObjectGone", gone, about="b"), "a"))
 
     def test_every_error_of_the_host_has_a_class(self):
         import json

@@ -161,14 +161,16 @@ class HouseRulesTest {
   void noCodeReadsMeaningFromTheTextOfAnError() throws IOException {
     Predicate<String> reads = Pattern.compile("(getMessage|lacks|(error|failed|failure|raised)\\.type)\\(\\)\\)?"
         + "(\\.get\\(\\))?\\.(contains|startsWith|endsWith|matches)\\(|matcher\\(\\w+\\.(getMessage|type)\\(\\)"
-        + "| in str\\(error\\)|[A-Z]\\.(match|search|test)\\((str\\(error\\)|(error\\.)?message)\\)"
+        + "|equals\\(\\w+\\.getMessage\\(| in str\\((error|refusal)\\)"
+        + "|[A-Z]\\.(match|search|test)\\((str\\(error\\)|(error\\.)?message)\\)"
         + "|str\\((error|unfit|mismatch)\\)\\.(partition|startswith|endswith)").asPredicate();
     assertThat(linesThat(line -> (line.contains("essage") || line.contains("str(") || line.contains("lacks")
         || line.contains(".type()")) && reads.test(line))).as("give the error a field, as ActorVerdict does")
         .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
-        .allMatch(place -> place.matches(".*/(OlderAnswers|OlderHost|versions|StateService"
-            + "|S3Store|LinkSocket|Endpoint|DurableFiles|hints|workers/pickles|workers/calls|holdfast/worker"
-            + "|Reference|errors|BusCall|together)\\.\\w+:\\d+"));
+        .allMatch(place -> place.matches(".*/(OlderAnswers|OlderHost|versions" // the adapters
+            + "|S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
+            // CPython's RemoteError is only a text, so the error's code is in it:
+            + "|workers/calls|holdfast/worker)\\.\\w+:\\d+"));
   }
 
   /** Finds a pause that is assigned a multiple of itself, or that is shifted, scaled or raised by a count. */

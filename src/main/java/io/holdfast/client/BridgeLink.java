@@ -19,6 +19,7 @@ import io.holdfast.wire.BadLength;
 import io.holdfast.wire.FrameDecoder;
 import io.holdfast.wire.FrameJson;
 import io.holdfast.wire.FrameOutput;
+import io.holdfast.wire.OlderHost;
 import io.holdfast.wire.WireError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -19,6 +19,7 @@ import io.holdfast.types.HoldEnd;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -157,7 +158,7 @@ final class CallMaker {
     CallRequest request = call.request();
     Reference at = request.at();
     if (failure instanceof ObjectGone gone && at != null && at.isByName()
-        && (!request.waits() || Reference.cameLate(gone))) {
+        && (!request.waits() || OlderHost.cameLate(gone))) {
       at.renew(call.target());
       at.await(request.order(), found -> {
         if (found.succeeded() && Reference.target(found.result()).equals(call.target())) {

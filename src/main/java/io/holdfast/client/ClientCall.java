@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
+import io.holdfast.wire.OlderHost;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -152,7 +153,7 @@ final class ClientCall extends Call {
 
   /** An object that ended after the call was first sent may have run it. */
   private HoldfastException whatItMeans(ObjectGone gone) {
-    return repeated && (!request.waits() || Reference.cameLate(gone)) ? new Unknown(this
+    return repeated && (!request.waits() || OlderHost.cameLate(gone)) ? new Unknown(this
         + " may have run: its answer was lost, and now its object is gone: " + gone.getMessage()) : gone;
   }
 

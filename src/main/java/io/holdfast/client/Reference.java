@@ -1,6 +1,5 @@
 package io.holdfast.client;
 
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.CallTarget;
 import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The object that a proxy means. Calls wait here until it is found, and a later call never overtakes a waiting one.
@@ -22,10 +20,6 @@ import java.util.regex.Pattern;
 final class Reference {
   /** The order of what has none from {@link #begin}: behind all calls that were made before. */
   static final long LAST = Long.MAX_VALUE;
-
-  /** What hosts say to a call that came after the end of its object. */
-  private static final Pattern CAME_LATE = Pattern.compile("this reference means an earlier object .*"
-      + "|.*' is gone; ask for the name again .*|.*' was lost with its node, .*", Pattern.DOTALL);
 
   private record WaitingCall(long order, Consumer<Future<RefValue>> send) {
   }
@@ -111,11 +105,6 @@ final class Reference {
         settleIfDrained();
       }
     }
-  }
-
-  /** Whether the object had ended before the call came. Otherwise the call may have waited in it. */
-  static boolean cameLate(ObjectGone answer) {
-    return CAME_LATE.matcher(answer.getMessage()).matches();
   }
 
   /** That object is gone: has the next one found before the next call is sent, unless that has happened. */

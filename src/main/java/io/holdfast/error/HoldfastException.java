@@ -2,6 +2,7 @@ package io.holdfast.error;
 
 import java.util.Collection;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An error of a call on a shared object. Each subclass says what happened, whether the call ran, and what to do next;
@@ -20,7 +21,11 @@ import java.util.List;
  * blocking views throw a copy with the caller's stack. {@link Failed#remoteStack} has that of the object's code.
  */
 public abstract sealed class HoldfastException extends RuntimeException {
+  private static final int LONGEST_ABOUT = 1024;
+
   private final ErrorCode code;
+  private String about;
+  private boolean late;
 
   HoldfastException(ErrorCode code, String message) {
     super(message, null, false, true);
@@ -41,9 +46,36 @@ public abstract sealed class HoldfastException extends RuntimeException {
     HoldfastException copy = this instanceof Failed failed
         ? new Failed(failed.type, getMessage(), failed.arguments, failed.remoteStack, failed.instance,
             failed.superclasses)
-        : of(code, getMessage());
+        : reworded(getMessage());
     copy.recordStack();
     return copy;
+  }
+
+  /** This error, which is no {@link Failed}, with another message. */
+  @ApiStatus.Internal
+  public HoldfastException reworded(String message) {
+    return about(about, late, of(code, message));
+  }
+
+  /** Gives a new error its {@link #about()} and {@link #late()}. */
+  @ApiStatus.Internal
+  public static <E extends HoldfastException> E about(String name, boolean late, E made) {
+    HoldfastException error = made;
+    error.about = name == null || name.length() > LONGEST_ABOUT ? null : name;
+    error.late = late;
+    return made;
+  }
+
+  /** The object that is missing or gone, or the type that is unknown or lacks the operation; null if it is not said. */
+  @ApiStatus.Internal
+  public String about() {
+    return about;
+  }
+
+  /** Whether the object in {@link #about()} had ended before the call came, so that the call has not waited in it. */
+  @ApiStatus.Internal
+  public boolean late() {
+    return late;
   }
 
   private void recordStack() {

@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.schema.ClassSchema;
@@ -317,9 +318,10 @@ public final class TypeModel {
   public OperationModel operation(String operation) {
     OperationModel found = find(operation);
     if (found == null) {
-      throw new NoSuchOperation(name + " has no operation '"
-          + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…")
-          + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation));
+      throw HoldfastException.about(name, false,
+          new NoSuchOperation(name + " has no operation '"
+              + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…")
+              + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation)));
     }
     return found;
   }

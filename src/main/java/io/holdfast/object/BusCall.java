@@ -12,6 +12,7 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.holdfast.wire.CallFields;
+import io.holdfast.wire.OlderHost;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
@@ -105,7 +106,7 @@ public final class BusCall extends Call {
     if (failure == null) {
       message.reply(new JsonObject().put("result", tree(result)));
     } else if (isAtItsAddress && failure instanceof HoldfastException.NoSuchObject
-        && failure.getMessage().contains("'" + HoldfastException.shortened(target().name()) + "'")) { // not another
+        && OlderHost.isAbout(failure, target().name())) { // not another
       message.reply(new ReplyException(ReplyFailure.NO_HANDLERS, failure.toString()));
     } else {
       refuse(message, failure);

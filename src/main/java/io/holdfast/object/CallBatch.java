@@ -287,6 +287,6 @@ final class CallBatch {
     return failure instanceof Failed failed
         ? new Failed(failed.type(), place + failed.getMessage(), failed.arguments(), failed.remoteStack(), null,
             failed.superclasses())
-        : HoldfastException.of(failure.code(), place + failure.getMessage());
+        : failure.reworded(place + failure.getMessage());
   }
 }

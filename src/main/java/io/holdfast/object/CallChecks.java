@@ -33,8 +33,9 @@ final class CallChecks {
   void requireCurrent(Call call) {
     CallTarget target = call.target();
     if (target.incarnation() != CallTarget.ANY && target.incarnation() != live.incarnation) {
-      throw new ObjectGone("this reference means an earlier object '" + live.name + "', which was dropped. Get a "
-          + "new reference by name to use the present one");
+      throw HoldfastException.about(live.name, true,
+          new ObjectGone("this reference means an earlier object '" + live.name + "', which was dropped. Get a "
+              + "new reference by name to use the present one"));
     }
     if (call.deadlineMs() != Call.NO_DEADLINE && live.host.clock().nowMs() >= call.deadlineMs()) {
       throw TurnQueue.passedBeforeItRan(call);

@@ -652,7 +652,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
     keepEnd(caller, host.stamp(DROP, call.author()));
     Future<Void> kept = turn.lastKept(); // what was answered before was appended before
     Future<Void> nameFree = host.drop();
-    end(new ObjectGone("the object '" + live.name + "' was dropped; ask for the name again to get a new one"));
+    end(HoldfastException.about(live.name, false,
+        new ObjectGone("the object '" + live.name + "' was dropped; ask for the name again to get a new one")));
     (kept.succeeded() ? nameFree : kept.compose(done -> nameFree)).onComplete(done -> {
       if (done.succeeded()) {
         call.succeed(Value.none());
@@ -676,8 +677,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
     if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs) {
       keepEnd(null, null);
       host.drop();
-      end(new ObjectGone("the anonymous object '" + live.name + "' was dropped because nobody had called it for a long "
-          + "time"));
+      end(HoldfastException.about(live.name, false,
+          new ObjectGone("the anonymous object '" + live.name + "' was dropped because nobody had called it for a long "
+              + "time")));
     }
   }
 
@@ -724,22 +726,23 @@ public final class ObjectRuntime implements SessionLedger.Member {
     boolean wasIdle = live.common.expiry().idle();
     turn.commitCommon(new Expired());
     turn.close();
-    // Nobody waits in an idle object. Clients know by these words that a call came late, and make the object again.
-    leave(wasIdle ? "has expired while it was idle: '" + live.name + "' is gone" : "has expired");
+    // Nobody waits in an idle object. Older clients know by these words that a call came late.
+    leave(wasIdle ? "has expired while it was idle: '" + live.name + "' is gone" : "has expired", wasIdle);
   }
 
   /** Ends the object, which frees its name. @param why as in "the object … was lost" */
   void dropBecause(String why) {
     inTurn(() -> {
       keepEnd(null, null);
-      leave(why);
+      leave(why, false);
     });
   }
 
-  private void leave(String why) {
+  private void leave(String why, boolean late) {
     if (!live.hasEnded()) {
       host.drop();
-      end(new ObjectGone("the object '" + live.name + "' " + why + "; ask for the name again to get a new one"));
+      end(HoldfastException.about(live.name, late,
+          new ObjectGone("the object '" + live.name + "' " + why + "; ask for the name again to get a new one")));
     }
   }
 

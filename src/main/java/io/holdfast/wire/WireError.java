@@ -25,7 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
  * </pre>
  *
  * An exception of a worker's code may also have {@code instance}, itself. An exception of Java code may have {@code
- * superclasses}, their names.
+ * superclasses}, their names. Any other error may have {@code about} and {@code late}.
  */
 @ApiStatus.Internal
 public final class WireError {
@@ -41,6 +41,8 @@ public final class WireError {
   private static final byte[] STACK = Json.ascii(",\"stack\":");
   private static final byte[] INSTANCE = Json.ascii(",\"instance\":");
   private static final byte[] SUPERCLASSES = Json.ascii(",\"superclasses\":");
+  private static final byte[] ABOUT = Json.ascii(",\"about\":");
+  private static final byte[] LATE = Json.ascii(",\"late\":true");
   private static final byte[] END = Json.ascii("}}");
 
   private static final long HEAVIEST_INSTANCE = 1 << 20;
@@ -77,6 +79,12 @@ public final class WireError {
     } else {
       out.raw(TYPE).text(failure.code().label()).raw(OWN_MESSAGE).text(message);
       out.raw(ARGUMENTS).value(Value.list()).raw(STACK).text("");
+      if (failure.about() != null) {
+        out.raw(ABOUT).text(failure.about());
+      }
+      if (failure.late()) {
+        out.raw(LATE);
+      }
     }
     out.raw(END).end();
   }
@@ -106,7 +114,8 @@ public final class WireError {
       return new Failed(text(error, "type"), text(error, "message"), arguments, text(error, "stack"),
           error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")));
     }
-    return HoldfastException.of(code, text(error, "message"));
+    return HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
+        Value.of(true).equals(error.get("late")), HoldfastException.of(code, text(error, "message")));
   }
 
   private static String text(DictValue dict, String key) {

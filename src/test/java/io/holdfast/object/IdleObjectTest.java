@@ -33,7 +33,8 @@ class IdleObjectTest {
   @Test
   void aCallThatComesBeforeALateTimerIsToldThatItHasNotRun() {
     kit.passTimeWithLateTimers(1_000);
-    assertThat(kit.callAnonymously("add").failure()).isInstanceOf(ObjectGone.class)
+    assertThat(kit.callAnonymously("add").failure())
+        .isInstanceOfSatisfying(ObjectGone.class, gone -> assertThat(gone.late()).isTrue())
         .hasMessageContaining("' is gone; ask for the name again");
   }
 }

@@ -237,8 +237,9 @@ public final class HostedActors {
   public NoSuchObject unknownType(String name) {
     String type = Names.isAnonymous(name) ? null : ActorNames.type(name);
     return type == null || !directory.isUnused(name) ? null
-        : new NoSuchObject(Missing.noSuchObject(name).getMessage() + ". If you mean an actor: "
-            + classes.missing(type));
+        : HoldfastException.about(name, false,
+            new NoSuchObject(Missing.noSuchObject(name).getMessage() + ". If you mean an actor: "
+                + classes.missing(type)));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.model.Call;
@@ -88,8 +87,8 @@ public final class LoneDirectory implements Directory {
     String name = call.target().name();
     call.fail(Missing.of(call.target(), hasEntrances.getAsBoolean() || Names.isAnonymous(name)
         ? Missing.noSuchObject(name)
-        : new NoSuchObject("no object is called '" + HoldfastException.shortened(name) + "' in this JVM, which is not "
-            + "connected to any other. Create it first, or connect to the JVM that has it: "
-            + "SharedObjects.connect(vertx, \"host:7870\", key)")));
+        : Missing.noSuchObject(name).reworded("no object is called '" + HoldfastException.shortened(name)
+            + "' in this JVM, which is not connected to any other. Create it first, or connect to the JVM that has "
+            + "it: SharedObjects.connect(vertx, \"host:7870\", key)")));
   }
 }

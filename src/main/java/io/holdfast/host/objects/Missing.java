@@ -14,15 +14,17 @@ public final class Missing {
   }
 
   public static ObjectGone gone(String name) {
-    return new ObjectGone("the object '" + name + "' is gone; ask for the name again to get a new one");
+    return HoldfastException.about(name, true,
+        new ObjectGone("the object '" + name + "' is gone; ask for the name again to get a new one"));
   }
 
   public static NoSuchObject noSuchObject(String name) {
-    return new NoSuchObject(Names.isAnonymous(name) ? "the object '" + HoldfastException.shortened(name)
+    String message = Names.isAnonymous(name) ? "the object '" + HoldfastException.shortened(name)
         + "' no longer exists. It had no name, so it lived in the memory of a host that was restarted since, or it was "
         + "dropped. Make a new one; objects with a name can outlive their host"
         : "no object is called '" + HoldfastException.shortened(name) + "'; create it first, or list the objects with "
-            + "'holdfast ls'");
+            + "'holdfast ls'";
+    return HoldfastException.about(name, false, new NoSuchObject(message));
   }
 
   /** If the target names an incarnation, its object existed, so it is gone rather than unknown. */

@@ -1,7 +1,6 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Names;
 import io.holdfast.wire.LruMap;
 import java.util.Map;
@@ -70,8 +69,8 @@ public final class ObjectPlaces {
       wasLost = lost.containsKey(name);
     }
     if (wasLost) {
-      return new ObjectGone("'" + name + "' was lost with its node, which has left the cluster; ask for the name again "
-          + "to get a new one");
+      return Missing.gone(name).reworded("'" + name + "' was lost with its node, which has left the cluster; ask for "
+          + "the name again to get a new one");
     }
     return Names.isAnonymous(name) && !isMember.test(nodeOfAnonymous(name)) ? Missing.gone(name)
         : Missing.noSuchObject(name);

@@ -377,8 +377,9 @@ public final class HostService implements HostOperations {
   }
 
   private BadArguments unknownType(String type, String advice) {
-    return new BadArguments("no type is called '" + HoldfastException.shortened(type) + "'; this host knows "
-        + String.join(", ", types.sorted().stream().map(ObjectType::name).toList()) + ". " + advice);
+    return HoldfastException.about(type, false,
+        new BadArguments("no type is called '" + HoldfastException.shortened(type) + "'; this host knows "
+            + String.join(", ", types.sorted().stream().map(ObjectType::name).toList()) + ". " + advice));
   }
 
   // ---------------------------------------------------------------- find

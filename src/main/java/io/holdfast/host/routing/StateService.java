@@ -38,6 +38,7 @@ import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
+import io.holdfast.wire.OlderHost;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,8 @@ final class StateService {
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
   private static final int MOST_TYPES = 1_000;
   private static final Pattern CALL_CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
-  private static final String TOO_OLD = "a leader has an earlier version of Holdfast, which cannot do this; upgrade it";
+  private static final Unavailable TOO_OLD = new Unavailable(
+      "a leader has an earlier version of Holdfast, which cannot do this; upgrade it");
 
   /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
   @Message.Topic("actors.states")
@@ -128,7 +130,7 @@ final class StateService {
   /** A leader of version 0.5 gives the error that its own clients get, so that a rollback need not wait for it. */
   Future<MigrationStep> checkDowngrade(Call asked, String actor, Migrate step) {
     return call(asked, Caller.anonymous(), actor, StateCalls.CHECK_DOWNGRADE, step)
-        .recover(why -> Future.failedFuture(TOO_OLD.equals(why.getMessage()) ? new NoSuchOperation(TOO_OLD) : why))
+        .recover(why -> Future.failedFuture(why == TOO_OLD ? new NoSuchOperation(why.getMessage()) : why))
         .map(done -> JavaValues.toJava(done, MigrationStep.class));
   }
 
@@ -139,15 +141,15 @@ final class StateService {
         Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
         asked.data().trace()));
     actors.route(call);
-    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation ? lacks(actor, e) : e));
+    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation no ? lacks(actor, no) : e));
   }
 
-  /** The error begins with the type of the object. Only that of an actor is also the beginning of its name. */
-  private HoldfastException lacks(String actor, Throwable operation) {
+  /** The error is about the type of the object. Only that of an actor is also the beginning of its name. */
+  private HoldfastException lacks(String actor, NoSuchOperation operation) {
     String type = ActorNames.type(actor);
-    boolean isActor = operation.getMessage().startsWith(type + " ") && (actors.reserves(actor)
+    boolean isActor = OlderHost.isAbout(operation, type) && (actors.reserves(actor)
         || BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(type)));
-    return isActor && !directory.isAlone() ? new Unavailable(TOO_OLD)
+    return isActor && !directory.isAlone() ? TOO_OLD
         : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations");
   }
 
@@ -199,7 +201,7 @@ final class StateService {
     Value query = JavaValues.toValue(new StateQuery(asked.type(), asked.names(), asked.where(), asked.after(),
         asked.limit(), asked.checks(), isLast));
     return directory.askLeader(partition, new SearchStates(query)).recover(e -> Future.failedFuture(
-        e instanceof NoSuchOperation ? new Unavailable(TOO_OLD) : HoldfastException.ofCallNotMade(e))).compose(said -> {
+        e instanceof NoSuchOperation ? TOO_OLD : HoldfastException.ofCallNotMade(e))).compose(said -> {
           FoundStates found = JavaValues.toJava(said, FoundStates.class);
           StatePage page = found.page();
           if (page.next().isPresent() || isLast) {
