@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A command run inside the test's own JVM, with a terminal of its own. */
-final class CommandRun {
+public final class CommandRun {
   private CommandRun() {
   }
 
-  static Ended run(Path directory, Map<String, String> environment, String... arguments) throws Exception {
+  public static Ended run(Path directory, Map<String, String> environment, String... arguments) throws Exception {
     return run(directory, environment, InputStream.nullInputStream(), arguments);
   }
 

@@ -12,8 +12,6 @@ import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.overview.HostErasure;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
@@ -24,9 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
 class EraseClusterIT {
-  private static final int WRITTEN = 200;
   private static final Path RELEASED = Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath();
   private static final List<String> PATIENTS = List.of("--actors", PatientActor.class.getName(), "--classpath",
       Path.of("target/test-classes").toAbsolutePath().toString());
@@ -87,11 +82,6 @@ class EraseClusterIT {
     vertx.close().await();
   }
 
-  private void found(String... more) throws Exception {
-    prepare(Stream.concat(PATIENTS.stream(), Stream.of(more)).toList());
-    start(hosts);
-  }
-
   private void prepare(List<String> ofAll) throws Exception {
     options = ofAll;
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
@@ -127,52 +117,6 @@ class EraseClusterIT {
     assertErased(hosts);
   }
 
-  /** Writes without a pause until it is told to stop, and checks each answer. Gives the number of writes. */
-  private void write(SharedObjects client, int count, AtomicBoolean stops, Promise<Integer> done) {
-    if (stops.get()) {
-      done.complete(count);
-      return;
-    }
-    client.actor(Patient.class, "busy " + count % WRITTEN).write("" + count).onSuccess(former -> {
-      if (former.equals(count < WRITTEN ? "" : "" + (count - WRITTEN))) {
-        write(client, count + 1, stops, done);
-      } else {
-        done.fail("write " + count + " has found '" + former + "'");
-      }
-    }).onFailure(done::fail);
-  }
-
-  @Test
-  void aHostThatIsAwayIsNamedAndTheNextErasureReachesIt() throws Exception {
-    found("--partitions", "4");
-    ErasingHost first = hosts.get(0);
-    ErasingHost away = hosts.get(2);
-    SharedObjects client = first.connect();
-    MarkedData marked = store(client);
-    away.process.terminate().ended();
-    marked.remove();
-
-    Ended incomplete = first.erase().ended();
-
-    assertThat(incomplete.code()).as("%s", incomplete).isEqualTo(1);
-    assertThat(String.join("\n", incomplete.out())).contains("(" + away.cluster + "): away", "on 1 of 3 hosts",
-        "(" + first.cluster + "): erased", "(" + hosts.get(1).cluster + "): erased");
-    assertErased(hosts.subList(0, 2));
-    assertThat(MarkedData.findIn(away.data)).isNotEmpty();
-
-    start(List.of(away));
-    AtomicBoolean stops = new AtomicBoolean();
-    Future<Integer> writes = Future.future(done -> write(client, 0, stops, done));
-    HoldfastProcess second = hosts.get(1).erase();
-    succeeded(first.erase().ended());
-    assertErased(hosts);
-    succeeded(second.ended());
-    stops.set(true);
-    assertThat(writes.await()).isPositive();
-    MarkedData.assertTheRestIsWhole(client);
-    assertAllSurvivesKills();
-  }
-
   @Test
   void aHostOfTheLatestReleaseIsNamedAndGoesOn() throws Exception {
     prepare(List.of());
@@ -198,7 +142,8 @@ class EraseClusterIT {
 
   @Test
   void theOthersFinishWhenTheLeaderIsKilledMeanwhile() throws Exception {
-    found();
+    prepare(PATIENTS);
+    start(hosts);
     String address = hosts.get(0).connect().host().clusterStatus().await().hosts().stream().filter(ClusterHost::owner)
         .findAny().orElseThrow().address();
     ErasingHost leader = hosts.stream().filter(host -> host.cluster.equals(address)).findAny().orElseThrow();

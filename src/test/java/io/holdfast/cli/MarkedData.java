@@ -28,9 +28,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /** Stores marked texts among others in every place that a host has, removes them, and searches files for them. */
-final class MarkedData {
+public final class MarkedData {
   /** Nearly everything goes to disk, and each snapshot brings a checkpoint. */
-  static final String SETTINGS = "{\"journal\": {\"spillBytes\": 8000}}";
+  public static final String SETTINGS = "{\"journal\": {\"spillBytes\": 8000}}";
 
   private static final Pattern MARK = Pattern.compile("GONE-[a-z]+");
   private static final int PATIENTS = 120;
@@ -41,7 +41,7 @@ final class MarkedData {
   private List<Long> jobs;
   private List<Long> delayed;
 
-  MarkedData(SharedObjects objects) {
+  public MarkedData(SharedObjects objects) {
     this.objects = objects;
   }
 
@@ -71,7 +71,7 @@ final class MarkedData {
   }
 
   /** Returns when the hosts have the texts in their scratch files, too. */
-  MarkedData store(List<Path> directories) {
+  public MarkedData store(List<Path> directories) {
     patient("GONE-name").plan("GONE-compressed").await();
     patient("asked").write("GONE-reply").await();
     each(PATIENTS, i -> patient(i).write(text("actor", i)));
@@ -91,7 +91,7 @@ final class MarkedData {
   }
 
   /** The session stays open, and confirms its answers with a last call. */
-  void remove() {
+  public void remove() {
     patient("GONE-name").leave().await();
     for (int i = 1; i < PATIENTS; i += 3) {
       (i % 2 == 0 ? patient(i).write("moved") : patient(i).leave()).await();
@@ -108,7 +108,7 @@ final class MarkedData {
   }
 
   /** All that was not removed is there. */
-  static void assertTheRestIsWhole(SharedObjects objects) {
+  public static void assertTheRestIsWhole(SharedObjects objects) {
     MarkedData data = new MarkedData(objects);
     for (int i = 0; i < PATIENTS; i++) {
       String text = i % 3 != 1 ? text("", i) : "moved";
@@ -125,7 +125,7 @@ final class MarkedData {
   }
 
   /** Each mark with each file that has it, such as {@code GONE-job in journal/scratch/facts-7}. */
-  static Set<String> findIn(Path directory) {
+  public static Set<String> findIn(Path directory) {
     while (true) {
       Set<String> found = new TreeSet<>();
       try (Stream<Path> files = Files.walk(directory)) {

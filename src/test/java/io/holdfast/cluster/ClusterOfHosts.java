@@ -89,7 +89,7 @@ public final class ClusterOfHosts implements AutoCloseable {
     return places.stream().map(Place::host).toList();
   }
 
-  Place placeOf(HostProcess host) {
+  public Place placeOf(HostProcess host) {
     return places.stream().filter(place -> place.host == host).findFirst().orElseThrow();
   }
 
@@ -121,7 +121,7 @@ public final class ClusterOfHosts implements AutoCloseable {
   }
 
   /** As the host of that client knows it. */
-  HostProcess leaderOfFirstPartition(SharedObjects client) throws InterruptedException {
+  public HostProcess leaderOfFirstPartition(SharedObjects client) throws InterruptedException {
     String address = Calls.await(client.host().clusterStatus(), "the status").hosts().stream()
         .filter(ClusterHost::owner).findAny().orElseThrow().address();
     return places.stream().filter(place -> place.cluster.equals(address)).findAny().orElseThrow().host;

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /** Prints what the hosts of a class of tests have said when a test fails. A timeout alone does not name its cause. */
-final class HostLogs implements TestWatcher, AfterAllCallback {
+public final class HostLogs implements TestWatcher, AfterAllCallback {
   @Override
   public void testFailed(ExtensionContext test, Throwable cause) {
     HostProcess.STARTED.forEach(host -> System.out.println(host.log()));

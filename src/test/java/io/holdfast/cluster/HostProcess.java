@@ -51,7 +51,7 @@ public final class HostProcess {
     this.arguments = arguments;
   }
 
-  Path data() {
+  public Path data() {
     return directory.resolve("data");
   }
 
@@ -61,7 +61,7 @@ public final class HostProcess {
   }
 
   /** @param machine what to put before a command so that it runs where this host shall */
-  HostProcess on(List<String> machine) {
+  public HostProcess on(List<String> machine) {
     prefix = machine;
     return this;
   }
@@ -135,7 +135,7 @@ public final class HostProcess {
   }
 
   /** Has its process get a signal, such as STOP. */
-  void signal(String name) throws Exception {
+  public void signal(String name) throws Exception {
     if (new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())).start().waitFor() != 0) {
       throw new AssertionError("no process got SIG" + name + ": " + log());
     }
@@ -189,7 +189,7 @@ public final class HostProcess {
   }
 
   /** Waits for a line of the latest start. */
-  synchronized String await(String what, Predicate<String> which) throws InterruptedException {
+  public synchronized String await(String what, Predicate<String> which) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_S);
     int next = Math.max(start, awaitedFrom);
     while (true) {

@@ -9,7 +9,6 @@ import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.kit.ReleaseTest;
-import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.BufferedWriter;
@@ -190,22 +189,5 @@ class KeptAnswersIT {
     NumberedJobs.call(20_000, IN_FLIGHT, number -> till("kept", "key " + number).print("x", 500));
     assertThat(await(client.actor(Till.class, "kept").total(), "the total")).isEqualTo(20_000);
     await(client.close(), "the end of the session");
-  }
-
-  @Test
-  @StartsCluster
-  void answersOutliveTheirLeader() throws Exception {
-    try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
-      String[] arguments = Stream.concat(Stream.of("--expect", "3"), TILLS.stream()).toArray(String[]::new);
-      cluster.add(3, arguments).forEach(place -> hosts.add(place.host().byLauncher(JAVA)));
-      cluster.startAll();
-      HostProcess first = cluster.owner();
-      HostProcess[] others = cluster.others().toArray(HostProcess[]::new);
-      client = cluster.connect(vertx, others);
-      NumberedJobs.call(15_000, IN_FLIGHT, number -> till("kept", "key " + number).print("x", 500));
-      first.kill();
-      client = cluster.connect(vertx, others);
-      repeatAll();
-    }
   }
 }

@@ -19,9 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,7 +126,7 @@ class PythonActorsIT {
     places = List.of(new Place(host, "", bridge, listener));
     host.start().awaitReady();
     useNotebooks(places.get(0));
-    raiseSalariesWhileKilling(() -> host);
+    raiseSalariesWhileKilling(host);
 
     // The restarted host knows the type, although no worker has told it.
     host.kill();
@@ -219,7 +217,6 @@ class PythonActorsIT {
       HostProcess first = cluster.leaderOfFirstPartition(objects);
       useNotebooks(places.stream().filter(place -> place.host() != first).findFirst().orElseThrow(),
           "-kclients", "-kentries", "-kmessages", "-kquestions", "-kversion");
-      raiseSalariesWhileKilling(() -> cluster.leaderOfFirstPartition(objects));
       assertThat(cluster.logs()).doesNotContain("stay in partition 0");
     } finally {
       Calls.await(vertx.close(), "the end of Vert.x");
@@ -232,18 +229,17 @@ class PythonActorsIT {
     start(python, Stream.concat(arguments, Stream.of(chosen)).toArray()).awaitLine("PASSED", DEADLINE_S);
   }
 
-  private void raiseSalariesWhileKilling(Callable<HostProcess> victim) throws Exception {
+  private void raiseSalariesWhileKilling(HostProcess host) throws Exception {
     HoldfastProcess worker = work(places.get(0));
-    HoldfastProcess clients = start(python, PROGRAMS.resolve("raise_salaries.py"),
-        places.stream().map(Place::bridge).collect(Collectors.joining(",")), key);
+    HoldfastProcess clients = start(python, PROGRAMS.resolve("raise_salaries.py"), places.get(0).bridge(), key);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     int rounds = 0;
     do {
       awaitRaises(clients);
       worker.kill().ended(); // its processes end at once with their input
-      worker = work(places.get(++rounds % places.size()));
+      worker = work(places.get(0));
+      rounds++;
       awaitRaises(clients);
-      HostProcess host = victim.call();
       host.kill();
       host.start().awaitReady();
     } while (System.nanoTime() < end);

@@ -1,0 +1,25 @@
+package io.holdfast.drill;
+
+import io.holdfast.cluster.HostProcess;
+import java.util.random.RandomGenerator;
+
+/** Steps 2 and 3 of {@code docs/deploy.md}, in both languages. */
+final class Deploy implements Act {
+  @Override
+  public void perform(Drill drill, RandomGenerator random) throws Exception {
+    Patience.await(drill.hosts.client().actor(WalletOwner.Wallet.class, "idle").topUp("bar", 7));
+    drill.checks.add(() -> WalletOwner.awaitSums(drill.hosts.client(), "idle", 7)); // only migrations convert it
+
+    drill.operator.run("preflight @production " + TicketHosts.code(2));
+    drill.operator.run("preflight @production " + WalletWorkers.module(2));
+    drill.logbook.open(KnownGap.SEARCH_NEEDS_UPGRADE);
+    drill.logbook.open(KnownGap.READ_NEEDS_DOWNGRADE);
+    drill.hosts.install(2);
+    for (HostProcess host : drill.hosts.leaderLast(random)) {
+      host.stop();
+      host.start().awaitReady();
+    }
+    drill.workers.deploy(WalletWorkers.module(2));
+    drill.hosts.awaitHealth();
+  }
+}

@@ -1,0 +1,14 @@
+package io.holdfast.drill;
+
+import java.util.random.RandomGenerator;
+
+/** Kills a worker while it has a call. The other worker must take over. */
+final class KillWorker implements Act {
+  @Override
+  public void perform(Drill drill, RandomGenerator random) throws Exception {
+    WalletWorkers.Running victim = drill.workers.freeze(drill.hosts.client(), random);
+    victim.process().kill().ended();
+    drill.customers.awaitProgress();
+    drill.workers.replace(victim);
+  }
+}

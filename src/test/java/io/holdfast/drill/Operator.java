@@ -1,0 +1,61 @@
+package io.holdfast.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cli.CommandRun;
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.PythonScript;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The operator's shell. Commands that end by themselves run in this JVM, which saves the start of another. */
+final class Operator {
+  static final Path PYTHON_SOURCES = Path.of("src/test/python/drill").toAbsolutePath();
+
+  final Path directory;
+  final Path python = PythonScript.newest().orElseThrow().program();
+
+  private final Map<String, String> environment;
+  private final List<HoldfastProcess> started = new ArrayList<>();
+
+  Operator(Path directory) {
+    this.directory = directory;
+    environment = Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"),
+        "PYTHONPATH", String.join(File.pathSeparator, Path.of("clients/python").toAbsolutePath().toString(),
+            PYTHON_SOURCES.toString(), directory.toString()));
+  }
+
+  /** Runs {@code holdfast} with these words, which must succeed. Returns both of its outputs. */
+  String run(String words) throws Exception {
+    return run(0, words);
+  }
+
+  String run(int exitCode, String words) throws Exception {
+    Ended ended = CommandRun.run(directory, environment, words.split(" "));
+    Files.writeString(directory.resolve("commands.log"), Instant.now() + " holdfast " + words + "\n" + ended + "\n",
+        StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    assertThat(ended.code()).as("holdfast %s: %s", words, ended).isEqualTo(exitCode);
+    return ended.toString();
+  }
+
+  HoldfastProcess start(List<String> program, String... arguments) throws IOException {
+    HoldfastProcess process = HoldfastProcess.startCommand(directory, environment,
+        Stream.concat(program.stream(), Stream.of(arguments)).toList());
+    started.add(process);
+    return process;
+  }
+
+  void killAll() {
+    started.forEach(HoldfastProcess::close);
+    started.clear();
+  }
+}

@@ -1,0 +1,33 @@
+package io.holdfast.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.cluster.HostProcess;
+import java.util.random.RandomGenerator;
+
+/** Step 5 of {@code docs/deploy.md}, in both languages. */
+final class RollBack implements Act {
+  @Override
+  public void perform(Drill drill, RandomGenerator random) throws Exception {
+    drill.logbook.open(KnownGap.SEARCH_NEEDS_UPGRADE);
+    downgrade(drill.operator, "event/", TicketHosts.code(1));
+    downgrade(drill.operator, "wallet/", WalletWorkers.module(1));
+    drill.logbook.close(KnownGap.READ_NEEDS_DOWNGRADE);
+    // First, because workers that miss their hosts for 10 s count as stopped, and then store version 2 again.
+    drill.workers.deploy(WalletWorkers.module(1));
+    drill.hosts.install(1);
+    for (HostProcess host : drill.hosts.leaderLast(random)) {
+      host.stop();
+      host.start().await("its verdict", line -> line.startsWith("READY") || line.contains("has an older class"));
+    }
+    drill.hosts.awaitHealth();
+    drill.logbook.close(KnownGap.SEARCH_NEEDS_UPGRADE);
+  }
+
+  private static void downgrade(Operator operator, String type, String oldCode) throws Exception {
+    String preflight = "preflight @production --stored-only " + oldCode;
+    assertThat(operator.run(1, preflight)).contains("migrate " + type + " --to 1");
+    operator.run("migrate @production " + type + " --to 1");
+    operator.run(preflight);
+  }
+}

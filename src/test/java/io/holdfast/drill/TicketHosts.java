@@ -1,0 +1,155 @@
+package io.holdfast.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.bridge.Certificates;
+import io.holdfast.cli.MarkedData;
+import io.holdfast.cli.PatientActor;
+import io.holdfast.cli.TicketsExample;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.cluster.HostProcess;
+import io.holdfast.host.HostOperations.PartitionCopy;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.spi.ToolProvider;
+
+/** Three hosts with partitions, TLS and users, which run {@code examples/tickets}. */
+final class TicketHosts {
+  static final int PARTITIONS = 3;
+
+  private static final String ACTORS = "tickets.OrderActor,tickets.EventActor";
+
+  private final Operator operator;
+  private final Vertx vertx;
+  private final ClusterOfHosts cluster;
+  private SharedObjects client;
+  private int version;
+
+  /** Writes their files, and the operator's options {@code @production}. Starts nothing yet. */
+  TicketHosts(Operator operator, Vertx vertx) throws Exception {
+    this.operator = operator;
+    this.vertx = vertx;
+    TicketsExample.compile(file("tickets-1"));
+    TicketsExample.compileSecondVersion(file("tickets-2"));
+    for (String words : List.of("add shop --key-file shop.key", "allow shop order/* place reads",
+        "allow shop event/* sold reads", "allow shop wallet/* top_up reads", "add wallets --key-file wallets.key",
+        "allow wallets workers attach take leave actor_sends actor_asks offer_actor:wallet offer_actor:kiosk",
+        "allow wallets kiosk/* take")) {
+      operator.run("users " + words);
+    }
+    Certificates certificates = new Certificates(operator.directory).own("host");
+    Files.writeString(file("holdfast.json"), new JsonObject(MarkedData.SETTINGS) // nearly all actors are on disk
+        .put("tls", JsonObject.of("certificate", certificates.certificate("host"), "key", certificates.key("host")))
+        .put("access", JsonObject.of("users", file("conf/users.json").toString())).encode());
+    cluster = new ClusterOfHosts(operator.directory);
+    cluster.add(3, "--expect", "3", "--partitions", "" + PARTITIONS, "--config", file("holdfast.json").toString(),
+        "--classpath", file("tickets.jar").toString(), "--actors", ACTORS + "," + PatientActor.class.getName(),
+        "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
+    Files.writeString(file("authkey"), HostProcess.KEY);
+    Files.writeString(file("production"), "--at " + bridges() + " --authkey-file authkey --trust host.pem");
+  }
+
+  private Path file(String name) {
+    return operator.directory.resolve(name);
+  }
+
+  /** The options of {@code preflight} for this version. */
+  static String code(int version) {
+    return "--classpath tickets-" + version + " --actors " + ACTORS + " --tasks tickets.HttpPayments";
+  }
+
+  /** A running host keeps the jar that it has opened, so only those that start later get the new one. */
+  void install(int next) throws IOException {
+    version = next;
+    Files.deleteIfExists(file("tickets.jar"));
+    assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf",
+        file("tickets.jar").toString(), "-C", file("tickets-" + next).toString(), ".")).isZero();
+  }
+
+  int version() {
+    return version;
+  }
+
+  void startAll(String bank) throws Exception {
+    all().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=-Dtickets.bank=" + bank)));
+    cluster.startAll();
+    client = connect(BridgeAddress.of(bridges(), HostProcess.KEY).withName("office"));
+  }
+
+  void killAll() {
+    cluster.close();
+    all().forEach(HostProcess::awaitEnd);
+  }
+
+  /** Waits until the cluster would survive the loss of any host. */
+  void awaitHealth() throws Exception {
+    for (HostProcess host : all()) {
+      host.awaitReady();
+    }
+    Patience.until(() -> assertThat(Patience.await(client.host().partitions())).allMatch(partition ->
+        partition.runs() && partition.copies().stream().filter(PartitionCopy::works).count() == all().size()));
+  }
+
+  List<HostProcess> all() {
+    return cluster.hosts();
+  }
+
+  HostProcess any(RandomGenerator random) {
+    return all().get(random.nextInt(all().size()));
+  }
+
+  /** The leader of partition 0, through which the calls of Python actors pass. */
+  HostProcess leader() throws InterruptedException {
+    return cluster.leaderOfFirstPartition(client);
+  }
+
+  /** All hosts in a drawn order, but the leader last. */
+  List<HostProcess> leaderLast(RandomGenerator random) throws InterruptedException {
+    HostProcess leader = leader();
+    List<HostProcess> order = new ArrayList<>(all());
+    order.remove(leader);
+    Collections.rotate(order, random.nextInt(order.size()));
+    order.add(leader);
+    return order;
+  }
+
+  /** How commands name this host. */
+  String address(HostProcess host) {
+    return cluster.placeOf(host).cluster();
+  }
+
+  String bridges() {
+    return bridges(0);
+  }
+
+  private String bridges(int first) {
+    List<String> bridges = new ArrayList<>(all().stream().map(host -> cluster.placeOf(host).bridge()).toList());
+    Collections.rotate(bridges, -first);
+    return String.join(",", bridges);
+  }
+
+  /** The client named {@code office}, which has the shared key. */
+  SharedObjects client() {
+    return client;
+  }
+
+  /** A new client of the user {@code shop}. Its number decides at which host it begins. */
+  SharedObjects connectShop(int number) {
+    return connect(BridgeAddress.of(bridges(number), file("shop.key")).withUser("shop").withName("web-" + number));
+  }
+
+  private SharedObjects connect(BridgeAddress address) {
+    return Patience.await(SharedObjects.connect(vertx, address.withTrust(file("host.pem").toString())
+        .withLease(Duration.ofMinutes(1)).withPatience(Patience.LONGEST)));
+  }
+}
