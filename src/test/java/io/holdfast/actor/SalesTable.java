@@ -45,6 +45,7 @@ final class SalesTable implements AutoCloseable {
   final SlowDisk disk = new SlowDisk();
   final ManualLoop loop = new ManualLoop();
   final ActorClasses classes = new ActorClasses();
+  String prefix = "sale/";
   FaultyJournal journal;
   KitHost host;
   ActorTable table;
@@ -87,7 +88,7 @@ final class SalesTable implements AutoCloseable {
   }
 
   Future<Value> call(String key, String operation, Arguments arguments) {
-    PromisedCall call = new PromisedCall(CallTarget.of("sale/" + key), operation, arguments, Caller.anonymous());
+    PromisedCall call = new PromisedCall(CallTarget.of(prefix + key), operation, arguments, Caller.anonymous());
     table.call(call);
     return call.answer();
   }

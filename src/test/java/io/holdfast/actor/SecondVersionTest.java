@@ -16,6 +16,7 @@ import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -241,6 +242,20 @@ class SecondVersionTest {
     assertThat(sales.mend("old", "funds=9").cause()).hasMessageContaining("holdfast migrate sale/");
     sales.done(sales.mend("old", "best_bid=9"));
     assertThat(sales.read("old").state()).contains(DictValue.of("funds", 9));
+  }
+
+  @Test
+  void anEditAtAHostThatHasJustStartedWaitsToLearnWhetherTheRollbackGoesOn() {
+    sales.prefix = "savings/";
+    sales.deploy(Savings.SecondSavings.class);
+    sales.done(sales.call("1", "book", Arguments.positional(Value.of(0), Value.of(0), Value.of(3))));
+    Promise<Void> admission = Promise.promise();
+    sales.classes.admitWith(code -> admission.future());
+    sales.classes.storeVersion("savings", 1);
+    Future<Value> edit = sales.mend("1", "cents=900");
+    admission.complete();
+    sales.done(edit);
+    assertThat(sales.read("1").state()).contains(DictValue.of("euros", 9));
   }
 
   @Test

@@ -114,7 +114,10 @@ final class JavaCode implements ActorCode, ActorScope {
   @Override
   public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
-    return convert(actor, Downgrader.of(actor, form, home), given, version);
+    Future<?> admitted = actor instanceof Downgrade<?> ? home.classes().admitted(type) : Future.succeededFuture();
+    return admitted.succeeded() ? convert(actor, Downgrader.of(actor, form, home), given, version)
+        : Future.future(known -> admitted.onComplete(over -> home.resume(known::complete))).compose(known -> admitted)
+            .compose(known -> convert(given, version, deadlineMs));
   }
 
   @Override
@@ -127,7 +130,8 @@ final class JavaCode implements ActorCode, ActorScope {
     long stores = down == null ? form.version() : down.version;
     if (version != 0 && version != stores) {
       throw new Unavailable("'" + home.name() + "' was not migrated: the class at its host stores version " + stores
-          + ", not " + version + "; deploy the same class on every host, and run one migration at a time");
+          + ", not " + version + "; deploy the same class on every host, run one migration at a time, and repeat a "
+          + "rollback that a restart has ended");
     }
     StateSet mended = given.state();
     SortedParts sorted = given.sorted();
