@@ -13,6 +13,11 @@ JAVA = """
   record Receipt(%s) {}
   record Nothing() {}
   class Line { public long unitPrice; }
+  record Money(@com.fasterxml.jackson.annotation.JsonValue BigDecimal amount) {}
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
+  @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card")) interface Means {}
+  record Card(Money net, @Default("30") int dueDays) implements Means {}
+  Future<String> charge(Means means);
   Future<Receipt> pay(long cents);
   Future<Long> refund(@Default("1") long javacents);
   Future<Long> price(Line line);
@@ -20,6 +25,9 @@ JAVA = """
   @Strict class Code extends Actor<Nothing> implements java_singles {
     protected Nothing initial() { return new Nothing(); }
     public Future<Receipt> pay(long cents) { return Future.succeededFuture(new Receipt(cents)); }
+    public Future<String> charge(Means means) {
+      return Future.succeededFuture(((Card) means).net().amount() + " " + ((Card) means).dueDays());
+    }
     public Future<Long> refund(long javacents) { return Future.succeededFuture(javacents); }
     public Future<Long> price(Line line) { return Future.succeededFuture(line.unitPrice); }
     public Future<Long> order(Set<BigDecimal> members, Map<Long, Long> entries, List<Long> items) {
@@ -28,12 +36,24 @@ JAVA = """
   }
 }"""
 PYTHON = """
+from pydantic import AliasChoices
+
 @dataclass
 class Receipt:
     %s
 
 class Terms(BaseModel):
     days: int = 7
+
+class Card(BaseModel):
+    amount: Decimal = Field(validation_alias=AliasChoices("amount", "net"))
+    due_days: int = 30
+
+class Refund(BaseModel):
+    why: str = "none"
+
+class Booking(BaseModel):
+    either: Union[Terms, Refund]
 
 class python_singles(holdfast.Actor, type="python_singles", strict=True):
     terms: Optional[Terms] = None
@@ -46,6 +66,12 @@ class python_singles(holdfast.Actor, type="python_singles", strict=True):
 
     def order(self, members: set[Decimal], entries: dict[int, int], items: list[int]) -> int:
         return items[0]
+
+    def charge(self, means: dict[str, Card]) -> str:
+        return f"{means['card'].amount} {means['card'].due_days}"
+
+    def book(self, booking: Booking) -> None:
+        pass
 
     def agree(self) -> None:
         self.terms = Terms()
@@ -74,10 +100,14 @@ class Singles:
         """Returns the check of the log, which runs last."""
         self.renamed_result()
         self.order()
+        body = '{"means": {"card": {"net": 12345678901234567.890}}}'
+        answer = self.host.http(self.actor + "charge", body)
+        self.expect("a a wrapped or aliased decimal", body, "12345678901234567.890 30", answer.error or answer.value)
         self.stray_input(f"refund?{self.language}cents=5", "", self.language + "cents")
         if self.language == "java":
             self.stray_input("price", '{"line": {"unit_price": 5}}', "unit_price")
         else:
+            self.stray_input("book", '{"booking": {"either": {"days": "five"}}}', "booking.either")
             self.unset_field()
         return self.warnings
 

@@ -77,6 +77,8 @@ class _Nodes:
             return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()]}
         properties = {name: {**self.of(field.shape), **_default(field, shape),
                              **_formerly([old for old, new in shape.former.items() if new == name]),
+                             **({"x-other-names": list(dict.fromkeys((name, *field.aliases)))}
+                                if set(field.aliases) - {name, field.attribute} else {}),
                              **({"writeOnly": True} if field.is_excluded else {}),
                              **({} if field.attribute == name else {"x-attribute": field.attribute})}
                       for name, field in shape.fields.items()}

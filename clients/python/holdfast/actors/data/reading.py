@@ -548,6 +548,11 @@ class Fitting:
                 except Misfit:
                     pass
                 self._failed[id(data), member] = data
+        if shape.in_model and type(data) is dict and self._is_call and self._checks_types and any(
+                isinstance(each, Record) and not each.keeps_unknown and data.keys() - each.spellings.keys()
+                for each in candidates[1:]):
+            self.risk = self.risk or self._text(place, "fits no member of %s exactly, so pydantic may choose one that "
+                                                "drops a field; give the union a discriminator" % shape.name)
         return self.fit(data, candidates[0], place) if candidates else self._wrong_type(data, shape, place)
 
     def _member(self, whole: Any, given: str, data: Any, shape: Choice, place: Place) -> Any:

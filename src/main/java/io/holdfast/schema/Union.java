@@ -116,7 +116,7 @@ public final class Union implements Type {
     List<Type> best = new ArrayList<>(1);
     int least = IMPOSSIBLE - 1;
     for (Type choice : choices()) {
-      int distance = distance(value, choice, LEVELS);
+      int distance = isUnchecked && choice == ANYTHING ? UNFIT_PART - 1 : distance(value, choice, LEVELS);
       if (distance == NAMED) {
         return choice;
       } else if (distance < least) {

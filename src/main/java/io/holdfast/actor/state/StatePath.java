@@ -192,7 +192,10 @@ final class StatePath {
       all.add(field.name());
       all.addAll(field.otherNames());
     } else if (type instanceof Mapping map) {
-      all.add(Decoder.ofPerson(new ExactJson(), null).value(steps.get(depth).get(0), map.keys(), null, text));
+      Value entry = new DictValue(Map.of(steps.get(depth).get(0), Value.none()));
+      if (Decoder.ofPerson(new ExactJson(), null).value(entry, map, null, text) instanceof DictValue read) {
+        all.addAll(read.entries().keySet());
+      }
     }
     all.addAll(steps.get(depth));
     return all;

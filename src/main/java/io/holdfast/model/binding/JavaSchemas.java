@@ -2,6 +2,7 @@ package io.holdfast.model.binding;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
@@ -215,16 +216,28 @@ public class JavaSchemas {
     }
     StoredFields fields = StoredFields.of(type);
     if (fields == null) {
-      if (StoredFields.hasMarks(raw)) {
+      DictValue known = wrapsDecimal(type) ? with(ANY, "x-members", List.of(foreign("decimal"))) : subtypes(type);
+      if (known == ANY && StoredFields.hasMarks(raw)) {
         ignoredMarks.add("@Formerly and @Default have no effect in " + raw.getName() + ", because Jackson's "
             + "annotations decide its whole form; use @JsonAlias and its constructor");
       }
-      return subtypes(type);
+      return known;
     } else if (hasTag && fields.all().stream().anyMatch(each -> each.name().equals(SealedConversion.TYPE))) {
       fields = StoredFields.plain(type); // its annotations leave no room for the tag, so they are not followed
     }
     return object(fields, !hasTag ? Map.of() : Map.of(SealedConversion.TYPE, with(DictValue.of("const", tagOf(raw)),
         "x-formerly", formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
+  }
+
+  /** Whether its {@code @JsonValue} is a decimal, and it is made of one. Only a trial tells what Jackson will call. */
+  private static boolean wrapsDecimal(JavaType type) {
+    try {
+      AnnotatedMember value = BeanConversion.MAPPER.getSerializationConfig().introspect(type).findJsonValueAccessor();
+      return value != null && value.getRawType() == BigDecimal.class
+          && JavaValues.toJava(JavaValues.toValue(BigDecimal.ONE), type.getRawClass()) != null;
+    } catch (RuntimeException readsAnotherForm) {
+      return false;
+    }
   }
 
   /** Describes what {@code @JsonTypeInfo} writes. No check applies there, so no mark is reported. */

@@ -180,15 +180,16 @@ record StoredFields(List<StoredField> all, List<Value> otherNames, boolean isOfJ
     components.forEach((name, each) -> fields.put(name,
         new StoredField(name, each.type, each.absent, each.formerly, true, false, List.of(), HIDDEN, false)));
     List<BeanPropertyDefinition> read = mapper.getDeserializationConfig().introspect(type).findProperties();
+    List<StoredField> marked = type.isRecordType() ? plain(type).all : List.of();
     Set<String> stored = ClassFields.writtenBy(mapper, type);
     for (BeanPropertyDefinition property : written.findProperties().stream().filter(each -> each.getAccessor() != null)
         .sorted(Comparator.comparing(BeanPropertyDefinition::getName)).toList()) {
       AnnotatedMember member = property.getAccessor();
       Value own = Value.of(Names.snakeCase(property.getInternalName()));
-      StoredField component = components.get(own);
+      StoredField component = marked.stream().filter(each -> each.name.equals(own)).findFirst().orElse(null);
       boolean mayBeOmitted = type.isRecordType() && component == null || !stored.contains(property.getInternalName())
           || isLeftOut(member, written);
-      List<Value> names = Stream.concat(Stream.of(component == null ? Value.of(property.getName()) : own),
+      List<Value> names = Stream.concat(Stream.of(components.containsKey(own) ? own : Value.of(property.getName())),
           read.stream().filter(each -> each.getName().equals(property.getName()))
               .flatMap(each -> each.findAliases().stream()).map(alias -> Value.of(alias.getSimpleName()))).toList();
       fields.put(own, new StoredField(Value.of(property.getName()),

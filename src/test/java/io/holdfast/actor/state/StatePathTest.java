@@ -8,6 +8,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,14 @@ class StatePathTest {
 
   private static DictValue dict(String json) {
     return (DictValue) ValueJson.fromText(json);
+  }
+
+  @Test
+  void aNewKeyInAModelIsText() {
+    Type model = TypeParser.parse(DictValue.of("$ref", "#/$defs/M", "$defs", dict("""
+        {"M": {"x-model": true, "properties": {"m": {"type": "object", "propertyNames": {"type": "integer"}}}}}""")));
+    assertThat(StatePath.of(Value.of("m.08")).with(dict("{\"m\": {}}"), Value.of(1), model))
+        .isEqualTo(dict("{\"m\": {\"8\": 1}}"));
   }
 
   @ParameterizedTest
