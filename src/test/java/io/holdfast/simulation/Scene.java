@@ -51,7 +51,10 @@ final class Scene {
   /** A host that runs waits for the next leader, and sends it each call that may be repeated (docs/cluster.md). */
   private void requireHiddenFailover(SimulatedClient.FailedCall call) {
     boolean mayBeRepeated = call.isRepeatable() || READS.contains(call.operation());
-    boolean showsFault = call.error() instanceof Unavailable || call.error() instanceof Unknown && mayBeRepeated;
+    // A repeat whose actor has been deleted meanwhile cannot tell whether it has run (docs/guarantees.md).
+    boolean metDeletion = call.operation().startsWith("mend_") && call.error().getMessage().contains("has no state");
+    boolean showsFault = call.error() instanceof Unavailable
+        || call.error() instanceof Unknown && mayBeRepeated && !metDeletion;
     world.require(!showsFault || isGone(call.at()) || call.afterMs() >= WAIT_FOR_A_LEADER_MS
         || refusals.stream().anyMatch(isRight -> isRight.test(call))
         || comesFromOlderClass(call.error()), () -> "a caller has noticed a failover: " + call);
