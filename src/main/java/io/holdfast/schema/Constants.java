@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,12 +22,15 @@ public final class Constants implements Type.Single {
   final Map<Value, Value> byFormer;
   private final List<Value> values;
   private final Set<Value> stored;
+  private final Map<String, Set<Value>> byLooseName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   Constants(Map<String, Value> byName, List<Value> values, Map<Value, Value> byFormer) {
     this.byName = byName;
     this.values = values;
     this.byFormer = byFormer;
     stored = new HashSet<>(values);
+    byName.forEach((name, value) -> Stream.of(name, String.valueOf(ValueParts.scalar(value)))
+        .forEach(word -> byLooseName.computeIfAbsent(loosely(word), first -> new HashSet<>()).add(value)));
   }
 
   /** As they are stored; at least one. */
@@ -61,11 +65,8 @@ public final class Constants implements Type.Single {
     if (byName.containsKey(word)) {
       return byName.get(word);
     }
-    String loose = loosely(word);
-    List<Value> alike = byName.entrySet().stream().filter(each -> loose.equalsIgnoreCase(loosely(each.getKey()))
-        || loose.equalsIgnoreCase(loosely(String.valueOf(ValueParts.scalar(each.getValue())))))
-        .map(Map.Entry::getValue).distinct().toList();
-    return byFormer.getOrDefault(Value.of(word), alike.size() == 1 ? alike.get(0) : null);
+    Set<Value> alike = byLooseName.getOrDefault(loosely(word), Set.of());
+    return byFormer.getOrDefault(Value.of(word), alike.size() == 1 ? alike.iterator().next() : null);
   }
 
   /** {@code in-progress} is like {@code IN_PROGRESS}. */
