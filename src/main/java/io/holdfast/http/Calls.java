@@ -148,9 +148,10 @@ final class Calls {
         if (object != null && request.response().getStatusCode() == 200) {
           // Ever new names would crowd out the other warnings, so only a parameter is named.
           String lost = apis.here(object).operation(operation).parameters().names().stream().map(ValueParts::text)
-              .filter(request.queryParams()::contains).findFirst().map(name -> "'" + name + "'").orElse("what was");
-          host.warnOf(object, "A call of " + operation + " over HTTP has ignored " + lost + " in its query. Send "
-              + "arguments in the body, as JSON.");
+              .filter(request.queryParams()::contains).findFirst().map(name -> "'" + name + "' of " + operation)
+              .orElse("what was");
+          host.warnOf(object, "A call over HTTP has ignored " + lost + " in its query. Send arguments in the body, as "
+              + "JSON.");
         }
       });
     }
