@@ -152,7 +152,7 @@ public record ActorTurn(String type, String key, String method, long version, Di
         trace, takesPlans, task, entries, entriesToken, known, names, takesBatches, shown, hasBacklog, takesVerdicts);
   }
 
-  /** The same turn for a call of the user's code, which takes verdicts. @param stored its names, or null */
+  /** The same turn for a call of the user's code, which takes verdicts. The names of its arguments may be null. */
   @ApiStatus.Internal
   public ActorTurn withNames(List<Value> stored) {
     return new ActorTurn(type, key, method, version, state, reminders, nowMs, waitsForCode, timeLimitMs, dataOnly,
