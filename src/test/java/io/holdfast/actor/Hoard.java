@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 public interface Hoard {
   /** A system property of the host: {@code up}, {@code hangs}, or anything else for a server that refuses. */
   String MAIL = "hoard.mail";
+  /** A system property of the host: the pause between two attempts to post a mail. */
+  String PAUSE_SECONDS = "hoard.pause";
 
   /** Together they make every fact of actors that can take heap; {@code BacklogTest} checks that. */
   enum Input { STATE, ENTRY, REMINDER, MESSAGE, REQUEST, TASK, FAILED }
@@ -59,6 +61,8 @@ public interface Hoard {
 
   /** Sends to the queue {@code full}. */
   final class HoardActor extends Actor<HoardActor.State> implements Hoard {
+    private static final Duration PAUSE = Duration.ofSeconds(Long.getLong(PAUSE_SECONDS, 20));
+
     private final Entries<Long, String> texts = entries("texts", Long.class, String.class);
 
     record State(Map<String, String> sorted, int mails) {
@@ -82,7 +86,7 @@ public interface Hoard {
               .then((Hoard own) -> own.take(text.substring(bytes / 2)))
               .orElse((Hoard own) -> own.take(text.substring(bytes / 2)));
           case TASK -> task(Mail.class, (Consumer<Mail>) mail -> mail.post(text)).attempts(1_000) // also for 0.4
-              .pauses(Duration.ofSeconds(20), Duration.ofSeconds(20)).then((Consumer<Hoard>) Hoard::posted);
+              .pauses(PAUSE, PAUSE).then((Consumer<Hoard>) Hoard::posted);
           default -> task(Mail.class, mail -> mail.post(text)).attempts(1);
         }
       }

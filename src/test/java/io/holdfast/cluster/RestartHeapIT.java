@@ -46,8 +46,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 class RestartHeapIT {
-  private static final String SMALL = "-XX:+UseG1GC -Xmx128m -Dholdfast.test.electionTimeoutMs=3000";
-  private static final String LARGE = "-Xmx512m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final String JAVA = "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Dholdfast.test.electionTimeoutMs=3000 -D"
+      + Hoard.PAUSE_SECONDS + "=5 ";
+  private static final String SMALL = JAVA + "-Xmx64m";
+  private static final String SMALL_VOTER = JAVA + "-Xmx96m"; // Ratis and Hazelcast take their share
+  private static final String LARGE = JAVA + "-Xmx384m";
+  /** So many texts of 50 KB take more than the small heap. */
+  private static final int TEXTS = 1_500;
+  private static final int TEXTS_OF_VOTER = 2_200;
   private static final String MAIL_IS_UP = " -D" + Hoard.MAIL + "=up";
   private static final int AT_ONCE = 200;
   private static final long HOUR_MS = 3_600_000;
@@ -107,10 +113,10 @@ class RestartHeapIT {
   void aBacklogWhoseJobsAllFailOutlivesAKillAndItsSpaceComesBack() throws Exception {
     HostProcess host = single();
     SharedObjects client = start(host, SMALL);
-    putAndFail(queue(client), 100_000, 2_000);
+    putAndFail(queue(client), 40_000, 2_000);
     await(client.close(), "the end of the session");
     host.kill();
-    clearAndAwaitTheSpace(queue(start(host, SMALL)), 100_000);
+    clearAndAwaitTheSpace(queue(start(host, SMALL)), 40_000);
   }
 
   /** No snapshot is due, so the log that the follower replays is larger than its heap. */
@@ -121,21 +127,21 @@ class RestartHeapIT {
       Path settings = Files.writeString(directory.resolve("settings.json"),
           "{\"journal\": {\"snapshotBytes\": 1000000000}}");
       cluster.add(3, "--expect", "3", "--config", settings.toString())
-          .forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
+          .forEach(place -> hosts.add(place.host().byLauncher(SMALL_VOTER)));
       cluster.startAll();
       SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
-      putAndFail(queue, 14_000, 10_000);
+      putAndFail(queue, 10_500, 10_000);
       HostProcess follower = cluster.others().get(0);
       follower.kill();
       follower.start().awaitReady();
-      clearAndAwaitTheSpace(queue, 14_000);
+      clearAndAwaitTheSpace(queue, 10_500);
     }
   }
 
   @Test
   void aDelayedJobThatSeemsLargerThanAQuarterOfTheHeapReachesAConsumerThatWaits() throws Exception {
     SharedQueue<Value> queue = start(single(), SMALL).queue("large", Value.class);
-    Value job = new ListValue(Collections.nCopies(600_000, Value.none()));
+    Value job = new ListValue(Collections.nCopies(300_000, Value.none()));
     await(queue.put(job, Wait.none(), 2_000), "a put");
     assertThat(await(queue.get(Wait.forever()), "the job").equals(job)).isTrue();
   }
@@ -187,39 +193,38 @@ class RestartHeapIT {
   void aHostStartsAgainWithTheHeapThatItRanWith(Input input) throws Exception {
     HostProcess host = withActors();
     SharedObjects first = start(host, SMALL);
-    pile(first, input, 3_000, 1, 50_000);
+    pile(first, input, TEXTS, 1, 50_000);
     SharedObjects client = restart(host, first, SMALL);
 
-    int waiting = input == Input.TASK ? 3_000 : input == Input.MESSAGE || input == Input.REQUEST ? 2_900 : 0;
+    int waiting = input == Input.TASK ? TEXTS : input == Input.MESSAGE || input == Input.REQUEST ? TEXTS - 100 : 0;
     Events.until(() -> pending(client) == waiting, waiting + " calls that wait");
-    assertThat(use(client, "hoard").kept()).isEqualTo(input == Input.FAILED ? 3_000 : 0);
-    assertThat(use(client, "hoard").actors()).isBetween(2_900L, 3_000L);
+    assertThat(use(client, "hoard").kept()).isEqualTo(input == Input.FAILED ? TEXTS : 0);
+    assertThat(use(client, "hoard").actors()).isBetween(TEXTS - 100L, (long) TEXTS);
     assertThat(host.log()).doesNotContain("OutOfMemory");
   }
 
   @ParameterizedTest
-  @CsvSource({"3000, 1, 50000, 128", "15, 9000, 1000, 256"})
-  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, int megabytes) throws Exception {
+  @CsvSource({TEXTS + ", 1, 50000", "15, 2100, 1000"})
+  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes) throws Exception {
     HostProcess host = withActors();
-    String heap = SMALL + " -Xmx" + megabytes + "m";
-    SharedObjects first = start(host, heap);
-    for (int part = 0; part < each; part += 3_000) {
-      pile(first, Input.TASK, actors, Math.min(each, 3_000), bytes);
+    SharedObjects first = start(host, SMALL);
+    for (int part = 0; part < each; part += 350) {
+      pile(first, Input.TASK, actors, Math.min(each, 350), bytes);
     }
 
-    assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), actors, each);
+    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), actors, each);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, 3_600})
+  @ValueSource(ints = {12, TEXTS})
   void changesWaitForAFullQueueAndArriveInOrder(int baskets) throws Exception {
     HostProcess host = withActors();
     SharedObjects first = start(host, SMALL);
-    NumberedJobs.call(3_600, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
+    NumberedJobs.call(TEXTS, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
     SharedObjects client = restart(host, first, SMALL);
 
     Map<Value, Integer> seen = new HashMap<>();
-    for (int i = 0; i < 3_600; i++) {
+    for (int i = 0; i < TEXTS; i++) {
       DictValue change = (DictValue) await(client.queue("full", Value.class).get(Wait.forever()), "change " + i);
       assertThat(change.get("state").equals(DictValue.of("changes", seen.merge(change.get("actor"), 1, Integer::sum),
           "text", "x".repeat(50_000)))).as("change %d is whole, and the next of its actor", i).isTrue();
@@ -236,9 +241,9 @@ class RestartHeapIT {
             .collect(Collectors.joining(File.pathSeparator)));
     SharedObjects first = await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"),
         HostProcess.KEY), "a connection");
-    pile(first, Input.TASK, 1_400, 1, 50_000);
+    pile(first, Input.TASK, 700, 1, 50_000);
 
-    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), 1_400, 1);
+    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), 700, 1);
   }
 
   @Test
@@ -246,20 +251,20 @@ class RestartHeapIT {
   void aFollowerTakesOverMoreTasksThanItsHeapHolds() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       cluster.add(3, Stream.concat(Stream.of("--expect", "3"), Hoard.deployment().stream()).toArray(String[]::new))
-          .forEach(place -> hosts.add(place.host().byLauncher(SMALL)));
+          .forEach(place -> hosts.add(place.host().byLauncher(SMALL_VOTER)));
       cluster.startAll();
       HostProcess leader = cluster.owner();
       List<HostProcess> followers = cluster.others();
       for (HostProcess follower : followers) { // only they can reach the mail server
         follower.kill();
-        follower.byLauncher(SMALL + MAIL_IS_UP).start().awaitReady();
+        follower.byLauncher(SMALL_VOTER + MAIL_IS_UP).start().awaitReady();
       }
       SharedObjects client = cluster.connect(vertx, followers.get(0));
-      pile(client, Input.TASK, 3_000, 1, 50_000);
-      assertThat(pending(client)).isEqualTo(3_000);
+      pile(client, Input.TASK, TEXTS_OF_VOTER, 1, 50_000);
+      assertThat(pending(client)).isEqualTo(TEXTS_OF_VOTER);
       leader.kill();
 
-      assertEachMailIsCountedOnce(client, 3_000, 1);
+      assertEachMailIsCountedOnce(client, TEXTS_OF_VOTER, 1);
     }
   }
 
@@ -270,29 +275,29 @@ class RestartHeapIT {
     NumberedJobs.call(entries, 10, i -> client.dict("dict" + i % 30, Integer.class, String.class).set(i, text));
   }
 
-  /** Returns the option that it has advised. */
-  private static String failToStart(HostProcess host) throws Exception {
-    assertThat(host.byLauncher(SMALL).start().awaitExit()).as(host::log).isEqualTo(1);
+  /** Returns the options with the heap that it has advised. */
+  private static String failToStart(HostProcess host, String javaOptions) throws Exception {
+    assertThat(host.byLauncher(javaOptions).start().awaitExit()).as(host::log).isEqualTo(1);
     String log = host.log();
     Matcher advice = Pattern.compile("does not fit into its heap.*HOLDFAST_JAVA_OPTS=(-Xmx\\d{3}m)").matcher(log);
     assertThat(advice.find()).as(log).isTrue();
     assertThat(log).doesNotContain("delete", "drop", "empty data directory", "a bug");
-    return advice.group(1);
+    return JAVA + advice.group(1);
   }
 
   @Test
   void aHostThatHasFilledItsHeapStartsWithItAndOneWithMoreDataSaysWhatItNeeds() throws Exception {
     HostProcess host = single();
     SharedObjects first = start(host, SMALL);
-    assertThatThrownBy(() -> fillDicts(first, 10_000)).hasMessageContaining("memory is nearly full");
+    assertThatThrownBy(() -> fillDicts(first, 5_000)).hasMessageContaining("memory is nearly full");
     host.kill();
     start(host, SMALL);
     host.kill();
 
-    fillDicts(start(host, LARGE), 10_000);
+    fillDicts(start(host, LARGE), 5_000);
     host.kill();
-    SharedObjects last = start(host, failToStart(host));
-    assertThat(await(last.dict("dict9", Integer.class, String.class).length(), "a size")).isEqualTo(334);
+    SharedObjects last = start(host, failToStart(host, SMALL));
+    assertThat(await(last.dict("dict9", Integer.class, String.class).length(), "a size")).isEqualTo(167);
   }
 
   @Test
@@ -302,9 +307,9 @@ class RestartHeapIT {
       HostProcess host = cluster.add(1, "--expect", "1", "--partitions", "6").get(0).host().byLauncher(LARGE);
       hosts.add(host);
       cluster.startAll();
-      fillDicts(cluster.connect(vertx, host), 10_000);
+      fillDicts(cluster.connect(vertx, host), 7_500);
       host.kill();
-      host.byLauncher(failToStart(host)).start().awaitReady();
+      host.byLauncher(failToStart(host, SMALL_VOTER)).start().awaitReady();
     }
   }
 }
