@@ -402,7 +402,7 @@ class Session:
         hello = yield _auth(1, {"op": "hello"})
         challenge, nonce = base64.b64decode(self._checked(hello)["challenge"]), os.urandom(32)
         wish: Dict[str, Any] = {
-            "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True,
+            "op": "prove", "nonce": _base64(nonce), "pickles": True, "confirms": True, "unset_notes": True,
             "lease": int(settings.lease * 1000),
             "language": "python",
             "name": settings.name or f"{os.path.basename(sys.argv[0] or 'python')[:80]} {os.getpid()}",

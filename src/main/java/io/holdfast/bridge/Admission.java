@@ -211,8 +211,7 @@ final class Admission {
 
   private void accept(String replyAddress, Handshake.Login request, Principal proved, Session session,
       boolean resumed) {
-    connection.admitted(session, proved, request.idleMs(), request.frameBytes(), request.pickles(),
-        request.confirms());
+    connection.admitted(session, proved, request);
     Optional<String> node = setup.host().repeatsCalls() ? Optional.of(setup.host().nodeId()) : Optional.empty();
     DictValue answer = handshake.accept(request, session, resumed, node, setup.options());
     if (session.quiet().isComplete() && session.kept().succeeded()) {

@@ -67,8 +67,8 @@ final class BridgeCall extends Call {
   }
 
   @Override
-  public boolean readsPickles() {
-    return connection.pickles() != null;
+  public boolean readsNotes() {
+    return connection.readsNotes();
   }
 
   @Override

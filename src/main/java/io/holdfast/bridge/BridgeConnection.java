@@ -48,6 +48,7 @@ final class BridgeConnection implements Session.Attachment {
   private boolean isStranger = true;
   private int frameBytes;
   private boolean confirms;
+  private boolean readsNotes;
   private PickledValues pickles; // null if the client wants JSON
   private long idleMs;
   private boolean directed; // to the port that it may have meant
@@ -148,21 +149,21 @@ final class BridgeConnection implements Session.Attachment {
   // ---------------------------------------------------------------- who it is
 
   /** The client has authenticated and may make calls from now on. */
-  void admitted(Session session, Principal principal, long promisedIdleMs, int clientFrameBytes,
-      boolean wantsPickles, boolean confirmsAnswers) {
-    confirms = confirmsAnswers;
-    if (wantsPickles) {
+  void admitted(Session session, Principal principal, Handshake.Login login) {
+    confirms = login.confirms();
+    readsNotes = login.unsetNotes();
+    if (login.pickles()) {
       pickles = principal == Principal.TRUSTED ? setup.pickles() : setup.usersPickles();
     }
     client = new AdmittedClient(this, setup, session, principal, out, calls);
     admission = null;
-    if (promisedIdleMs > 0) {
-      idleMs = idleMs == 0 ? promisedIdleMs : Math.min(idleMs, promisedIdleMs);
+    if (login.idleMs() > 0) {
+      idleMs = idleMs == 0 ? login.idleMs() : Math.min(idleMs, login.idleMs());
     }
     authenticated();
     reader.limit(options.frameBytes);
-    if (clientFrameBytes < frameBytes) {
-      frameBytes = clientFrameBytes;
+    if (login.frameBytes() < frameBytes) {
+      frameBytes = login.frameBytes();
       out.limit(frameBytes);
     }
   }
@@ -176,6 +177,10 @@ final class BridgeConnection implements Session.Attachment {
   /** The longest frame that this client accepts, in bytes. Callable on any thread once the client is known. */
   int frameBytes() {
     return frameBytes;
+  }
+
+  boolean readsNotes() {
+    return readsNotes;
   }
 
   /** Whether the client confirms answers. Callable on any thread once the client is known. */

@@ -50,6 +50,7 @@ public abstract class Call {
   private volatile Call repeat; // gets the same answer, as does its own repeat; null for none
   private CallSpan span; // null unless it is traced at an object
   private Rescue rescue; // null if nobody takes the call over
+  private volatile int rescues;
   private Consumer<HoldfastException> witness; // null for nearly all calls
   private Author author;
 
@@ -126,9 +127,9 @@ public abstract class Call {
     return sender;
   }
 
-  /** Whether Holdfast's Python client has made it. */
+  /** Whether its client has asked for the notes on the unset fields of models. */
   @ApiStatus.Internal
-  public boolean readsPickles() {
+  public boolean readsNotes() {
     return false;
   }
 
@@ -192,6 +193,11 @@ public abstract class Call {
     rescue = helper;
   }
 
+  /** Counts the failures that were shown to a rescuer. Whoever had the call before one must not fail it again. */
+  public final int rescues() {
+    return rescues;
+  }
+
   /**
    * The call was sent, its answer was lost, and it is sent again. If it is refused then, for example because its
    * session has ended, it fails with {@code Unknown}: it may have run the first time.
@@ -242,6 +248,7 @@ public abstract class Call {
     Rescue helper = rescue;
     if (helper != null && failure != null && !answered) {
       rescue = null;
+      rescues++;
       Call others = repeat;
       boolean hasRun = madeFacts;
       repeat = null;

@@ -158,6 +158,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       return;
     }
     call.enters(CallSpan.CallPhase.OBJECT);
+    int rescues = call.rescues();
     try {
       if (!live.hasEnded()) {
         if (expiry.isOver()) {
@@ -172,7 +173,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       endTurn();
     } catch (RuntimeException | Error bug) {
       breakBecauseOf(bug);
-      call.fail(live.whyEnded());
+      failIfEnded(call, rescues);
     }
   }
 
@@ -330,6 +331,21 @@ public final class ObjectRuntime implements SessionLedger.Member {
     }
   }
 
+  private void completeHeld(Call call, Runnable completing) {
+    int rescues = call.rescues();
+    turns.release();
+    turns.begin();
+    completeLate(call, completing);
+    failIfEnded(call, rescues);
+  }
+
+  /** A turn that breaks its object may leave the call unanswered. Or it has sent the call on to the next leader. */
+  private void failIfEnded(Call call, int rescuesBefore) {
+    if (live.hasEnded() && call.rescues() == rescuesBefore) {
+      call.fail(live.whyEnded());
+    }
+  }
+
   /** A class answers later: hold every other operation back until it does. */
   private void await(Call call, OperationModel operation, Future<?> future) {
     turns.hold(call);
@@ -343,12 +359,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
       if (turns.pending() != call) {
         return; // it has failed with the end of the object, and may be on its way to the next leader
       }
-      turns.release();
-      turns.begin();
-      completeLate(call, () -> turn.inNameOf(call, () -> turn.ran(call, operation, future)));
-      if (live.hasEnded()) {
-        call.fail(live.whyEnded());
-      }
+      completeHeld(call, () -> turn.inNameOf(call, () -> turn.ran(call, operation, future)));
       turns.drain();
     }));
   }
@@ -357,12 +368,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private void join(JoinCall call) {
     turns.hold(call);
     BatchMember member = new BatchMember(live, turn, call, end -> {
-      turns.release();
-      turns.begin();
-      completeLate(call, end);
-      if (live.hasEnded()) {
-        call.fail(live.whyEnded());
-      }
+      completeHeld(call, end);
       turns.drainLater(); // the other objects are let go first
     });
     host.run(() -> call.joined(member)); // this turn is over then

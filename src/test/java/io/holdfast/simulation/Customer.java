@@ -196,7 +196,7 @@ public interface Customer {
 
     @Override
     public Future<Boolean> cancel(HoldfastException error, String id, String ledger) {
-      return bring(id + OR_ELSE, ledger, 0);
+      return bring(id + (error instanceof HoldfastException.Broken ? " has met a leader change" : OR_ELSE), ledger, 0);
     }
 
     @Override

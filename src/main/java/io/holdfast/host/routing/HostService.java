@@ -209,7 +209,7 @@ public final class HostService implements HostOperations {
       call.fail(Call.errorOf(e));
       return;
     }
-    boolean hidesNotes = READS_OF_ACTORS.contains(operation.name()) && !call.readsPickles();
+    boolean hidesNotes = READS_OF_ACTORS.contains(operation.name()) && !call.readsNotes();
     future.onSuccess(result -> call.succeed(!hidesNotes ? operation.resultValue(result)
         : UnsetNotes.hidden(operation.resultValue(result), ShownResults.areWanted(call)))).onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
