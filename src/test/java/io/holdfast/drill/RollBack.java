@@ -13,14 +13,13 @@ final class RollBack implements Act {
     downgrade(drill.operator, "event/", TicketHosts.code(1));
     downgrade(drill.operator, "wallet/", WalletWorkers.module(1));
     drill.logbook.close(KnownGap.READ_NEEDS_DOWNGRADE);
-    // First, because workers that miss their hosts for 10 s count as stopped, and then store version 2 again.
-    drill.workers.deploy(WalletWorkers.module(1));
     drill.hosts.install(1);
     for (HostProcess host : drill.hosts.leaderLast(random)) {
       host.stop();
       host.start().await("its verdict", line -> line.startsWith("READY") || line.contains("has an older class"));
     }
     drill.hosts.awaitHealth();
+    drill.workers.deploy(WalletWorkers.module(1)); // last: they must go on downgrading through the hosts' restarts
     drill.logbook.close(KnownGap.SEARCH_NEEDS_UPGRADE);
   }
 

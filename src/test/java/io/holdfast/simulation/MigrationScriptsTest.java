@@ -66,6 +66,19 @@ class MigrationScriptsTest {
     });
   }
 
+  /** Workers are away like this while the hosts restart, and must then go on downgrading. */
+  @Test
+  void aRollbackOutlastsAnyTimeWithoutAClass() {
+    SimulatedCluster.run(Seeds.of(1), PARTITIONS, of(SecondSavings.class), cluster -> {
+      cluster.awaitBalance(List.of(0, 1, 2), 120_000);
+      command(cluster, "begin_migration", TYPE, Value.of(1));
+      cluster.hosts().forEach(SimulatedHost::kill);
+      IntStream.range(0, cluster.hosts().size()).forEach(machine -> cluster.start(machine, Deployment.USUAL));
+      cluster.world.run(60_000);
+      assertThat(storedVersion(cluster)).isEqualTo(Value.of(1));
+    });
+  }
+
   @Test
   void aRollbackEndsWhenAllHostsOfTheLaterClassHaveStopped() {
     SimulatedCluster.run(Seeds.of(2), PARTITIONS, of(SecondSavings.class), cluster -> {

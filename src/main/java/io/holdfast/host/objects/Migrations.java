@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which version each type of actors stores. A class serves until it is rolled back, so a migration to an
- * earlier version first has it store that version. This ends with a migration forwards, or when the last later class
- * has stopped. The leader of partition 0 decides, on the core's thread.
+ * earlier version first has it store that version. This ends with a migration forwards, or when other code has
+ * replaced the last later class. The leader of partition 0 decides, on the core's thread.
  *
  * <p>Nothing tells corrected code from code that has only restarted. So a class or worker that starts during a rollback
  * has to be <i>admitted</i> before it stores anything: unless an admitted later class still runs, the rollback ends.
@@ -40,8 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class Migrations {
   private static final Logger log = LoggerFactory.getLogger(Migrations.class);
   private static final long LONGEST_QUESTION_MS = 10_000;
-  /** Workers that have only lost their connection are back within this time. */
-  private static final long LONGEST_ABSENCE_MS = 10_000;
 
   /** Is answered with the version that the type stores. {@code to} is 0 for that of the latest class. */
   @Message.Topic("migration.begin")
@@ -67,7 +65,6 @@ public final class Migrations {
   private final Scheduler clock;
   private final Consumer<Call> router;
   private final Set<String> beingChecked = new HashSet<>();
-  private final Map<String, Long> absentSinceMs = new HashMap<>(); // of the types of which no class runs
   private final Map<String, Long> begun = new HashMap<>(); // how many migrations of each type
   private final Map<String, ClassAdmission> admissions = new ConcurrentHashMap<>(); // of this host's classes, by type
 
@@ -168,7 +165,6 @@ public final class Migrations {
 
   /** Call this every second. */
   public void look() {
-    absentSinceMs.keySet().removeIf(type -> !directory.decides() || classes.storedVersion(type) == 0);
     admissions.values().removeIf(known -> classes.find(known.code.name()) != known.code);
     for (TypeSchemas type : schemas.all()) {
       if (type.storedVersion() > 0) {
@@ -183,12 +179,8 @@ public final class Migrations {
   private Future<Void> endIfStopped(String type, long stored) {
     Long migration = begun.get(type);
     return clock.here(runningClasses(type, true).compose(running -> {
-      if (!running.isEmpty()) {
-        absentSinceMs.remove(type);
-      }
-      boolean hasStopped = running.isEmpty()
-          ? clock.nowMs() - absentSinceMs.computeIfAbsent(type, first -> clock.nowMs()) >= LONGEST_ABSENCE_MS
-          : running.stream().allMatch(one -> one.version() <= stored);
+      // While no class runs, its workers may only be cut off. Whichever code comes first decides.
+      boolean hasStopped = !running.isEmpty() && running.stream().allMatch(one -> one.version() <= stored);
       return hasStopped && directory.decides() ? end(type, migration) : Future.succeededFuture();
     }));
   }
