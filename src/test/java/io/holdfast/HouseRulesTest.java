@@ -7,12 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Those rules of CONTRIBUTING.md that a look at the text can check. */
@@ -21,8 +25,11 @@ class HouseRulesTest {
       Path.of("bench"));
   private static final Set<String> LANGUAGES = Set.of("java", "py", "js");
   private static final int LONGEST_LINE = 120;
+  private static final Map<Path, List<String>> LINES = new LinkedHashMap<>();
+  private static final String PRODUCT = "(src/main|clients/python/holdfast|clients/node/lib)/.*";
 
-  private static List<Path> sources() throws IOException {
+  @BeforeAll
+  static void readSources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (Path root : ROOTS) {
       try (Stream<Path> files = Files.walk(root)) {
@@ -30,7 +37,18 @@ class HouseRulesTest {
             .filter(file -> !file.toString().contains("node_modules")).forEach(sources::add);
       }
     }
-    return sources;
+    for (Path file : sources) {
+      LINES.put(file, Files.readAllLines(file));
+    }
+  }
+
+  @AfterAll
+  static void freeSources() {
+    LINES.clear();
+  }
+
+  private static Set<Path> sources() {
+    return LINES.keySet();
   }
 
   private static String ending(Path file) {
@@ -38,10 +56,14 @@ class HouseRulesTest {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
-  private static List<String> linesThat(Predicate<String> breakTheRule) throws IOException {
+  private static List<String> linesThat(Predicate<String> breakTheRule) {
+    return linesThat(".*", breakTheRule);
+  }
+
+  private static List<String> linesThat(String paths, Predicate<String> breakTheRule) {
     List<String> found = new ArrayList<>();
     for (Path file : sources()) {
-      List<String> lines = Files.readAllLines(file);
+      List<String> lines = file.toString().matches(paths) ? LINES.get(file) : List.of();
       for (int i = 0; i < lines.size(); i++) {
         if (breakTheRule.test(lines.get(i))) {
           found.add(file + ":" + (i + 1));
@@ -51,6 +73,12 @@ class HouseRulesTest {
     return found;
   }
 
+  /** A quick first look, before a regular expression. */
+  private static Predicate<String> hasAny(String... parts) {
+    return Stream.of(parts).<Predicate<String>>map(part -> line -> line.contains(part))
+        .reduce(line -> false, Predicate::or);
+  }
+
   @Test
   void noLineIsLongerThan120Characters() throws IOException {
     assertThat(linesThat(line -> line.codePointCount(0, line.length()) > LONGEST_LINE)).isEmpty();
@@ -58,7 +86,8 @@ class HouseRulesTest {
 
   @Test
   void nothingWaitsForTimeToPass() throws IOException {
-    assertThat(linesThat(Pattern.compile("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep").asPredicate())).isEmpty();
+    assertThat(linesThat(hasAny("sleep").and(Pattern.compile("Thread\\.sleep|TimeUnit\\.\\w+\\.sleep").asPredicate())))
+        .isEmpty();
   }
 
   @Test
@@ -66,8 +95,8 @@ class HouseRulesTest {
     Pattern unseeded = Pattern.compile("Random\\(\\)(?<!SecureRandom..)(?<!SystemRandom..)|Math\\.random\\("
         + "|(?i:seed) = .*(nanoTime|currentTimeMillis|random\\.randrange)\\("
         + "|new \\w*(Random|Network)\\(.*(nanoTime|currentTimeMillis)\\(");
-    assertThat(linesThat(unseeded.asPredicate())).as("take the seed from Seeds, seeds.py or seeds.mjs")
-        .noneMatch(place -> place.matches(".*/tests?/.*"));
+    assertThat(linesThat(".*/tests?/.*", hasAny("andom", "Time").and(unseeded.asPredicate())))
+        .as("take the seed from Seeds, seeds.py or seeds.mjs").isEmpty();
   }
 
   @Test
@@ -89,7 +118,7 @@ class HouseRulesTest {
   void eachReleaseTestIsListedForAPackage() throws IOException {
     Set<String> marked = new HashSet<>();
     for (Path file : sources()) {
-      if (Pattern.compile("(?m)^ *@ReleaseTest$").matcher(Files.readString(file)).find()) {
+      if (LINES.get(file).stream().anyMatch(line -> line.strip().equals("@ReleaseTest"))) {
         marked.add(file.getFileName().toString().replace(".java", ""));
       }
     }
@@ -100,7 +129,8 @@ class HouseRulesTest {
 
   @Test
   void nothingIsLeftToDo() throws IOException {
-    assertThat(linesThat(Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b|@Dis" + "abled\\b").asPredicate())).isEmpty();
+    assertThat(linesThat(hasAny("DO", "ME", "abled")
+        .and(Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b|@Dis" + "abled\\b").asPredicate()))).isEmpty();
   }
 
   @Test
@@ -144,8 +174,7 @@ class HouseRulesTest {
   /** The classes of the product, without the demo, whose code matches. Comments do not count. */
   private static List<String> classesWith(String pattern) throws IOException {
     Predicate<String> matches = Pattern.compile(pattern).asPredicate();
-    return linesThat(line -> !line.matches(" */?[*/].*") && matches.test(line)).stream()
-        .filter(place -> place.startsWith("src/main/") && !place.contains("/demo/"))
+    return linesThat("src/main/(?!.*/demo/).*", line -> matches.test(line) && !line.matches(" */?[*/].*")).stream()
         .map(place -> place.replaceAll(".*/|\\..*", "")).distinct().toList();
   }
 
@@ -164,9 +193,8 @@ class HouseRulesTest {
         + "|equals\\(\\w+\\.getMessage\\(| in str\\((error|refusal)\\)"
         + "|[A-Z]\\.(match|search|test)\\((str\\(error\\)|(error\\.)?message)\\)"
         + "|str\\((error|unfit|mismatch)\\)\\.(partition|startswith|endswith)").asPredicate();
-    assertThat(linesThat(line -> (line.contains("essage") || line.contains("str(") || line.contains("lacks")
-        || line.contains(".type()")) && reads.test(line))).as("give the error a field, as ActorVerdict does")
-        .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
+    assertThat(linesThat(PRODUCT, hasAny("essage", "str(", "lacks", ".type()").and(reads)))
+        .as("give the error a field, as ActorVerdict does")
         .allMatch(place -> place.matches(".*/(OlderAnswers|OlderHost|versions" // the adapters
             + "|S3Store|LinkSocket|Cluster|HazelcastMember|Endpoint|DurableFiles|hints|workers/pickles" // of libraries
             // CPython's RemoteError is only a text, so the error's code is in it:
@@ -177,12 +205,11 @@ class HouseRulesTest {
   @Test
   void pausesGrowOnlyByTheBackoffOfTheirLanguage() throws IOException {
     String time = "\\b(\\w*(?:(?i:pause|delay|retry|backoff|wait|sleep)\\w*|[MN]s|_[MN]?S|_m?s))\\b";
-    Predicate<String> multiplies = Pattern.compile("\\*|<<|\\+=|Math\\.|ldexp").asPredicate(); // a quick first look
     Predicate<String> grows = Pattern.compile(time + "(?:(?:\"])? (?:\\*=|<<)| \\+= \\1\\b"
         + "| = .*(?:\\d[\\w.]* \\* [\\w.#]*\\1\\b|\\b\\1 \\* \\d(?![\\d_]))"
         + "|.*(?:\\* \\(?(?:[\\d.]+ \\*\\*|1L? <<) [a-zA-Z(]|\\b(?:pow|scalb|ldexp)\\())").asPredicate();
-    assertThat(linesThat(multiplies.and(grows))).as("use Backoff, backoff.py or backoff.js")
-        .filteredOn(place -> place.matches("(src/main|clients/python/holdfast|clients/node/lib)/.*"))
+    assertThat(linesThat(PRODUCT, hasAny("*", "<<", "+=", "Math.", "ldexp").and(grows)))
+        .as("use Backoff, backoff.py or backoff.js")
         .allMatch(place -> place.matches(".*/[bB]ackoff\\.\\w+:\\d+"));
   }
 
