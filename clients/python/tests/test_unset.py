@@ -1,4 +1,5 @@
 """An unset field of a model is stored with its value, and stays unset."""
+import itertools
 import json
 import os
 import subprocess
@@ -23,7 +24,7 @@ from .programs import LATEST_S
 from .test_shown_results import HAS_PYDANTIC, RELEASE_0_5, HttpCase
 
 TERMS = """
-from pydantic import BaseModel, Field, RootModel, field_validator, model_validator
+from pydantic import BaseModel, Field, RootModel, field_serializer, field_validator, model_validator
 class Terms(BaseModel):
     days: int = 7
     limit: Optional[int] = None
@@ -58,6 +59,17 @@ PLACES = [("Terms", "T", ""), ("list[Terms]", "[T] * 9", "[8]"), ("dict[int, Ter
           ("Cell", "Cell(T)", ".it"), ("Root", "Root([T])", ".root[0]")]
 CASES = [*((AROUND % ("int", hint), made, way) for hint, made, way in PLACES),
          *((AROUND % (hint, "Box"), "Box(It=%s)" % made, ".it" + way) for hint, made, way in PLACES)]
+# What else a model may have, and the fields that this adds.
+ODD = [('model_config = {"extra": "allow"}', {}),
+       ('@model_validator(mode="before")\n    def v(cls, x): return {key: x[key] or None for key in x}', {}),
+       ('name: str = Field("", min_length=1)', {"name": ""}),
+       ('n: int = 2\n    @field_validator("n")\n    def v(cls, x): return 2 * x', {"n": 2})]
+SERIALIZED = """
+class Box(BaseModel):
+    it: list[Terms]
+    @field_serializer("it")
+    def s(self, it) -> list[Terms]: return it
+HINT = Box"""
 AGREED = {"days": 7, "limit": None, "rate": 1}
 READ_BY_0_5 = """
 import json, sys, types
@@ -68,6 +80,13 @@ for source, state, way in json.load(sys.stdin):
     restore(deal := module.Deal(), eval(state))
     print(eval("deal.kept" + way).model_dump(exclude_unset=True))
 """
+
+
+def with_0_5(program: str, given: str = "") -> str:
+    with tempfile.TemporaryDirectory() as directory:
+        subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", directory, "./clients/python/holdfast"], check=True)
+        return subprocess.check_output([sys.executable, "-c", program], input=given, text=True,
+                                       cwd=directory + "/clients/python", env=dict(os.environ, PYTHONPATH=PYTHONPATH))
 
 
 def stored(module: Any, made: str = "T") -> Any:
@@ -104,6 +123,14 @@ class UnsetTest(DeployingCase):
                 for each in before, kit.state.kept, kit.state.all[1], *new.seen:
                     self.assert_agreed(eval("it" + way, {"it": each}))
 
+    def test_validators_serializers_and_extra_fields_make_no_difference(self) -> None:
+        places = [*CASES, (PLAIN.replace("\nHINT = Terms", SERIALIZED), "Box(it=[T])", ".it[0]")]
+        for (more, fields), (around, made, way) in itertools.product(ODD, places):
+            with self.subTest(more, made=made):
+                state = stored(self.load(TERMS + "    " + more, around), made)
+                kept = read(self.load(LATER + "    " + more, around), state)
+                self.assert_agreed(eval("it" + way, {"it": kept}), {**AGREED, **fields})
+
     def test_a_message_has_the_values_and_the_call_of_a_client_stays_as_in_0_5(self) -> None:
         old = self.load(TERMS, PLAIN)
         keep, given = method_of(old.Deal, "keep"), [old.Terms(rate=1)]
@@ -116,17 +143,11 @@ class UnsetTest(DeployingCase):
     def test_version_0_5_reads_the_values_and_takes_no_none_as_given(self) -> None:
         cases = [(self.source(TERMS, around), repr(stored(self.load(TERMS, around), made)), way)
                  for around, made, way in CASES]
-        for more in ('model_config = {"extra": "allow"}',
-                     '@model_validator(mode="before")\n    def v(cls, x): return x',
-                     '@field_validator("days")\n    def v(cls, x): return 2 * x'):
+        for more, _ in ODD[1:]:
             parts = TERMS + "    " + more, PLAIN
             cases.append((self.source(*parts), repr(stored(self.load(*parts))), ""))
-        with tempfile.TemporaryDirectory() as directory:
-            subprocess.run(["tar", "-xzf", RELEASE_0_5, "-C", directory, "./clients/python/holdfast"], check=True)
-            said = subprocess.check_output([sys.executable, "-c", READ_BY_0_5], input=json.dumps(cases), text=True,
-                                           cwd=directory + "/clients/python",
-                                           env=dict(os.environ, PYTHONPATH=PYTHONPATH))
-        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(CASES) + ["{'rate': 1}"] * 3, said.splitlines())
+        said = with_0_5(READ_BY_0_5, json.dumps(cases))
+        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(cases), said.splitlines())
 
     def test_an_edit_brings_no_note_to_workers_that_have_written_none(self) -> None:
         state = {"actor": "deal/1", "number": 1, "version": 1, "state": {"kept": {}}}
@@ -184,6 +205,9 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
                      dict(m.entries("deal", 1, "all"))[1],
                      self.ask("states?prefix=deal")["states"][0]["state"]["kept"]):
             self.assertEqual({"days": 7, "rate": 1}, seen)
+        self.assertEqual("{'kept': {'days': 7, 'rate': 1}}\n", with_0_5(
+            "import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
+            % (m.address, m._host.key)))
         self.assertEqual(AGREED, self.ask("actors/deal/1/state")["state"]["kept"])
         self.assertEqual(AGREED, self.ask("actors/deal/1/entries?name=all")["entries"][0]["value"])
         self.assertEqual(1, len(list(m.states("deal", where=["kept.days=7", "kept.limit=null"]))))

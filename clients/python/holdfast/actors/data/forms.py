@@ -1,5 +1,6 @@
 """The plain data of the standard library's classes, of numpy's numbers, and of the classes that a program registers."""
 import collections
+import contextvars
 import copy
 import functools
 import pathlib
@@ -23,6 +24,7 @@ _PATHS = (pathlib.Path, pathlib.PosixPath, pathlib.WindowsPath, pathlib.PurePath
           pathlib.PureWindowsPath)
 _AS_TEXT = ("builtins.complex", "fractions.Fraction", "zoneinfo.ZoneInfo",
             *("ipaddress.IPv%d%s" % (v, name) for v in (4, 6) for name in ("Address", "Interface", "Network")))
+must_fit = contextvars.ContextVar("holdfast must fit", default=False)  # then no data stays plain in place of a class
 
 
 class Form(NamedTuple):

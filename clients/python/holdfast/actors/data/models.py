@@ -15,7 +15,7 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 from ...notes import IN_BYTES, taken_apart, without_notes, without_unset
 from ...outages import tell
 from .columns import Column, joined, of_types, types_in
-from .forms import PLAIN, Convert, Form, LeftOut, lost
+from .forms import PLAIN, Convert, Form, LeftOut, lost, must_fit
 from .pickles import StandIn
 
 _DEEPEST = 64  # of a host's JSON
@@ -50,9 +50,9 @@ class Noting:
     """A LeftOut that stores unset fields with a note where it can."""
 
     otherwise: LeftOut
-    # Takes models, their whole data, and whether that has aliases. Removes what is not to be stored, and returns each
-    # record that needs a note, with that note.
-    prepare: Callable[[Column, Column, bool], List[Tuple[Dict[str, Any], str]]]
+    # Takes models, their whole data, whether that has aliases, and whether to try each default against its validators.
+    # Removes what is not to be stored, and returns each record that needs a note, with that note.
+    prepare: Callable[[Column, Column, bool, bool], List[Tuple[Dict[str, Any], str]]]
 
     def __call__(self, model: Any) -> Any:
         return self.otherwise(model)
@@ -130,7 +130,7 @@ class _Model:
         if left_out and not _are_all_set(values):
             if isinstance(left_out, Noting):
                 return self._noted(values, left_out, True)
-            excluded = _excluded(values, left_out)
+            excluded = left_out_in(values, left_out)
         with contextlib.suppress(TypeError, ValueError):
             data: Column = self._dumped(values, True, self._of_lists, exclude=excluded or None)
             if None in data:  # such a model would come back as None, which the writer reports
@@ -144,16 +144,19 @@ class _Model:
             map(operator.eq, map(_COMPARED, again), map(_COMPARED, values))) or again == values
 
     def _noted(self, values: Column, noting: Noting, by_alias: bool) -> Optional[Column]:
-        """None if the models would not come back, as when a validator refuses or changes a default."""
+        """None if the models would not come back, even without the defaults that a validator refuses or changes."""
+        return self._with_notes(values, noting, by_alias, False) or self._with_notes(values, noting, by_alias, True)
+
+    def _with_notes(self, values: Column, noting: Noting, by_alias: bool, tries_each: bool) -> Optional[Column]:
         with contextlib.suppress(Exception):  # whatever a validator does with a default, which it has never got
             data: Column = self._dumped(values, by_alias, self._of_lists)
-            notes = noting.prepare(values, data, by_alias)
+            notes = noting.prepare(values, data, by_alias, tries_each)
             again = self._validated(data, self._of_lists)
             if None in data or not (self._are_equal(again, values) or _differ_only_in_zones(again, values)):
                 return None
             if self._dumped(again, by_alias, self._of_lists, exclude_unset=True) != data:  # as for `cost: Decimal = 0`
                 data = self._dumped(again, by_alias, self._of_lists)
-                notes = noting.prepare(values, data, by_alias)
+                notes = noting.prepare(values, data, by_alias, tries_each)
             for record, note in notes:
                 record[note] = None
             return data
@@ -161,13 +164,16 @@ class _Model:
 
     def write_without(self, value: Any, left_out: LeftOut) -> Any:
         if isinstance(left_out, Noting) and self._of_lists is not None:
-            if not has_unset(value):
+            if not left_out_in(value, not_given):
                 return self.write(value, None)
             if noted := self._noted([value], left_out, True) or self._noted([value], left_out, False):
                 return noted[0]
-        if excluded := _excluded(value, left_out):
+        if excluded := left_out_in(value, left_out):
             with contextlib.suppress(TypeError):  # a validator or a union may need a field
-                return self.write(value, None, excluded)
+                data = self.write(value, None, excluded)
+                if isinstance(left_out, Noting) and data != self._dumped(value, True):
+                    _tell_of_defaults(self._kind.__name__)
+                return data
         return self.write(value, None)
 
     def write(self, value: Any, _: Optional[Convert], excluded: Any = None) -> Any:
@@ -206,7 +212,13 @@ class _Model:
     def load(self, data: Any, _: Convert) -> Any:
         """By default a model ignores what it does not know, such as a field of its next version. It also coerces."""
         value, data = self._validated(data), without_notes(data)
-        part = lost(data, self.write(value, _))
+        try:
+            kept = self.write(value, _)
+        except TypeError:  # a strict class leaves out a default that its validators refuse
+            if not (must_fit.get() and left_out_in(value, not_given)):
+                raise
+            kept = self._dumped(value, True)
+        part = lost(data, kept)
         if part and lost(data, self._dumped(value, False)):
             raise TypeError("%s would lose or change %s" % (self._kind.__name__, part))
         return value
@@ -249,7 +261,14 @@ class _Model:
         text = self._json(data)
         if IN_BYTES not in text:
             return self._parsed(text, adapter)
-        value = self._parsed(self._json(taken_apart(data, [])), adapter)
+        found: List[Tuple[Dict[Any, Any], List[str]]] = []
+        value = self._parsed(self._json(whole := taken_apart(data, found)), adapter)
+        with contextlib.suppress(Exception):  # below a serializer, no reader has filled in a None that was the default
+            shown = self._dumped(value, True, adapter)
+            if not lost(whole, shown):
+                for record, names in found:
+                    record.update({name: record.get(name) for name in names})
+                value = self._parsed(self._json(whole), adapter) if lost(whole, shown) else value
         with contextlib.suppress(Exception):  # a validator may refuse the present defaults
             _unset_as_in(self._parsed(self._json(without_unset(data)), adapter), value)
         return value
@@ -262,6 +281,9 @@ class _Model:
             return (adapter or self._adapter).validate_json(text, **self._options)
         except self._core.ValidationError as error:
             raise _invalid(self._kind.__name__, error) from None
+
+
+_model_of = functools.lru_cache(maxsize=1_000)(_Model)
 
 
 @functools.lru_cache(maxsize=1_000)
@@ -301,12 +323,21 @@ def _are_all_set(values: Column) -> bool:
     return False
 
 
-def _not_given(model: Any) -> Any:
+def not_given(model: Any) -> Any:
     return vars(model).keys() - _FIELDS_SET(model)
 
 
-def has_unset(value: Any) -> bool:
-    return bool(_excluded(value, _not_given))
+def comes_back(model: Any, left_out: LeftOut) -> bool:
+    with contextlib.suppress(Exception):  # whatever a validator does with a default
+        _model_of(model.__class__).write(model, None, left_out_in(model, left_out))
+        return True
+    return False
+
+
+@functools.lru_cache(maxsize=1_000)
+def _tell_of_defaults(name: str) -> None:
+    tell("the serializers or validators of %s keep its unset fields from being stored, so they will follow a change of "
+         "their defaults. Set these fields explicitly", name)
 
 
 def _unset_as_in(pattern: Any, value: Any) -> None:
@@ -319,16 +350,16 @@ def _unset_as_in(pattern: Any, value: Any) -> None:
             _unset_as_in(others.get(key), part)
 
 
-def _excluded(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:
+def left_out_in(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:
     kind: Any = type(value)
     parts_of = _opener(kind)
     if parts_of is None or depth > _DEEPEST:
         return {}
     if parts_of is vars and kind.__pydantic_root_model__:
-        return _excluded(value.root, left_out, depth + 1)
+        return left_out_in(value.root, left_out, depth + 1)
     found: Dict[Any, Any] = dict.fromkeys(left_out(value), True) if parts_of is vars else {}
     for key, part in parts_of(value).items():
-        if type(part) not in PLAIN and key not in found and (inner := _excluded(part, left_out, depth + 1)):
+        if type(part) not in PLAIN and key not in found and (inner := left_out_in(part, left_out, depth + 1)):
             found[key] = inner
     return found
 

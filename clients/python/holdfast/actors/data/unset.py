@@ -14,7 +14,7 @@ from ...outages import tell
 from .columns import Column
 from .defaults import fixed_default
 from .forms import PLAIN, LeftOut
-from .models import Noting, has_unset
+from .models import Noting, comes_back, left_out_in, not_given
 from .rules import Rules
 from .shapes import ANYTHING, MISSING, Alias, Choice, Constants, Items, Pairs, Record, Scalar, Shape
 from .shapes import is_model, is_typed_dict, shape_of
@@ -77,8 +77,8 @@ def _is_default(value: Any, default: Any) -> bool:
 class _Notes:
     """Goes through models and their data side by side."""
 
-    def __init__(self, by_alias: bool) -> None:
-        self._by_alias = by_alias
+    def __init__(self, by_alias: bool, tries_each: bool) -> None:
+        self._by_alias, self._tries_each = by_alias, tries_each
         self.found: Dict[int, Tuple[Dict[str, Any], str]] = {}
 
     def visit(self, value: Any, data: Any, shape: Shape) -> None:
@@ -99,8 +99,13 @@ class _Notes:
         elif isinstance(shape, Pairs) and isinstance(value, dict):
             for item, its in zip(value.values(), data.values()):
                 self.visit(item, its, shape.values)
-        elif shape is ANYTHING and has_unset(value):
-            raise TypeError("a serializer decides where the fields of a model are")
+        elif shape is ANYTHING and left_out_in(value, not_given):  # most serializers keep the structure
+            own = shape_of(type(value))
+            if type(data) is {Record: dict, Pairs: dict, Items: list}.get(type(own)) and (
+                    isinstance(own, Record) or len(data) == len(value)):
+                self.visit(value, data, own)
+            elif left_out_in(value, every_unset):
+                raise TypeError("a serializer decides where the fields of a model are")
 
     def _record(self, value: Any, data: Dict[str, Any], shape: Record) -> None:
         nested, defaults, takes_note = _plan(shape, self._by_alias)
@@ -114,6 +119,9 @@ class _Notes:
             if attribute not in given:
                 part = own[attribute]
                 is_default = part is default and type(part) in PLAIN or _is_default(part, default)
+                if is_default and part is not None and self._tries_each and not _can_be_given(value, attribute):
+                    del data[name]
+                    continue
                 if is_default and (part is None or not takes_note):  # no reader can then take a patch to erase it
                     del data[name]
                 elif name not in data:
@@ -124,15 +132,20 @@ class _Notes:
             self.found[id(data)] = data, note_of(names)
 
 
+def _can_be_given(model: Any, attribute: str) -> bool:
+    """No default is validated, so one such as Field("", min_length=1) may only stand for the lack of a value."""
+    return comes_back(model, lambda each: set(every_unset(each)) - {attribute if each is model else None})
+
+
 @functools.lru_cache(maxsize=None)
 def _plan(shape: Record, by_alias: bool) -> Tuple[List[Tuple[str, str, Shape]], List[Tuple[str, str, Any]], bool]:
-    """The fields that may have models, those that may stay unset, and whether version 0.5 would drop a note."""
+    """The fields that may have models, those that may stay unset, and whether a note can name them."""
     fields = [(each.attribute, each.name if by_alias else each.attribute, each.shape)
               for each in shape.fields.values() if not each.is_excluded]
     defaults = _defaults(shape.kind) if is_model(shape.kind) else {}
     return ([each for each in fields if not isinstance(each[2], (Scalar, Constants))],
             [(attribute, name, defaults[attribute]) for attribute, name, _ in fields if attribute in defaults],
-            not (shape.keeps_unknown or shape.rewrites_input or "," in "".join(shape.fields)))
+            "," not in "".join(shape.fields))
 
 
 def _is_frozen(value: Any) -> bool:
@@ -143,8 +156,8 @@ def _is_frozen(value: Any) -> bool:
         return False
 
 
-def _prepare(models: Column, data: Column, by_alias: bool) -> List[Tuple[Dict[str, Any], str]]:
-    notes, shape = _Notes(by_alias), shape_of(type(models[0]))
+def _prepare(models: Column, data: Column, by_alias: bool, tries_each: bool) -> List[Tuple[Dict[str, Any], str]]:
+    notes, shape = _Notes(by_alias, tries_each), shape_of(type(models[0]))
     for model, its in zip(models, data):
         notes.visit(model, its, shape)
     _times_noted.set(_times_noted.get() + 1)

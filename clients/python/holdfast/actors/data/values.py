@@ -23,7 +23,7 @@ from ...outages import tell
 from .columns import Column, of_types, replaced, set_in_each, types_in
 from .formerly import QUALIFIERS
 from .forms import PLAIN as PLAIN, Convert as Convert, Form, LeftOut, library_form, lost, mismatch, plain_number
-from .forms import registered, registered_form
+from .forms import must_fit as must_fit, registered, registered_form
 from .hints import hints_of_class
 from .models import Invalid, model_form
 from .pickles import StandIn
@@ -40,7 +40,6 @@ _DICTS = (dict, collections.abc.Mapping, collections.abc.MutableMapping)
 _SCALARS = (decimal.Decimal, uuid.UUID, datetime.datetime, datetime.date, datetime.time, datetime.timedelta)
 _warned: Set[Any] = set()  # annotations
 TAG = "__type__"  # says which member of a union a value is
-must_fit = contextvars.ContextVar("holdfast must fit", default=False)  # then no data stays plain in place of a class
 times_plain = contextvars.ContextVar("holdfast times plain", default=0)  # counts the data that has stayed plain
 dependent_caches: List[Any] = []  # of other modules, which register_conversion outdates
 
