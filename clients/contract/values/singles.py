@@ -1,6 +1,7 @@
 """Cases that are no scalar in a container. Their classes differ between the recording and later runs."""
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any, Callable
 
@@ -11,21 +12,32 @@ from outcomes import Outcomes
 JAVA = """
 @SharedType("java_singles") interface java_singles {
   record Receipt(%s) {}
-  record Nothing() {}
+  record Till(Means means) {}
   class Line { public long unitPrice; }
   record Money(@com.fasterxml.jackson.annotation.JsonValue BigDecimal amount) {}
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
   @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card")) interface Means {}
   record Card(Money net, @Default("30") int dueDays) implements Means {}
+  record Sku(@com.fasterxml.jackson.annotation.JsonValue String code) {}
+  record Stock(Map<Money, Long> prices, Map<Sku, Long> counts, Set<Sku> sold) {}
+  @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
+  @JsonSubTypes({@JsonSubTypes.Type(Door.class), @JsonSubTypes.Type(Locker.class)}) interface Place {}
+  record Door(String street) implements Place {}
+  record Locker(long box) implements Place {}
   Future<String> charge(Means means);
+  Future<String> deliver(Place place);
+  Future<Stock> echo(Stock stock);
   Future<Receipt> pay(long cents);
   Future<Long> refund(@Default("1") long javacents);
   Future<Long> price(Line line);
   Future<Long> order(Set<BigDecimal> members, Map<Long, Long> entries, List<Long> items);
-  @Strict class Code extends Actor<Nothing> implements java_singles {
-    protected Nothing initial() { return new Nothing(); }
+  @Strict class Code extends Actor<Till> implements java_singles {
+    protected Till initial() { return new Till(null); }
+    public Future<String> deliver(Place place) { return Future.succeededFuture(place.toString()); }
+    public Future<Stock> echo(Stock stock) { return Future.succeededFuture(stock); }
     public Future<Receipt> pay(long cents) { return Future.succeededFuture(new Receipt(cents)); }
     public Future<String> charge(Means means) {
+      setState(new Till(means));
       return Future.succeededFuture(((Card) means).net().amount() + " " + ((Card) means).dueDays());
     }
     public Future<Long> refund(long javacents) { return Future.succeededFuture(javacents); }
@@ -55,8 +67,13 @@ class Refund(BaseModel):
 class Booking(BaseModel):
     either: Union[Terms, Refund]
 
+class Plan(BaseModel):
+    pause: timedelta = timedelta(0)
+    seats: dict[int, int] = {}
+
 class python_singles(holdfast.Actor, type="python_singles", strict=True):
     terms: Optional[Terms] = None
+    means: dict[str, Union[Card, Refund]] = {}
 
     def pay(self, cents: int) -> Receipt:
         return Receipt(cents)
@@ -68,9 +85,13 @@ class python_singles(holdfast.Actor, type="python_singles", strict=True):
         return items[0]
 
     def charge(self, means: dict[str, Card]) -> str:
+        self.means = means
         return f"{means['card'].amount} {means['card'].due_days}"
 
     def book(self, booking: Booking) -> None:
+        pass
+
+    def plan(self, plan: Plan = Plan(), stages: dict[Stage, int] = {}, prices: dict[Decimal, int] = {}) -> None:
         pass
 
     def agree(self) -> None:
@@ -103,13 +124,41 @@ class Singles:
         body = '{"means": {"card": {"net": 12345678901234567.890}}}'
         answer = self.host.http(self.actor + "charge", body)
         self.expect("a a wrapped or aliased decimal", body, "12345678901234567.890 30", answer.error or answer.value)
+        self.edit_of_member()
         self.stray_input(f"refund?{self.language}cents=5", "", self.language + "cents")
         if self.language == "java":
             self.stray_input("price", '{"line": {"unit_price": 5}}', "unit_price")
+            answer = self.host.http(self.actor + "deliver", '[{"box": 7}]')
+            self.expect("a a deduced subtype", '{"box": 7}', "Locker[box=7]", answer.error or answer.value)
+            self.wrapped_keys()
         else:
             self.stray_input("book", '{"booking": {"either": {"days": "five"}}}', "booking.either")
+            self.stray_input("plan", '{"plan": {"seats": {"7": 5, "07": 2}}}', "plan.seats")
+            self.stray_input("plan", '{"stages": {"open": 5, "OPEN": 2}}', "'stages'")
+            self.stray_input("plan", '{"prices": {"1.5": 5, "1.50": 2}}', "'prices'")
+            self.stray_input("charge", '{"means": {"card": {"net": 5, "amount": 2}}}', "'amount' twice")
+            self.repeat("plan", '[{"pause": 90.5}]', '[{"pause": "PT1M30.5S"}]')
             self.unset_field()
         return self.warnings
+
+    def repeat(self, operation: str, *bodies: str) -> None:
+        answer = [self.host.http(self.actor + operation, body, operation + self.outcomes.label) for body in bodies][-1]
+        self.expect("b another spelling", bodies[-1], True, answer.error or answer.is_replay)
+
+    def wrapped_keys(self) -> None:
+        body = '[{"prices": {"1.50": 1}, "counts": {"tea": 2, "[1": 3}, "sold": ["tea"]}]'
+        shown = self.host.http(self.actor + "echo", body).value
+        answer = self.host.http(self.actor + "echo", json.dumps([shown]))
+        self.expect("a a result can be sent back", body, shown, answer.error or answer.value)
+        self.repeat("echo", body, json.dumps([shown]))
+
+    def edit_of_member(self) -> None:
+        for name, is_known in ("dueDays" if self.language == "java" else "due_days", True), ("due", False):
+            answer = self.host.java.ask(shell=["state", "--at", self.host.addresses["bridge"],
+                                               self.language + "_singles/see", "--set", f"means.card.{name}=777"])
+            self.expect("a an edit in a union", f"{name}: {answer}", is_known, "error" not in answer)
+        self.expect("a an edit in a union", "the state", 1, json.dumps(
+            self.host.http(self.actor + "state").value["state"]).count("777"))
 
     def renamed_result(self) -> None:
         answer = self.host.http(self.actor + "pay", "[5]", "before the rename")

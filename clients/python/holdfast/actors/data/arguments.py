@@ -16,7 +16,7 @@ from ...notes import without_notes
 from . import values
 from .constructors import built, has_constructor, input_shape
 from .instances import class_name, comparable
-from .models import Invalid
+from .models import Constraints, Invalid
 from .places import FIELD, ITEM, MEMBER, STATE, Place, path_of
 from .reading import FIT, Fitting, Misfit, Reader
 from .shapes import ANYTHING, Alias, Choice, Constants, Described, Field, Items, Pairs, Record, Scalar, Shape
@@ -187,9 +187,20 @@ class _Input(Fitting):
                 raise self._misfit(place, "has a key twice, in different forms; remove one")
             else:
                 data = dict(zip(keys, data.values()))
+        if type(data) is dict and len(data) > 1 and self._reader.has_caller and _has_key_twice(data, shape.keys):
+            self._advise(place, "has a key twice, in different forms")
         return super()._pairs(data, shape, place)
 
+    def _advise(self, place: Place, problem: str) -> None:
+        """Released programs may send both forms on purpose, so even a strict class takes them."""
+        self._note(place, problem + ", and only one of the values is used. Send only one", "that stays so")
+
     def _made(self, data: Any, shape: Record, place: Place) -> Any:
+        if type(data) is dict and len(shape.spellings) > len(shape.fields):
+            given: Dict[str, Any] = {}
+            for name in data.keys() & shape.spellings.keys():
+                if given.setdefault(shape.spellings[name].name, data[name]) is not data[name]:
+                    self._advise(place, "has '%s' twice, under different names" % shape.spellings[name].attribute)
         if type(data) is not dict or shape.in_model or not has_rules(shape) or (
                 self._is_own and data.keys() == shape.fields.keys()):
             return self._record(data, shape, place)
@@ -299,6 +310,18 @@ _FIT: Dict[type, Callable[[Any, Any, Any, Place], Any]] = {
 
 def _says_no(data: Any) -> bool:
     return data is False or type(data) is str and data.strip().lower() in _NO
+
+
+def _has_key_twice(data: Dict[Any, Any], keys: Shape) -> bool:
+    """Such as "1.5" and "1.50", or the name and the value of an enum's member."""
+    if isinstance(keys, (Scalar, Constants)) and keys.kind is not str and str in map(type, data):
+        with contextlib.suppress(Exception):  # the conversion reports a key that does not fit
+            return len({_lenient(keys.kind).checked(key) if keys.in_model else from_call(key, keys.kind)
+                        for key in data}) < len(data)
+    return False
+
+
+_lenient = values.cached(Constraints)
 
 
 def _key(text: str, shape: Shape) -> Any:

@@ -113,6 +113,12 @@ public sealed interface Type
     return core() instanceof Union union ? union.choose(value) : core();
   }
 
+  /** Whether the value is the components of a record with a {@code @JsonValue}, as keys and sets have them. */
+  default boolean isTupleOfRecord(Value value) {
+    return core() instanceof Union union && union.isUnchecked() && union.choose(value) instanceof Positions tuple
+        && tuple.storedAs.equals("tuple");
+  }
+
   /** Null unless it is a {@link Single}. */
   default ScalarKind kind() {
     return core() instanceof Scalar scalar ? scalar.kind() : core() instanceof Constants ? ScalarKind.CONSTANT : null;

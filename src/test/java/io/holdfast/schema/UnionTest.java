@@ -2,6 +2,10 @@ package io.holdfast.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.holdfast.model.Default;
+import io.holdfast.model.binding.TypedReads;
 import io.holdfast.schema.forms.Canonical;
 import io.holdfast.schema.forms.Decoder;
 import io.holdfast.schema.forms.Encoder;
@@ -53,6 +57,39 @@ class UnionTest {
     Union union = union(members);
     assertThat(union.memberOf(value(value)).alternatives().stream().map(union.members()::indexOf).toList())
         .hasToString(positions);
+  }
+
+  /** Fingerprints of these texts are stored, so a change would refuse the repeats of stored keys. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      CAT, DOG | {'n':5,'kind':'dog'} | @{'1:n=1:5'4:kind'3:dog}
+      CAT, DOG | {'n':2,'kind':'dog'} | @{'4:kind'3:dog}
+      {'items':{},'uniqueItems':true} | ['b', 2.0, null, true, 2] | ['1:b=1:2=4:null=4:true]
+      {'propertyNames':{'type':'integer'},'type':'object'} | {'70':[0.5]} | {=4:7E+1[=3:0.5]}
+      {'format':'decimal'} | '19.90' | =4:19.9
+      {'format':'date-time'} | '2026-12-15T09:30+01:00' | =20:2026-12-15T08:30:00Z
+      {'format':'date-time-local'} | '2026-12-15T09:30:00' | =16:2026-12-15T09:30
+      {'format':'date'} | '2026-12-15' | =10:2026-12-15
+      {'format':'time'} | '09:30:00' | =5:09:30
+      {'format':'duration'} | 'PT90S' | =7:PT1M30S
+      {'format':'uuid'} | '123E4567E89B12D3A456426614174000' | '36:123e4567-e89b-12d3-a456-426614174000
+      """)
+  void theCanonicalFormNeverChanges(String members, String value, String text) {
+    assertThat(Canonical.exact(value(value), union(members))).isEqualTo(text);
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+  @JsonSubTypes(@JsonSubTypes.Type(value = Invoice.class, name = "invoice"))
+  interface Means {
+  }
+
+  record Invoice(@Default("30") int days) implements Means {
+  }
+
+  @Test
+  void aClientReadsAnEntryWithTheDefaultsOfItsSubtype() {
+    assertThat(TypedReads.WITHOUT_CLASS.entry("all", 1, value("{'kind':'invoice'}"), Means.class))
+        .isEqualTo(new Invoice(30));
   }
 
   @Test

@@ -58,7 +58,7 @@ public final class StateMending {
   private final long number; // of the present state
   private final ClassSchema schema; // null unless a class checks states
   private final Decoder input;
-  private final Map<StatePath, Value> added = new LinkedHashMap<>(); // to a value of an earlier version
+  private final Map<StatePath, Value> added = new LinkedHashMap<>(); // which the class may ignore
 
   StateMending(ActorSite home, Call call, ActorCode code, long number) {
     this.code = code;
@@ -134,7 +134,7 @@ public final class StateMending {
         .map(settled -> Stream.concat(ofState.stream(), entries.facts().stream()).toList());
   }
 
-  /** Has the class convert a mended value. Refuses an added component that makes no difference to its upgrade. */
+  /** Has the class convert a mended value. Refuses an added component that makes no difference to it. */
   private Future<StoredValues> checked(String what, Value mended, Function<Value, StoredValues> whole,
       Function<StoredValues, Value> part) {
     Future<StoredValues> result = checked(what, whole.apply(mended));
@@ -150,8 +150,8 @@ public final class StateMending {
   }
 
   private BadArguments ignored(String what, StatePath path) {
-    return new BadArguments(refused(home, "its " + what + " has an earlier version than its class, whose upgrade would "
-        + "ignore '" + path + "'; edit it in its stored form, or first run 'holdfast migrate "
+    return new BadArguments(refused(home, "its class would ignore '" + path + "'; check the name. If the " + what
+        + " has an earlier version than its class, edit it in its stored form, or first run 'holdfast migrate "
         + home.actorClass().name() + "/'"));
   }
 
@@ -215,7 +215,7 @@ public final class StateMending {
         throw new BadArguments(HoldfastException.shortened(change.toString()) + " is not a change; write a component, "
             + "= and a value, as in status=CANCELLED");
       }
-      StatePath path = StatePath.of(parts.get(0));
+      StatePath path = StatePath.of(parts.get(0)).throughWrappers(state, components);
       Value value = parts.size() == 2 ? parts.get(1) : written == null ? null
           : typed(written.substring(written.indexOf('=') + 1).strip(), path, state,
               isDescribed ? described : remembered(version, place));
@@ -223,7 +223,8 @@ public final class StateMending {
         path.requireIn(components, "");
         if (isDescribed) { // it may be stored under a former name
           state = path.prepared(state, described, ReadPolicy.among(home.knownSchemas(), place), schema.isStrict());
-        } else if (schema != null && version < schema.version()) {
+        }
+        if (isDescribed ? path.isUndeclaredIn(state, described) : schema != null && version < schema.version()) {
           added.put(path, value);
         }
       }

@@ -108,6 +108,31 @@ final class StatePath {
     return part;
   }
 
+  /** Returns the path with a step into each wrapper of Python that it passes over, as a condition may. */
+  StatePath throughWrappers(DictValue state, Type type) {
+    List<String> names = new ArrayList<>();
+    StatePart part = new StatePart(state, type, null);
+    for (int i = 0; i < steps.size(); i++) {
+      if (field(part.member(), i) == null && part.unwrapped() != part) {
+        names.add(ValueParts.text(Fields.WRAPPED));
+        part = part.unwrapped();
+      }
+      names.add(ValueParts.text(steps.get(i).get(0)));
+      part = child(part, part.member(), i);
+    }
+    return names.size() == steps.size() ? this : new StatePath(names);
+  }
+
+  /** Whether it names a field that the record at its place does not declare. */
+  boolean isUndeclaredIn(DictValue state, Type type) {
+    Type holder = prefix(steps.size() - 1).in(state, type).member();
+    return holder.isRecord() && inner(holder, steps.size() - 1) == null;
+  }
+
+  private StatePath prefix(int length) {
+    return new StatePath(steps.stream().limit(length).map(step -> ValueParts.text(step.get(0))).toList());
+  }
+
   /** Null if the state does not have it. */
   Value in(DictValue state) {
     return in(state, Type.ANYTHING).value;
@@ -224,8 +249,7 @@ final class StatePath {
     }
     DictValue result = (DictValue) new ReadPolicy(ReadFor.RENAMING, versions).read(state, type);
     for (int depth = 1; depth < steps.size(); depth++) {
-      StatePath outer = new StatePath(steps.stream().limit(depth)
-          .map(step -> ValueParts.text(step.get(0))).toList());
+      StatePath outer = prefix(depth);
       Value given = outer.in(whole, type).value;
       if (given != null && outer.in(result, type).value == null) {
         result = outer.with(result, given, type);

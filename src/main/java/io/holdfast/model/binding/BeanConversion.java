@@ -136,6 +136,10 @@ final class BeanConversion implements Conversion {
 
   @Override
   public Object toJava(Value value) {
+    // Jackson looks for subtypes with the thread's loader, which does not know the classes of --classpath.
+    ClassLoader ofThread = Thread.currentThread().getContextClassLoader();
+    ClassLoader own = type.getRawClass().getClassLoader();
+    Thread.currentThread().setContextClassLoader(own != null && own.getParent() == ofThread ? own : ofThread);
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       BeanProperties.write(tokens, value);
       return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
@@ -145,6 +149,8 @@ final class BeanConversion implements Conversion {
           .collect(Collectors.joining("."));
       throw fields.isEmpty() ? new IllegalArgumentException(BeanProperties.message(e), e)
           : UnfitPart.inField(fields, BeanProperties.message(e), e.getCause());
+    } finally {
+      Thread.currentThread().setContextClassLoader(ofThread);
     }
   }
 

@@ -176,11 +176,21 @@ public class JavaSchemas {
 
   private DictValue container(JavaType type) {
     if (type.isMapLikeType()) {
-      return DictValue.of("type", "object", "propertyNames", describe(type.getKeyType()),
+      return DictValue.of("type", "object", "propertyNames", hashed(type.getKeyType()),
           "additionalProperties", describe(type.getContentType()));
     }
-    return !type.isContainerType() ? ANY : with(DictValue.of("type", "array", "items", describe(type.getContentType())),
-        "uniqueItems", type.isTypeOrSubTypeOf(Set.class));
+    boolean isSet = type.isTypeOrSubTypeOf(Set.class);
+    return !type.isContainerType() ? ANY : with(DictValue.of("type", "array",
+        "items", isSet ? hashed(type.getContentType()) : describe(type.getContentType())), "uniqueItems", isSet);
+  }
+
+  /** As a key and in a set, a record is the tuple of its components, even if it has a {@code @JsonValue}. */
+  private DictValue hashed(JavaType type) {
+    List<JavaType> parts = !type.isRecordType() || !JacksonMarks.isOneValue(type.getRawClass()) ? List.of()
+        : StoredFields.plain(type).all().stream().map(StoredFields.StoredField::type).toList();
+    return parts.isEmpty() || parts.stream().anyMatch(JavaType::isContainerType) ? describe(type)
+        : with(ANY, "x-members", List.of(describe(type), DictValue.of("type", "array", "x-collection", "tuple",
+            "prefixItems", Value.list(parts.stream().map(this::describe).toList()))));
   }
 
   private DictValue reference(JavaType type, boolean hasTag) {

@@ -53,7 +53,8 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
 
   private Value read(long version, Value stored, Class<?> type, Function<ClassSchema, Type> place) {
     if (!hasFields(type)) {
-      return stored;
+      return JavaSchemas.of(type).core() instanceof Union subtypes
+          ? new ReadPolicy(ReadFor.COMPLETION, List::of).read(stored, subtypes) : stored;
     }
     Supplier<List<Type>> versions = ReadPolicy.among(known, place);
     Type own = JavaSchemas.of(type);

@@ -60,7 +60,8 @@ public final class Canonical extends Walk {
   @Override
   protected Value visit(Value given, Type declared, Place at) {
     Value root = given instanceof ForeignValue ? Pickles.rootOf(given) : null;
-    Value value = root != null ? root : given;
+    Value value = root != null ? root : given instanceof TupleValue one && one.items().size() == 1
+        && declared.isTupleOfRecord(one) ? one.items().get(0) : given;
     Type type = declared.memberOf(value);
     if (type instanceof Union candidates) { // Both languages take the first member that fits.
       type = candidates.members().isEmpty() ? Type.ANYTHING : candidates.members().get(0);
@@ -88,6 +89,9 @@ public final class Canonical extends Walk {
   @Override
   protected Value single(Value given, Type declared, Place at) {
     Value value = inModel && declared.kind() == null ? Pickles.asJsonOfModel(given) : given;
+    if (inModel && declared.kind() == ScalarKind.DURATION && ValueParts.scalar(value) instanceof Number seconds) {
+      value = Value.of("PT" + seconds + "S");
+    }
     Type type = declared instanceof Type.Single its && its.read(value) != null ? its : ScalarKind.typeOf(value);
     Object read = type instanceof Type.Single its ? its.read(value) : null;
     if (read == null && value instanceof ForeignValue foreign) {

@@ -198,6 +198,8 @@ public final class Decoder extends Walk {
       return given;
     } else if (type instanceof Union union && !hasParts) {
       return member(given, union, at);
+    } else if (given instanceof ListValue list && type.isTupleOfRecord(list)) {
+      return super.visit(new TupleValue(list.items()), type, at);
     }
     // Python reads some records and maps from lists, but no list from a dict.
     return type instanceof Type.Single || given instanceof DictValue && storedAs(type) != null ? single(given, type, at)
@@ -285,7 +287,8 @@ public final class Decoder extends Walk {
   private boolean isJsonKey(StringValue key, Type keys) {
     Type member = keys.memberOf(key);
     return (isPlain || isOfPerson && keys instanceof Union && key.value().equals("null")) && member != Type.ANYTHING
-        && !(member instanceof Type.Single && member.isText());
+        && !(member instanceof Type.Single && member.isText())
+        || key.value().startsWith("[") && keys.isTupleOfRecord(UntaggedJson.readKey(key, json));
   }
 
   /** Returns the form that the value has as the key of a map, or null if it has none. */
