@@ -9,6 +9,7 @@ import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestExtent;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.BufferedWriter;
@@ -29,14 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The answers for idempotency keys in the files of real hosts, whose heap is 256 MB. */
+/** The answers for idempotency keys in the files of real hosts, with 256 MB of heap for a million of them. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 class KeptAnswersIT {
-  private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", 1_000_000);
+  private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", TestExtent.of(250_000, 1_000_000));
   private static final int IN_FLIGHT = 256;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
-  private static final String JAVA = "-XX:+UseSerialGC -Xmx256m -Dholdfast.test.electionTimeoutMs=3000";
+  private static final String JAVA = "-XX:+UseSerialGC -Xmx" + TestExtent.of(64, 256) + "m";
   private static final List<String> TILLS = List.of("--classpath",
       Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", Till.TillActor.class.getName());
 
@@ -98,12 +99,12 @@ class KeptAnswersIT {
   }
 
   @Test
-  void aMillionAnswersOfOneActorFitAndTheirSpaceComesBack() throws Exception {
+  void manyAnswersOfOneActorFitAndTheirSpaceComesBack() throws Exception {
     fillAndExpire(number -> till("one", "key " + number).pay(1, "EUR"), ANSWERS);
   }
 
   @Test
-  void soDoThoseOfAMillionDeletedActors() throws Exception {
+  void soDoThoseOfAsManyDeletedActors() throws Exception {
     fillAndExpire(number -> till(number, "key").close(), 0);
   }
 
