@@ -11,7 +11,7 @@ from unittest import mock
 
 import holdfast
 from holdfast._operations import HostOperations
-from holdfast.actors import turns
+from holdfast.actors import states, turns
 from holdfast.actors.calls import method_of
 from holdfast.actors.data import unset
 from holdfast.actors.data.state_forms import restore, state_of
@@ -50,6 +50,7 @@ class Deal(holdfast.Actor, type="deal", strict=STRICT, changes_to="changes"):
     all: holdfast.Entries[int, HINT]
     def keep(self, given: HINT): self.kept = self.all[1] = given
     def pass_on(self): self.task(echo, then=partial(self.arrive, self.kept))(self.kept)
+    def later(self, given: HINT): self.remind("r", 5).keep(given)
     def arrive(self, given: HINT, outcome: HINT): seen.extend([given, outcome])
 """
 PLAIN = AROUND % ("int", "Terms")
@@ -63,6 +64,7 @@ CASES = [*((AROUND % ("int", hint), made, way) for hint, made, way in PLACES),
 ODD = [('model_config = {"extra": "allow"}', {}),
        ('@model_validator(mode="before")\n    def v(cls, x): return {key: x[key] or None for key in x}', {}),
        ('name: str = Field("", min_length=1)', {"name": ""}),
+       ('s: str = None\n    @field_validator("s", mode="before")\n    def v(cls, x): return x.strip()', {"s": None}),
        ('n: int = 2\n    @field_validator("n")\n    def v(cls, x): return 2 * x', {"n": 2})]
 SERIALIZED = """
 class Box(BaseModel):
@@ -77,8 +79,11 @@ from holdfast.actor_state import restore
 for source, state, way in json.load(sys.stdin):
     module = sys.modules["shop"] = types.ModuleType("shop")
     exec(source, vars(module))
-    restore(deal := module.Deal(), eval(state))
-    print(eval("deal.kept" + way).model_dump(exclude_unset=True))
+    try:
+        restore(deal := module.Deal(), eval(state))
+        print(eval("deal.kept" + way).model_dump(exclude_unset=True))
+    except TypeError as error:
+        print(type(error).__name__)
 """
 
 
@@ -131,6 +136,28 @@ class UnsetTest(DeployingCase):
                 kept = read(self.load(LATER + "    " + more, around), state)
                 self.assert_agreed(eval("it" + way, {"it": kept}), {**AGREED, **fields})
 
+    def test_a_reminder_keeps_them_although_its_class_is_loaded_again(self) -> None:
+        for (more, fields), (around, made, way) in itertools.product(ODD, CASES):
+            with self.subTest(more, made=made):
+                old = self.load(TERMS + "    " + more, around)
+                kit = holdfast.ActorKit(old.Deal, 1)
+                kit.actor.later(eval(made, dict(vars(old), T=old.Terms(rate=1))))
+                kit.restart(self.load(LATER + "    " + more, around).Deal).advance(6)
+                self.assert_agreed(eval("it" + way, {"it": kit.state.kept}), {**AGREED, **fields})
+
+    def test_a_discriminator_may_be_unset(self) -> None:
+        around = AROUND.replace("other: int", "kind: Literal['c']") % (
+            "Annotated[Union[Other, Terms], Field(discriminator='kind')]", "Box")
+        module = self.load(TERMS + "    kind: Literal['a', 'b'] = 'a'", around)
+        self.assert_agreed(read(module, stored(module, "Box(It=T)")).it, dict(AGREED, kind="a"))
+
+    def test_a_duration_in_a_condition_or_an_edit_has_the_form_of_its_place(self) -> None:
+        module = self.load("from datetime import timedelta", TERMS + "    wait: timedelta = None", AROUND.replace(
+            "class Bag: it: Terms", "class Bag: it: list[Terms]; wait: timedelta") % ("int", "Bag"))
+        for path, sent in ("kept.wait", 4_000_000), ("kept.it.wait", "PT4S"), (["kept", "it", 0, "wait"], "PT4S"):
+            for is_compared in True, False:
+                self.assertEqual(sent, states.as_stored(module.Deal, path, module.timedelta(seconds=4), is_compared))
+
     def test_a_message_has_the_values_and_the_call_of_a_client_stays_as_in_0_5(self) -> None:
         old = self.load(TERMS, PLAIN)
         keep, given = method_of(old.Deal, "keep"), [old.Terms(rate=1)]
@@ -140,14 +167,14 @@ class UnsetTest(DeployingCase):
         kit.actor.keep(*message.args)
         self.assert_agreed(kit.state.kept)
 
-    def test_version_0_5_reads_the_values_and_takes_no_none_as_given(self) -> None:
+    def test_version_0_5_reads_the_values_or_declines_and_takes_no_none_as_given(self) -> None:
         cases = [(self.source(TERMS, around), repr(stored(self.load(TERMS, around), made)), way)
                  for around, made, way in CASES]
         for more, _ in ODD[1:]:
             parts = TERMS + "    " + more, PLAIN
             cases.append((self.source(*parts), repr(stored(self.load(*parts))), ""))
         said = with_0_5(READ_BY_0_5, json.dumps(cases))
-        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(cases), said.splitlines())
+        self.assertEqual(["{'days': 7, 'rate': 1}"] * len(CASES) + ["Misfit"] * len(ODD[1:]), said.splitlines())
 
     def test_an_edit_brings_no_note_to_workers_that_have_written_none(self) -> None:
         state = {"actor": "deal/1", "number": 1, "version": 1, "state": {"kept": {}}}

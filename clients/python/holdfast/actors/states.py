@@ -4,15 +4,17 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import importlib
 import inspect
 import uuid
-from typing import Any, Callable, Dict, Mapping, Optional, Tuple
+from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 from ..notes import behind_notes
 from . import turns
 from .data.places import OtherSchemas
 from .data.reading import Reader
 from .data.rules import rules_of
+from .data.shapes import Choice, Items, Pairs, Record, Shape, state_shape
 from .data.unset import left_out_by
 from .data.values import Writer, attributes
 
@@ -46,9 +48,28 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
         return value
     if kind is None and not isinstance(value, enum.Enum) and not dataclasses.is_dataclass(value):
         return value
+    if isinstance(value, datetime.timedelta) and _is_in_model(
+            state_shape(kind), path.split(".") if isinstance(path, str) else list(path)):
+        return importlib.import_module("pydantic_core").to_jsonable_python(value)  # a number would mean seconds there
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
     return Writer(left_out=None if is_compared else kind and left_out_by(rules_of(kind))).write(
         value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
+
+
+def _is_in_model(shape: Shape, steps: List[Any]) -> bool:
+    """Whether the path leads into a model. As in a condition, it may pass over a position or a union's wrapper."""
+    if shape.in_model or not steps:
+        return shape.in_model
+    if isinstance(shape, Record):
+        return steps[0] in shape.fields and _is_in_model(shape.fields[steps[0]].shape, steps[1:])
+    if isinstance(shape, Items):
+        return _is_in_model(shape.items[min(int(steps[0]), len(shape.items) - 1)], steps[1:]) if str(
+            steps[0]).isdigit() else _is_in_model(shape.items[0], steps)
+    if isinstance(shape, Choice):
+        rest = steps[1:] if shape.tagged and steps[0] == "value" else steps
+        return any(_is_in_model(each, rest) for each in shape.members
+                   if not (rest and isinstance(each, Record) and rest[0] not in each.spellings))
+    return isinstance(shape, Pairs) and _is_in_model(shape.values, steps[1:])
 
 
 def changed(kind: Any, stored: Mapping[str, Any], change: Callable[[Any], object],

@@ -15,6 +15,7 @@ from typing import Any, Callable, Dict, List, Optional, Set
 from ...notes import without_notes
 from . import values
 from .constructors import built, has_constructor, input_shape
+from .described import is_described
 from .instances import class_name, comparable
 from .models import Constraints, Invalid
 from .places import FIELD, ITEM, MEMBER, STATE, Place, path_of
@@ -196,6 +197,9 @@ class _Input(Fitting):
         self._note(place, problem + ", and only one of the values is used. Send only one", "that stays so")
 
     def _made(self, data: Any, shape: Record, place: Place) -> Any:
+        if self._checks_types and is_described(data) and "language" not in shape.spellings:
+            raise self._misfit(place, "has come as a pickle, which a user of the host may not send, because its data "
+                               "would not give the same %s again; pass a dict, or make it equal its JSON" % shape.name)
         if type(data) is dict and len(shape.spellings) > len(shape.fields):
             given: Dict[str, Any] = {}
             for name in data.keys() & shape.spellings.keys():

@@ -7,9 +7,13 @@ from typing import Any
 from .pickles import stand_in
 
 
+def is_described(data: Any) -> bool:
+    return type(data) is dict and data.keys() == {"language", "type", "parts"} and data["language"] == "python"
+
+
 def with_stand_ins(data: Any) -> Any:
     """The same object if it describes no instance. Raises some Exception if a description has another form."""
-    if type(data) is dict and data.keys() == {"language", "type", "parts"} and data["language"] == "python":
+    if is_described(data):
         return _instance(data["type"], *data["parts"][2:])
     if type(data) not in (dict, list, tuple):
         return data

@@ -5,7 +5,7 @@ import datetime
 import enum
 import functools
 import inspect
-from typing import Any, Dict, Optional
+from typing import Any, Dict, Optional, Set
 
 from .forms import PLAIN
 from .pickles import StandIn
@@ -81,11 +81,27 @@ def needs_validation(value: Any, shape: Record) -> bool:
         *(each.validate_default for each in absent)))
 
 
+def given_fields(value: Any) -> Optional[Set[str]]:
+    """Of a model, or of what stands for one; None for any other record."""
+    given = value.state.get("__pydantic_fields_set__") if isinstance(value, StandIn) and type(
+        value.state) is dict else getattr(value, "__pydantic_fields_set__", None)
+    return None if given is None else set(given)
+
+
+def remade(kind: Any, parts: Dict[str, Any], unset: Set[str]) -> Any:
+    """A model of these attributes. As when it was first made, no validator gets the default of an unset field."""
+    defaults = {name: field.default for name, field in kind.model_fields.items() if name in unset}
+    knows_names = "by_name" in inspect.signature(kind.model_validate).parameters  # since pydantic 2.11
+    made = kind.model_validate({name: part for name, part in parts.items() if not (
+        name in defaults and type(part) in PLAIN and repr(part) == repr(defaults[name]))},
+        **({"by_name": True} if knows_names else {}))
+    made.__pydantic_fields_set__.difference_update(unset)
+    return made
+
+
 def validate(value: Any, parts: Dict[str, Any]) -> None:
     """Makes a model anew in place. It does not go through JSON, which would mask its secrets."""
-    knows_names = "by_name" in inspect.signature(value.model_validate).parameters  # since pydantic 2.11
-    made = value.model_validate(parts, **({"by_name": True} if knows_names else {}))
-    made.__pydantic_fields_set__.difference_update(vars(value).keys() - value.__pydantic_fields_set__)
+    made = remade(type(value), parts, vars(value).keys() - value.__pydantic_fields_set__)
     if made.__pydantic_private__ is not None:
         made.__pydantic_private__.update(value.__pydantic_private__ or {})
     value.__setstate__(made.__getstate__())

@@ -12,7 +12,7 @@ import typing
 from collections import deque
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
-from ...notes import IN_BYTES, taken_apart, without_notes, without_unset
+from ...notes import IN_BYTES, names_in, note_in, taken_apart, without_notes, without_unset
 from ...outages import tell
 from .columns import Column, joined, of_types, types_in
 from .forms import PLAIN, Convert, Form, LeftOut, lost, must_fit
@@ -184,8 +184,8 @@ class _Model:
                 data = self._dumped(value, by_alias, exclude=excluded)
                 if (again := self._validated(data)) == value or _differ_only_in_zones(again, value):
                     return data
-            except (TypeError, ValueError) as error:
-                why = "fails (%s)" % error
+            except Exception as error:  # a validator may not expect a default, or its own output
+                why = "fails (%s)" % (error if isinstance(error, (TypeError, ValueError)) else type(error).__name__)
         raise TypeError("its %s would not come back the same: the model made of its JSON %s. Look for a secret, an "
                         "excluded field, a private attribute, a subclass, or a validator that changes its input; or "
                         "use holdfast.register_conversion" % (type(value).__name__, why))
@@ -261,16 +261,10 @@ class _Model:
         text = self._json(data)
         if IN_BYTES not in text:
             return self._parsed(text, adapter)
-        found: List[Tuple[Dict[Any, Any], List[str]]] = []
-        value = self._parsed(self._json(whole := taken_apart(data, found)), adapter)
-        with contextlib.suppress(Exception):  # below a serializer, no reader has filled in a None that was the default
-            shown = self._dumped(value, True, adapter)
-            if not lost(whole, shown):
-                for record, names in found:
-                    record.update({name: record.get(name) for name in names})
-                value = self._parsed(self._json(whole), adapter) if lost(whole, shown) else value
+        value = self._parsed(self._json(taken_apart(data, [])), adapter)
         with contextlib.suppress(Exception):  # a validator may refuse the present defaults
             _unset_as_in(self._parsed(self._json(without_unset(data)), adapter), value)
+        _unset_as_noted(data, value)
         return value
 
     def _json(self, data: Any) -> Any:
@@ -348,6 +342,27 @@ def _unset_as_in(pattern: Any, value: Any) -> None:
         others = parts_of(pattern)
         for key, part in parts_of(value).items():
             _unset_as_in(others.get(key), part)
+
+
+def _unset_as_noted(data: Any, value: Any) -> None:
+    """For data that means something else without its unset fields, as when one of them chooses a union's member."""
+    kind: Any = type(value)
+    parts_of = _opener(kind)
+    if parts_of is None or type(data) not in (dict, list):
+        return
+    if parts_of is vars and kind.__pydantic_root_model__:
+        _unset_as_noted(data, value.root)
+    elif parts_of is vars and type(data) is dict:
+        unset = names_in(note) if (note := note_in(data)) else ()
+        for attribute, field in kind.model_fields.items():
+            name = field.serialization_alias if field.serialization_alias in (*data, *unset) else attribute
+            if name in unset and name not in data and attribute not in _FIELDS_SET(value):
+                vars(value)[attribute] = None  # below a serializer, no reader has filled in this earlier default
+            _FIELDS_SET(value).discard(attribute if name in unset else None)
+            _unset_as_noted(data.get(name), vars(value).get(attribute))
+    elif len(parts := parts_of(value)) == len(data):
+        for (key, part), its in zip(parts.items(), data.values() if type(data) is dict else data):
+            _unset_as_noted(data.get(key, its) if type(data) is dict else its, part)
 
 
 def left_out_in(value: Any, left_out: LeftOut, depth: int = 0) -> Dict[Any, Any]:

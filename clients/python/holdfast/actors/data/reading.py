@@ -16,7 +16,8 @@ from ...notes import names_in, note_in, note_of, without_note
 from . import forms_0_3
 from .formerly import former_names
 from .forms import PLAIN, plain_number
-from .instances import class_name, comparable, is_set_later, needs_validation, parts_of, update, validate
+from .instances import class_name, comparable, given_fields, is_set_later, needs_validation, parts_of, remade, update
+from .instances import validate
 from .models import Invalid
 from .own_data import load_own
 from .pickles import StandIn
@@ -389,7 +390,12 @@ class Fitting:
         if isinstance(data, StandIn) or self._checks_names or shape.in_model or class_name(data) == shape.name:
             if class_name(data) not in (shape.name, *former_names(shape.kind)):
                 self._require_no_other_member(class_name(data), shape, place)
-            return self._record(parts, shape, place, data if class_name(data) == shape.name else None)
+            fitted = self._record(parts, shape, place, data if class_name(data) == shape.name else None)
+            given = given_fields(data) if self._reader.rules.is_strict and is_model(shape.kind) else None
+            if given is not None and not StandIn.within(fitted):
+                with contextlib.suppress(Exception):  # the conversion tries its JSON, and hides the data in its error
+                    return remade(shape.kind, fitted, parts.keys() - given)
+            return fitted
         return self._wrong_type(data, shape, place)
 
     def _warn_if_reordered(self, shape: Record, place: Place) -> None:
@@ -519,7 +525,12 @@ class Fitting:
     def _alias(self, data: Any, shape: Alias, place: Place) -> Any:
         root = (parts_of(data) or {}).get("root", data) if is_model(shape.kind) else data
         fitted = self.fit(root, shape.target, place)
-        return data if fitted is root and not isinstance(data, StandIn) else fitted
+        if fitted is root and not isinstance(data, StandIn):
+            return data
+        if root is not data and self._reader.rules.is_strict and not StandIn.within(fitted):
+            with contextlib.suppress(Exception):  # as for any other model
+                return shape.kind.model_validate(fitted)
+        return fitted
 
     def _choice(self, data: Any, shape: Choice, place: Place) -> Any:
         if len(shape.members) == 1:
