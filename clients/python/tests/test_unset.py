@@ -234,7 +234,7 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
             self.assertEqual({"days": 7, "rate": 1}, seen)
         self.assertEqual("{'kept': {'days': 7, 'rate': 1}}\n", with_0_5(
             "import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
-            % (m.address, m._host.key)))
+            % (self.at["bridge"], self.key.encode())))
         self.assertEqual(AGREED, self.ask("actors/deal/1/state")["state"]["kept"])
         self.assertEqual(AGREED, self.ask("actors/deal/1/entries?name=all")["entries"][0]["value"])
         self.assertEqual(1, len(list(m.states("deal", where=["kept.days=7", "kept.limit=null"]))))

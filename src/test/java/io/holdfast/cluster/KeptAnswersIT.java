@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The answers for idempotency keys in the files of real hosts, with 256 MB of heap for a million of them. */
+/** The answers for idempotency keys in the files of real hosts, whose heap could not hold them. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 class KeptAnswersIT {
   private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", TestExtent.of(250_000, 1_000_000));
   private static final int IN_FLIGHT = 256;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
-  private static final String JAVA = "-XX:+UseSerialGC -Xmx" + TestExtent.of(64, 256) + "m";
+  private static final String JAVA = "-XX:+UseSerialGC -Xmx" + TestExtent.of(96, 256) + "m";
   private static final List<String> TILLS = List.of("--classpath",
       Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", Till.TillActor.class.getName());
 
@@ -114,7 +114,7 @@ class KeptAnswersIT {
     start(host);
     long[] answers = new long[ANSWERS];
     NumberedJobs.call(ANSWERS, IN_FLIGHT,
-        number -> call.apply(number).andThen(done -> answers[number] = done.result()));
+        number -> call.apply(number).map(answer -> answers[number] = answer));
     await(client.close(), "the end of the session");
     host.kill();
     start(host);

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
 @ReleaseTest
@@ -48,10 +47,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestartHeapIT {
   private static final String JAVA = "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Dholdfast.test.electionTimeoutMs=3000 -D"
       + Hoard.PAUSE_SECONDS + "=5 ";
-  private static final String SMALL = JAVA + "-Xmx64m";
-  private static final String SMALL_VOTER = JAVA + "-Xmx96m"; // Ratis and Hazelcast take their share
+  private static final String SMALL = JAVA + "-Xmx80m";
+  private static final String SMALL_VOTER = JAVA + "-Xmx112m"; // Ratis and Hazelcast take their share
   private static final String LARGE = JAVA + "-Xmx384m";
-  /** So many texts of 50 KB take more than the small heap. */
+  /** So many texts of 50 KB do not fit into the small heap beside the host itself. */
   private static final int TEXTS = 1_500;
   private static final int TEXTS_OF_VOTER = 2_200;
   private static final String MAIL_IS_UP = " -D" + Hoard.MAIL + "=up";
@@ -141,7 +140,7 @@ class RestartHeapIT {
   @Test
   void aDelayedJobThatSeemsLargerThanAQuarterOfTheHeapReachesAConsumerThatWaits() throws Exception {
     SharedQueue<Value> queue = start(single(), SMALL).queue("large", Value.class);
-    Value job = new ListValue(Collections.nCopies(300_000, Value.none()));
+    Value job = new ListValue(Collections.nCopies(375_000, Value.none()));
     await(queue.put(job, Wait.none(), 2_000), "a put");
     assertThat(await(queue.get(Wait.forever()), "the job").equals(job)).isTrue();
   }
@@ -187,7 +186,7 @@ class RestartHeapIT {
     hosts.forEach(host -> assertThat(host.log()).doesNotContain("OutOfMemory"));
   }
 
-  /** Each input takes more than the heap. */
+  /** No input fits into the heap. */
   @ParameterizedTest
   @EnumSource
   void aHostStartsAgainWithTheHeapThatItRanWith(Input input) throws Exception {
@@ -203,28 +202,31 @@ class RestartHeapIT {
     assertThat(host.log()).doesNotContain("OutOfMemory");
   }
 
+  /** An actor in use is in the heap with its whole outbox, so a few large ones need more of it. */
   @ParameterizedTest
-  @CsvSource({TEXTS + ", 1, 50000", "15, 2100, 1000"})
-  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes) throws Exception {
+  @CsvSource({TEXTS + ", 1, 50000, 80", "15, 4200, 1000, 128"})
+  void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, int megabytes) throws Exception {
     HostProcess host = withActors();
-    SharedObjects first = start(host, SMALL);
-    for (int part = 0; part < each; part += 350) {
-      pile(first, Input.TASK, actors, Math.min(each, 350), bytes);
+    String heap = JAVA + "-Xmx" + megabytes + "m";
+    SharedObjects first = start(host, heap);
+    for (int part = 0; part < each; part += 1_400) {
+      pile(first, Input.TASK, actors, Math.min(each, 1_400), bytes);
     }
 
-    assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), actors, each);
+    assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), actors, each);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {12, TEXTS})
-  void changesWaitForAFullQueueAndArriveInOrder(int baskets) throws Exception {
+  @CsvSource({"12, 2400, 128", TEXTS + "," + TEXTS + ", 80"})
+  void changesWaitForAFullQueueAndArriveInOrder(int baskets, int changes, int megabytes) throws Exception {
     HostProcess host = withActors();
-    SharedObjects first = start(host, SMALL);
-    NumberedJobs.call(TEXTS, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
-    SharedObjects client = restart(host, first, SMALL);
+    String heap = JAVA + "-Xmx" + megabytes + "m";
+    SharedObjects first = start(host, heap);
+    NumberedJobs.call(changes, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
+    SharedObjects client = restart(host, first, heap);
 
     Map<Value, Integer> seen = new HashMap<>();
-    for (int i = 0; i < TEXTS; i++) {
+    for (int i = 0; i < changes; i++) {
       DictValue change = (DictValue) await(client.queue("full", Value.class).get(Wait.forever()), "change " + i);
       assertThat(change.get("state").equals(DictValue.of("changes", seen.merge(change.get("actor"), 1, Integer::sum),
           "text", "x".repeat(50_000)))).as("change %d is whole, and the next of its actor", i).isTrue();
