@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.host.Host;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestExtent;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whether the simulation would notice a bug. Each test compiles a class with one, and runs random seeds with that.
@@ -188,8 +189,15 @@ class PlantedBugsTest {
         .contains(Workload.Kind.values());
   }
 
+  /** The rare ones may take hundreds of seeds each. */
+  static Stream<Bug> bugs() {
+    String chosen = System.getProperty("holdfast.bugs");
+    return Stream.of(Bug.values())
+        .filter(bug -> chosen != null ? bug.name().matches(chosen) : TestExtent.isFull() || !RARE.contains(bug));
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("bugs")
   void aPlantedBugIsFound(Bug bug, @TempDir Path classes, @TempDir Path files) throws Exception {
     bug.plant(classes);
     try (WithBug loader = new WithBug(classes)) {
