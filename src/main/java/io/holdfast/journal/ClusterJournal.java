@@ -26,6 +26,7 @@ import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.LinkTaker;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.journal.write.ReplicatedLog.Note;
@@ -276,7 +277,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
 
   @Override
   public void raise(int protocol) {
-    if (disk.head().raise(protocol)) {
+    if (current() instanceof LeaderTerm term && term.raise(protocol)) {
       log.info("all hosts that vote read protocol {}, so the log is written in it from now on", protocol);
     }
   }

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
@@ -87,6 +88,18 @@ class PartitionScriptsTest {
       cluster.world.until("all messages have arrived", 10_000, () -> !client.isWaiting()
           && cluster.promises.ledger().size() == answers.size());
       assertThat(answers).hasSizeGreaterThan(100).allMatch(Future::succeeded);
+    });
+  }
+
+  /** Otherwise it would refuse idempotency keys until that host is back, because the host might be an old one. */
+  @Test
+  void anIdlePartitionKeepsItsProtocolWhenItsLeaderIsLost() {
+    script(PARTITIONS, cluster -> {
+      int idle = cluster.promises.layout().partitionOf(cluster.ledger) == 1 ? 2 : 1;
+      cluster.world.run(200);
+      cluster.leader(idle).kill();
+      cluster.world.run(5_000);
+      assertThat(cluster.leader(idle).log.ofPartition(idle).protocol()).isEqualTo(Protocol.OWN.latest());
     });
   }
 

@@ -256,7 +256,7 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
 
   @Override
   public void raise(int protocol) {
-    head.raise(protocol);
+    Optional.ofNullable(journal).ifPresent(leading -> leading.raise(protocol));
   }
 
   @Override

@@ -72,6 +72,19 @@ public final class LeaderTerm implements Journal, RecordQueue.Submission {
     queue.fail(why);
   }
 
+  /**
+   * Raises the protocol, and stores that at once: the next leader cannot raise it while this host is away.
+   *
+   * @return whether it was lower
+   */
+  public boolean raise(int protocol) {
+    boolean wasLower = head.raise(protocol);
+    if (wasLower) {
+      queue.confirm();
+    }
+    return wasLower;
+  }
+
   /** Another voter may become the leader at any moment from now on, so each read asks the others. */
   public void endLease() {
     leased = false;

@@ -127,7 +127,7 @@ public interface ReplicatedLog extends Journal {
   /** Stops to follow the log, because this host has lost its vote. The files stay: {@link #begin} continues them. */
   Future<Void> leave();
 
-  /** All voters read this protocol, so this host writes it when it leads. */
+  /** All voters read this protocol, so this host writes it from now on. Does nothing unless it leads. */
   void raise(int protocol);
 
   /** The latest term that this host has heard of. */
