@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.HostJvm;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Notebook;
 import io.holdfast.kit.NotebookActor;
 import io.holdfast.kit.ReleaseTest;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs durable hosts and their tools on a file system with {@link WindowsRules}. */
-@LongTest
+@ReleaseTest
 @ExtendWith(HostLogs.class)
 class WindowsFilesIT {
   private static final String CLASS_PATH =
@@ -66,7 +65,6 @@ class WindowsFilesIT {
   }
 
   @Test
-  @ReleaseTest
   void hostWithoutHardLinksReplaysItsJournal() throws Exception {
     write(start(), PAGES);
     host.stop();
@@ -78,7 +76,6 @@ class WindowsFilesIT {
   }
 
   @Test
-  @ReleaseTest
   void toolsRestoreTheBackupOfKilledHost() throws Exception {
     write(start(), PAGES);
     host.kill();
@@ -93,7 +90,6 @@ class WindowsFilesIT {
   }
 
   @Test
-  @ReleaseTest
   void hostUnitesTheLogsOfTheFirstRelease() throws Exception {
     assertThat(new ProcessBuilder("cp", "-R", "src/test/resources/golden/journal/25e2062/host", host.data().toString())
         .start().waitFor()).isZero();
@@ -102,7 +98,6 @@ class WindowsFilesIT {
   }
 
   @Test
-  @ReleaseTest
   void hostCreatesItsKeyAndReadsItsUsers() throws Exception {
     run("users", "add", "ana", "--key-file=ana.key");
     run("users", "allow", "ana", "orders/*", "reads");
@@ -118,7 +113,6 @@ class WindowsFilesIT {
   }
 
   @Test
-  @ReleaseTest
   @StartsCluster(electionTimeoutMs = 2_000)
   void clusterCatchesUpAndSurvivesItsLeader() throws Exception {
     int pages = 2_500; // enough for several segments and snapshots
