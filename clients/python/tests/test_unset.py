@@ -145,6 +145,10 @@ class UnsetTest(DeployingCase):
                 kit.restart(self.load(LATER + "    " + more, around).Deal).advance(6)
                 self.assert_agreed(eval("it" + way, {"it": kit.state.kept}), {**AGREED, **fields})
 
+    def test_a_note_brings_no_none_past_the_validation(self) -> None:
+        module = self.load(TERMS, PLAIN.replace("\nHINT = Terms", SERIALIZED))
+        self.assert_agreed(read(module, {"kept": {"it": [{"rate": 1, "holdfast.unset:days": None}]}}).it[0])
+
     def test_a_discriminator_may_be_unset(self) -> None:
         around = AROUND.replace("other: int", "kind: Literal['c']") % (
             "Annotated[Union[Other, Terms], Field(discriminator='kind')]", "Box")

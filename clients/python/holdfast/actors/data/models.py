@@ -355,8 +355,9 @@ def _unset_as_noted(data: Any, value: Any) -> None:
     elif parts_of is vars and type(data) is dict:
         unset = names_in(note) if (note := note_in(data)) else ()
         for attribute, field in kind.model_fields.items():
-            name = field.serialization_alias if field.serialization_alias in (*data, *unset) else attribute
-            if name in unset and name not in data and attribute not in _FIELDS_SET(value):
+            name = alias if (alias := field.serialization_alias) in data or alias in unset else attribute
+            if name in unset and name not in data and attribute not in _FIELDS_SET(value) and (
+                    field.annotation is Any or type(None) in typing.get_args(field.annotation)):
                 vars(value)[attribute] = None  # below a serializer, no reader has filled in this earlier default
             _FIELDS_SET(value).discard(attribute if name in unset else None)
             _unset_as_noted(data.get(name), vars(value).get(attribute))
