@@ -12,6 +12,7 @@ import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.StoredCallSearch;
+import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.ReplayedActors;
@@ -20,6 +21,8 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.journal.format.JournalRecord;
+import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
@@ -208,6 +211,28 @@ class BacklogTest {
     }
     assertThat(all).allMatch(one -> Weight.inHeap(one.call().args()) > FILLING.length());
     return all;
+  }
+
+  @Test
+  void aReplayDoesNotLoadLargeActorsAgainForEachOfTheirRecords() {
+    int messages = 600;
+    IntStream.range(0, messages).forEach(id -> send(Way.MESSAGE, id % 3, "" + id, 1));
+    end();
+    ActorDisk small = disk.in(directory);
+    ActorDisk forManyActors = new ActorDisk(small.space(), small.idleBytes(), 100, small.reader(), small.writer(),
+        small.later(), small.heapBytes());
+    AtomicLong packings = new AtomicLong();
+    ReplayedActors actors = new ReplayedActors((session, latest) -> packings.incrementAndGet() > 0,
+        () -> PartitionLayout.UNDIVIDED, forManyActors, Map.of());
+    // A session in each turn, because whoever packs an actor asks whether its sessions live.
+    List<JournalRecord.Progress> session = List.of(new JournalRecord.Progress("a", 1, null));
+    log.forEach(record -> actors.replay(!(record instanceof StoredRecord.Turn turn) ? record : new StoredRecord.Turn(
+        turn.incarnation(), turn.firstNumber(), turn.facts(), session, List.of())));
+    lead(actors);
+    assertThat(packings.get()).isBetween(3L, messages / 2L);
+    outage = null;
+    pass(45);
+    assertThat(arrived).hasSize(messages).doesNotHaveDuplicates();
   }
 
   static Stream<Object[]> shapes() {

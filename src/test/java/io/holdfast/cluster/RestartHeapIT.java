@@ -204,14 +204,13 @@ class RestartHeapIT {
 
   /** An actor in use is in the heap with its whole outbox, so a few large ones need more of it. */
   @ParameterizedTest
-  @CsvSource({TEXTS + ", 1, 50000, -Xmx80m",
-      "15, 9000, 1000, -Xmx256m -XX:TieredStopAtLevel=4 -D" + Hoard.PAUSE_SECONDS + "=20"})
+  @CsvSource({TEXTS + ", 1, 50000, -Xmx80m", "15, 4200, 1000, -Xmx128m"})
   void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, String options) throws Exception {
     HostProcess host = withActors();
     String heap = JAVA + options;
     SharedObjects first = start(host, heap);
-    for (int part = 0; part < each; part += 3_000) {
-      pile(first, Input.TASK, actors, Math.min(each, 3_000), bytes);
+    for (int part = 0; part < each; part += 1_400) {
+      pile(first, Input.TASK, actors, Math.min(each, 1_400), bytes);
     }
 
     assertEachMailIsCountedOnce(restart(host, first, heap + MAIL_IS_UP), actors, each);

@@ -106,6 +106,7 @@ public final class ActorTable {
     this.host = host;
     this.classes = classes;
     journal = host.journal().current();
+    stored.catchUp();
     journal.skipNumbers(stored.highestNumber);
     file = stored.file;
     file.entries().lead(loops.get(0));

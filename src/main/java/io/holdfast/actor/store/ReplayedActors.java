@@ -63,6 +63,7 @@ public final class ReplayedActors {
   private final Set<StoredActor> unpacked = new LinkedHashSet<>(); // the eldest first
   private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
+  private final PostponedTurns postponed = new PostponedTurns();
   private long restingBytes;
   private long unpackedBytes;
   private boolean isOfCheckpoint;
@@ -115,6 +116,22 @@ public final class ReplayedActors {
    * @throws BadJournal if the disk fails
    */
   public synchronized void replay(StoredRecord record) {
+    if (!postponed.has(record.incarnation())) {
+      apply(record);
+    } else if (!(record instanceof StoredRecord.Turn turn)) {
+      catchUp();
+      apply(record);
+    } else if (postponed.add(turn) > file.disk().relayBytes() / 4 / layout.get().count()) { // no relay runs here
+      catchUp();
+    }
+  }
+
+  /** Applies the turns that were postponed. Until then, the public fields may lack them. */
+  public synchronized void catchUp() {
+    postponed.takeAll().forEach(this::apply);
+  }
+
+  private void apply(StoredRecord record) {
     StoredActor actor = record instanceof Kept && !isOfCheckpoint ? inHeap.get(record.incarnation())
         : find(record.incarnation());
     if (actor == null ? record instanceof Made || record instanceof Kept : record instanceof Kept && isOfCheckpoint) {
@@ -133,6 +150,8 @@ public final class ReplayedActors {
     actor.replay(record, file.entries());
     unpackedBytes += actor.unpackedBytes();
     while (unpackedBytes > file.disk().loadedBytes() / layout.get().count() && unpacked.size() > 1) {
+      StoredActor eldest = unpacked.iterator().next();
+      postponed.crowdedOut(eldest.incarnation(), eldest.unpackedBytes(), file.disk().loadedBytes());
       packAllBut(unpacked.size() - 1);
     }
     file.entries().awaitRoom();
@@ -157,6 +176,9 @@ public final class ReplayedActors {
 
   /** The actor has ended. Ignores other incarnations. Throws as {@link #replay}. */
   public synchronized void remove(long incarnation) {
+    if (postponed.has(incarnation)) {
+      catchUp();
+    }
     StoredActor actor = find(incarnation);
     if (actor != null) {
       withdraw(actor);
@@ -193,6 +215,11 @@ public final class ReplayedActors {
       throw new BadJournal("idle actors cannot be read from disk (" + e.getMessage() + "); repair the disk and start "
           + "again. The journal has all of them", e);
     }
+  }
+
+  private void packAll() {
+    catchUp();
+    packAllBut(0);
   }
 
   private void packAllBut(int latest) {
@@ -257,7 +284,7 @@ public final class ReplayedActors {
     isOnlyForFile = true;
     file.entries().takeAllMessages();
     replay.run();
-    packAllBut(0);
+    packAll();
     write();
     do {
       file.flush();
@@ -272,6 +299,7 @@ public final class ReplayedActors {
    * @param others the incarnations of the objects that are no actors, by their names
    */
   public synchronized void keepLatest(Map<String, Long> others) {
+    catchUp();
     Map<String, Long> latest = new HashMap<>();
     for (StoredActor actor : List.copyOf(inHeap.values())) {
       Long other = latest.put(actor.name(), actor.incarnation());
@@ -295,7 +323,7 @@ public final class ReplayedActors {
 
   /** Gives up those that are in the heap, all packed. */
   public synchronized Collection<StoredActor> handOver() {
-    packAllBut(0);
+    packAll();
     List<StoredActor> all = List.copyOf(inHeap.values());
     inHeap.clear();
     resting.clear();
@@ -305,7 +333,7 @@ public final class ReplayedActors {
 
   /** The actors for a snapshot. Nothing may be replayed meanwhile. */
   public synchronized Replica.Capture capture() {
-    packAllBut(0);
+    packAll();
     Iterator<StoredActor> first = List.copyOf(inHeap.values()).iterator();
     Supplier<List<IdleActor>> pages = file.pages(file.isUsed() ? Set.copyOf(inHeap.keySet()) : Set.of());
     Deque<IdleActor> page = new ArrayDeque<>();
@@ -321,7 +349,7 @@ public final class ReplayedActors {
 
   /** The same for a checkpoint, without sessions. */
   public synchronized Replica.InHeap inHeap() {
-    packAllBut(0);
+    packAll();
     Iterator<StoredActor> all = List.copyOf(inHeap.values()).iterator();
     Replica.Capture actors =
         () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().forget(lives)) : Optional.empty());
@@ -333,7 +361,7 @@ public final class ReplayedActors {
 
   /** Tells the number and the sender of each message that is not delivered. Tasks are left out. */
   public synchronized void messages(BiConsumer<Long, String> taker) {
-    packAllBut(0);
+    packAll();
     Consumer<StoredActor> tell = actor -> actor.withOutbox(data -> data.outbox().stream()
         .filter(message -> !LineKey.isTask(data.outcomes().of(message.number())))
         .forEach(message -> taker.accept(message.number(), actor.name())));
@@ -349,7 +377,7 @@ public final class ReplayedActors {
    * @throws HoldfastException naming an actor whose facts could not be applied
    */
   public synchronized void inOrder(Predicate<String> names, Consumer<Captured> taker) {
-    packAllBut(0);
+    packAll();
     TreeMap<String, Long> next = new TreeMap<>();
     inHeap.forEach((incarnation, actor) -> next.put(actor.name(), incarnation));
     String after = "";
