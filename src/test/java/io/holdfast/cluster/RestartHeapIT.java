@@ -129,11 +129,11 @@ class RestartHeapIT {
           .forEach(place -> hosts.add(place.host().byLauncher(SMALL_VOTER)));
       cluster.startAll();
       SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
-      putAndFail(queue, 10_500, 10_000);
+      putAndFail(queue, 12_000, 10_000);
       HostProcess follower = cluster.others().get(0);
       follower.kill();
       follower.start().awaitReady();
-      clearAndAwaitTheSpace(queue, 10_500);
+      clearAndAwaitTheSpace(queue, 12_000);
     }
   }
 
