@@ -27,6 +27,12 @@ JAVA = """
   Future<String> charge(Means means);
   Future<String> deliver(Place place);
   Future<Stock> echo(Stock stock);
+  record Point(long lat, long lon) {
+    @com.fasterxml.jackson.annotation.JsonCreator(mode = com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING)
+    static Point of(List<Long> pair) { return new Point(pair.get(1), pair.get(0)); }
+    @com.fasterxml.jackson.annotation.JsonValue List<Long> pair() { return List.of(lon, lat); }
+  }
+  Future<String> visit(Set<Point> points);
   Future<Receipt> pay(long cents);
   Future<Long> refund(@Default("1") long javacents);
   Future<Long> price(Line line);
@@ -34,6 +40,7 @@ JAVA = """
   @Strict class Code extends Actor<Till> implements java_singles {
     protected Till initial() { return new Till(null); }
     public Future<String> deliver(Place place) { return Future.succeededFuture(place.toString()); }
+    public Future<String> visit(Set<Point> points) { return Future.succeededFuture(points.toString()); }
     public Future<Stock> echo(Stock stock) { return Future.succeededFuture(stock); }
     public Future<Receipt> pay(long cents) { return Future.succeededFuture(new Receipt(cents)); }
     public Future<String> charge(Means means) {
@@ -151,6 +158,8 @@ class Singles:
         answer = self.host.http(self.actor + "echo", json.dumps([shown]))
         self.expect("a a result can be sent back", body, shown, answer.error or answer.value)
         self.repeat("echo", body, json.dumps([shown]))
+        answer = self.host.http(self.actor + "visit", "[[[11, 48]]]")
+        self.expect("a a list as a @JsonValue", "[11, 48]", "[Point[lat=48, lon=11]]", answer.error or answer.value)
 
     def edit_of_member(self) -> None:
         for name, is_known in ("dueDays" if self.language == "java" else "due_days", True), ("due", False):

@@ -186,7 +186,8 @@ public class JavaSchemas {
 
   /** As a key and in a set, a record is the tuple of its components, even if it has a {@code @JsonValue}. */
   private DictValue hashed(JavaType type) {
-    List<JavaType> parts = !type.isRecordType() || !JacksonMarks.isOneValue(type.getRawClass()) ? List.of()
+    // Any other value than a scalar may itself be a list, which only the class can read.
+    List<JavaType> parts = !type.isRecordType() || !SCALARS.containsKey(jsonValueOf(type)) ? List.of()
         : StoredFields.plain(type).all().stream().map(StoredFields.StoredField::type).toList();
     return parts.isEmpty() || parts.stream().anyMatch(JavaType::isContainerType) ? describe(type)
         : with(ANY, "x-members", List.of(describe(type), DictValue.of("type", "array", "x-collection", "tuple",
@@ -239,11 +240,21 @@ public class JavaSchemas {
         "x-formerly", formerNames(renamed, Names::snakeCase, new HashSet<>(), raw.getName()))), raw.getName());
   }
 
+  /** Returns the class of its {@code @JsonValue}, or null. */
+  private static Class<?> jsonValueOf(JavaType type) {
+    try {
+      AnnotatedMember value = type.isRecordType() && !JacksonMarks.areOn(type.getRawClass()) ? null
+          : BeanConversion.MAPPER.getSerializationConfig().introspect(type).findJsonValueAccessor();
+      return value == null ? null : value.getRawType();
+    } catch (RuntimeException contradictory) {
+      return null;
+    }
+  }
+
   /** Whether its {@code @JsonValue} is a decimal, and it is made of one. Only a trial tells what Jackson will call. */
   private static boolean wrapsDecimal(JavaType type) {
     try {
-      AnnotatedMember value = BeanConversion.MAPPER.getSerializationConfig().introspect(type).findJsonValueAccessor();
-      return value != null && value.getRawType() == BigDecimal.class
+      return jsonValueOf(type) == BigDecimal.class
           && JavaValues.toJava(JavaValues.toValue(BigDecimal.ONE), type.getRawClass()) != null;
     } catch (RuntimeException readsAnotherForm) {
       return false;
