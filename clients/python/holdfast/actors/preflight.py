@@ -15,6 +15,7 @@ from ..errors import Unavailable
 from ..values import PROTOCOL, from_json
 from . import Actor, split, turns
 from .calls import UNKNOWN, Mismatch
+from .data.described import is_described
 from .data.reading import Reader
 from .data.rules import rules_of
 from .entries import declared
@@ -89,8 +90,8 @@ def _reason(error: Exception) -> str:
 def _has_unopened(data: Any) -> bool:
     """The command describes what it cannot pickle as a host would."""
     if type(data) is dict:
-        return (data.keys() == {"language", "type", "parts"} and data["language"] == "python"
-                or data.keys() == {"type", "name", "incarnation"} or _has_unopened(list(data.values())))
+        return (is_described(data) or data.keys() == {"type", "name", "incarnation"}
+                or _has_unopened(list(data.values())))
     with contextlib.suppress(RecursionError):  # a pickle may have cycles
         return type(data) in (list, tuple) and any(map(_has_unopened, data))
     return False

@@ -197,7 +197,8 @@ class _Input(Fitting):
         self._note(place, problem + ", and only one of the values is used. Send only one", "that stays so")
 
     def _made(self, data: Any, shape: Record, place: Place) -> Any:
-        if self._checks_types and is_described(data) and "language" not in shape.spellings:
+        if self._checks_types and is_described(data) and not (
+                "language" in shape.spellings or shape.keeps_unknown or shape.rewrites_input):
             raise self._misfit(place, "has come as a pickle, which a user of the host may not send, because its data "
                                "would not give the same %s again; pass a dict, or make it equal its JSON" % shape.name)
         if type(data) is dict and len(shape.spellings) > len(shape.fields):

@@ -139,7 +139,18 @@ final class BeanConversion implements Conversion {
     // Jackson looks for subtypes with the thread's loader, which does not know the classes of --classpath.
     ClassLoader ofThread = Thread.currentThread().getContextClassLoader();
     ClassLoader own = type.getRawClass().getClassLoader();
-    Thread.currentThread().setContextClassLoader(own != null && own.getParent() == ofThread ? own : ofThread);
+    if (own == null || own.getParent() != ofThread) { // some threads of the JDK refuse any change of their loader
+      return read(value);
+    }
+    Thread.currentThread().setContextClassLoader(own);
+    try {
+      return read(value);
+    } finally {
+      Thread.currentThread().setContextClassLoader(ofThread);
+    }
+  }
+
+  private Object read(Value value) {
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       BeanProperties.write(tokens, value);
       return mapper.readerFor(type).readValue(tokens.asParserOnFirstToken());
@@ -149,8 +160,6 @@ final class BeanConversion implements Conversion {
           .collect(Collectors.joining("."));
       throw fields.isEmpty() ? new IllegalArgumentException(BeanProperties.message(e), e)
           : UnfitPart.inField(fields, BeanProperties.message(e), e.getCause());
-    } finally {
-      Thread.currentThread().setContextClassLoader(ofThread);
     }
   }
 
