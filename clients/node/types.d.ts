@@ -1807,9 +1807,9 @@ export interface Host {
 
   /**
    * Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of the last
-   * good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0. After a good
-   * backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each partition. The partitions
-   * in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.
+   * good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0 to leave it. After
+   * a good backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each partition. The
+   * partitions in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.
    */
   backupReport(archive: string, everyMs: Integer, ageMs?: Integer | null, copied?: readonly Integer[], snapshots?:
       readonly Integer[], problem?: string): Promise<void>;
@@ -1886,6 +1886,12 @@ export interface Host {
       behind: number | null })[]; objects: number; bytes: number; spare: number })[]; losses: ({ hosts: string[]; stops:
       number[] })[]; losses_total: number; removed_hosts: string[]; kept_actor_types: string[]; kept_tags: string[];
       kept_tags_total: number } | null }>;
+
+  /**
+   * Returns the time by the clock of the leader, which dates backups and the history of actors. 'uptime_ms' is for
+   * how long that host has run, and does not jump when its clock is set.
+   */
+  clusterTime(): Promise<{ time_ms: number; node: string; started_ms: number; uptime_ms: number }>;
 
   /**
    * Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have

@@ -90,7 +90,14 @@ tests:
       - {series: 'holdfast_backup_age_seconds{job="fine", instance="was-away"}', values: '9000+60x70'}
       - {series: 'holdfast_backup_late_archives{job="fine", instance="was-away"}', values: '1x70'}
       - {series: 'holdfast_backup_late_archives{job="never", instance="c"}', values: '0x70'}
+      - {series: 'holdfast_backup_expiry_problems{job="fine", instance="b"}', values: '0 1x10 0x60'}
+      - {series: 'holdfast_backup_expiry_problems{job="locked", instance="d"}', values: '1x70'}
     alert_rule_test:
+      - alertname: HoldfastBackupExpiry
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locked}
+            exp_annotations: {summary: "Old backups cannot be deleted, or will soon expire earlier: run 'holdfast top'"}
       - alertname: HoldfastBackupLate
         eval_time: 10m
         exp_alerts:

@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: "The last good backup is {{ $value | humanizeDuration }} old: run 'holdfast top'"
 
+      - alert: HoldfastBackupExpiry
+        expr: max by (job) (holdfast_backup_expiry_problems) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Old backups cannot be deleted, or will soon expire earlier: run 'holdfast top'"
+
       - alert: HoldfastHasNoBackup
         expr: count by (job) (holdfast_backup_late_archives) unless count by (job) (holdfast_backup_age_seconds >= 0)
         for: 1h

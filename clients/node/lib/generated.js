@@ -421,6 +421,7 @@ exports.TYPES = {
     cluster_partitions: 'count',
     cluster_remove: 'host',
     cluster_status: '',
+    cluster_time: '',
     create: 'type name options',
     discard_messages: 'actor id waiting',
     end_session: 'client',

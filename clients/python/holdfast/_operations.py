@@ -196,9 +196,9 @@ class HostOperations(Proxy):
                       copied: Optional[List[int]] = None, snapshots: Optional[List[int]] = None,
                       problem: str = '') -> None:
         """Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of the
-        last good one, and keep the log that is not copied yet. 'every' is the planned interval, or 0. After a good
-        backup, 'age' is its age, and 'copied' has the index of its last entry for each partition. The partitions in
-        'snapshots' write a new snapshot. 'problem' says why an attempt has failed."""
+        last good one, and keep the log that is not copied yet. 'every' is the planned interval, or 0 to leave it. After
+        a good backup, 'age' is its age, and 'copied' has the index of its last entry for each partition. The partitions
+        in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed."""
         return self._call("backup_report", archive, interval_ms(every), in_ms(age), [] if copied is None else copied,
                           [] if snapshots is None else snapshots, problem)
 
@@ -255,6 +255,11 @@ class HostOperations(Proxy):
         survives the loss of a host. If it was divided, 'partitioning' has each partition, and the losses of hosts that
         would stop some. The host answers by itself, also when it cannot reach the others."""
         return self._call("cluster_status")
+
+    def cluster_time(self) -> Dict[str, Any]:
+        """Returns the time by the clock of the leader, which dates backups and the history of actors. 'uptime_ms' is
+        for how long that host has run, and does not jump when its clock is set."""
+        return self._call("cluster_time")
 
     def create(self, type: str, name: Optional[str] = None, options: Optional[Dict[Any, Any]] = None) -> Created:
         """Finds the object with this name, or makes it. If several callers do this at once, all get the same object.

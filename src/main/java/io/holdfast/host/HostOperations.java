@@ -212,6 +212,17 @@ public interface HostOperations {
   record Backup(String id, List<BackupFile> files) {
   }
 
+  /**
+   * The clocks of the leader.
+   *
+   * @param timeMs its wall clock, in milliseconds since 1970
+   * @param node its id
+   * @param startedMs what its wall clock showed when it started
+   * @param uptimeMs the time since then, by a clock that never jumps
+   */
+  record ClusterTime(long timeMs, String node, long startedMs, long uptimeMs) {
+  }
+
   @Operation("Finds the object with this name, or makes it. If several callers do this at once, all get the same "
       + "object. Without a name, makes an anonymous object. Fails with WrongType if the object has another type or "
       + "another value of a given option, and with BadArguments if the name or an option is not allowed. If the host "
@@ -421,6 +432,10 @@ public interface HostOperations {
       + "host is 'working', 'erased', 'away' or 'failed'. The erasure has succeeded when all are 'erased'.")
   Future<Erasure> eraseStatus(String id);
 
+  @Operation(value = "Returns the time by the clock of the leader, which dates backups and the history of actors. "
+      + "'uptime_ms' is for how long that host has run, and does not jump when its clock is set.", reads = true)
+  Future<ClusterTime> clusterTime();
+
   @Operation("Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of "
       + "sessions. Returns the files of the journal; 'backup_read' returns their contents. 'holdfast journal export' "
       + "uses both.")
@@ -431,9 +446,9 @@ public interface HostOperations {
   Future<byte[]> backupRead(String id, long from);
 
   @Operation("Tells all hosts how the backups to an archive go, as 'holdfast backup run' does. They show the age of "
-      + "the last good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0. After a "
-      + "good backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each partition. The "
-      + "partitions in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.")
+      + "the last good one, and keep the log that is not copied yet. 'every_ms' is the planned interval, or 0 to leave "
+      + "it. After a good backup, 'age_ms' is its age, and 'copied' has the index of its last entry for each "
+      + "partition. The partitions in 'snapshots' write a new snapshot. 'problem' says why an attempt has failed.")
   Future<Void> backupReport(String archive, long everyMs, @Default("null") Optional<Long> ageMs,
       @Default("[]") List<Long> copied, @Default("[]") List<Integer> snapshots, @Default("\"\"") String problem);
 

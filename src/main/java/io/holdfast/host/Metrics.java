@@ -104,6 +104,8 @@ public final class Metrics {
             .orElse(Double.NaN));
     gauge("holdfast.backup.late.archives", "Archives whose last good backup is older than two intervals and a minute",
         () -> archives.get().stream().filter(archive -> archive.lateMs() > 0).count());
+    gauge("holdfast.backup.expiry.problems", "Archives whose old backups cannot be deleted, or soon expire earlier",
+        () -> archives.get().stream().filter(BackupStatus::hasExpiryProblem).count());
   }
 
   private void count(String meter, String description, String entrance, ToLongFunction<EntranceStats> count) {

@@ -65,6 +65,8 @@ public final class OverviewBuilder {
             BinaryOperator.minBy(Comparator.comparing((BackupStatus one) -> one.ageMs().orElse(Long.MAX_VALUE))),
             TreeMap::new)).values());
     backups.stream().filter(backup -> backup.lateMs() > 0).map(Stuck::ofBackup).forEach(stuck::add);
+    backups.stream().filter(BackupStatus::hasExpiryProblem)
+        .forEach(backup -> stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.problem(), 0, 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
   }

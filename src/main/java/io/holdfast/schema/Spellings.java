@@ -76,7 +76,7 @@ public final class Spellings {
   }
 
   /** A LocalDate, a LocalDateTime or a ZonedDateTime, by how much the text says. */
-  static Temporal moment(String text) {
+  public static Temporal moment(String text) {
     Matcher parts = MOMENT.matcher(text);
     return !parts.matches() ? null : valid(parts, all -> {
       LocalDate date = LocalDate.of(part(all, "year"), part(all, "month"), part(all, "day"));
@@ -121,7 +121,7 @@ public final class Spellings {
   }
 
   /** As in {@code PT1H30M}, {@code 1h30m}, {@code 90 minutes} or {@code 1:30:00}. */
-  static Duration duration(String text) {
+  public static Duration duration(String text) {
     if (text.startsWith("-") && !text.startsWith("--")) {
       Duration positive = duration(text.substring(1));
       return positive == null ? null : valid(positive, Duration::negated);

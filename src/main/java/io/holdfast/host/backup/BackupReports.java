@@ -71,6 +71,12 @@ public final class BackupReports {
       Objects.requireNonNull(problem);
       copied = List.copyOf(copied);
     }
+
+    /** If the clock has gone back, a backup must not stay young until the clock has caught up. */
+    Known notAfter(long nowMs) {
+      long backMs = Math.max(0, reportedAtMs - nowMs);
+      return new Known(archive, everyMs, hasBackup, goodAtMs - backMs, reportedAtMs - backMs, copied, problem);
+    }
   }
 
   private final Directory directory;
@@ -144,18 +150,19 @@ public final class BackupReports {
   }
 
   private synchronized void take(Report report) {
-    Known before = archives.get(report.archive);
+    long nowMs = clock.wallMs();
+    Known before = archives.computeIfPresent(report.archive, (archive, known) -> known.notAfter(nowMs));
     if (before == null && archives.size() >= MOST_ARCHIVES) {
       throw new Full("the host knows " + MOST_ARCHIVES + " archives already; drop one that is no longer used with "
           + "'holdfast backup forget'. 'holdfast top' lists them");
     }
-    long nowMs = clock.wallMs();
     boolean isGood = report.ageMs >= 0;
+    // a single backup by hand must not switch off the alert for the service beside it
+    long everyMs = report.everyMs == 0 && before != null ? before.everyMs : report.everyMs;
     archives.put(report.archive, isGood || before == null
-        ? new Known(report.archive, report.everyMs, isGood, nowMs - Math.max(0, report.ageMs), nowMs, report.copied,
+        ? new Known(report.archive, everyMs, isGood, nowMs - Math.max(0, report.ageMs), nowMs, report.copied,
             report.problem)
-        : new Known(report.archive, report.everyMs, before.hasBackup, before.goodAtMs, nowMs, before.copied,
-            report.problem));
+        : new Known(report.archive, everyMs, before.hasBackup, before.goodAtMs, nowMs, before.copied, report.problem));
     changed(report.snapshots);
   }
 
@@ -191,6 +198,7 @@ public final class BackupReports {
   /** Of each archive, as far as this host has heard. */
   public synchronized List<BackupStatus> statuses() {
     long nowMs = clock.wallMs();
+    archives.replaceAll((archive, known) -> known.notAfter(nowMs));
     return archives.values().stream().map(known -> {
       long ageMs = Math.max(0, nowMs - known.goodAtMs);
       return new BackupStatus(known.archive, known.hasBackup ? Optional.of(ageMs) : Optional.empty(), known.everyMs,

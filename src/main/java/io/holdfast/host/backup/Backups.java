@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.host.HostOperations.Backup;
 import io.holdfast.host.HostOperations.BackupFile;
+import io.holdfast.host.HostOperations.ClusterTime;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.object.Clock;
 import io.vertx.core.Future;
@@ -31,6 +32,8 @@ public final class Backups {
   private final Supplier<Future<JournalCopy>> copies;
   private final Supplier<String> ids;
   private final Clock clock;
+  private final long startedMs;
+  private final long startedWallMs;
   private final Map<String, Reading> readings = new HashMap<>(); // guarded by this
   private int beginning; // guarded by this
 
@@ -51,6 +54,13 @@ public final class Backups {
     this.copies = copies;
     this.ids = ids;
     this.clock = clock;
+    startedMs = clock.nowMs();
+    startedWallMs = clock.wallMs();
+  }
+
+  /** The clocks by which backups are dated, and by which they expire. */
+  public ClusterTime time(String node) {
+    return new ClusterTime(clock.wallMs(), node, startedWallMs, clock.nowMs() - startedMs);
   }
 
   public Future<Backup> begin() {

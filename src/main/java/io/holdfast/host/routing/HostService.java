@@ -745,6 +745,11 @@ public final class HostService implements HostOperations {
   }
 
   @Override
+  public Future<ClusterTime> clusterTime() {
+    return atOwner(() -> Future.succeededFuture(backups.time(directory.nodeId())), "cluster_time");
+  }
+
+  @Override
   public Future<Void> backupReport(String archive, long everyMs, Optional<Long> ageMs, List<Long> copied,
       List<Integer> snapshots, String problem) {
     return archives.report(new BackupReports.Report(archive, everyMs, ageMs.orElse(-1L), copied, snapshots, problem));

@@ -340,6 +340,11 @@ final class UserService implements HostOperations {
   }
 
   @Override
+  public Future<ClusterTime> clusterTime() {
+    return host.clusterTime();
+  }
+
+  @Override
   public Future<Void> backupReport(String archive, long everyMs, Optional<Long> ageMs, List<Long> copied,
       List<Integer> snapshots, String problem) {
     require("backup", false);

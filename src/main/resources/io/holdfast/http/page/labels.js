@@ -26,6 +26,8 @@ export const FINDINGS = [
     reasons: ['dead_letters', 'refuses_writes'], beginning: 'Disk of host |[Ii]dle actors and entries cannot ' },
   { kind: 'backup_late', label: 'backup late', age: 'for', subject: 'Backup',
     reasons: ['dead_letters'], beginning: 'Backup to ' },
+  { kind: 'backup_expiry', label: 'backup expiry', age: 'none', subject: 'Backup',
+    reasons: ['dead_letters'], beginning: 'Expiry of backups: ' },
   { kind: 'actors_failed', label: 'actors failed', age: 'ago', subject: 'Actors',
     reasons: ['dead_letters'], beginning: '' },
   { kind: 'stopped', label: 'stopped', age: 'for', subject: 'Partitions',
