@@ -1,25 +1,20 @@
 """Converts stored values for `holdfast migrate`, and downgrades all that a class stores before its rollback."""
 import copy
 from functools import partial
-from typing import Any, Callable, Dict, List, Sequence, Tuple
+from typing import Any, Callable, Dict, List, Sequence
 
 from ..errors import Unavailable
-from ..notes import behind_notes
 from .data.drift import DriftingConversion, steady
 from .data.places import OtherSchemas
 from .data.reading import Reader, reason
-from .data.state_forms import exact
-from .entries import declared, has_downgrade
-from .entries.entry_forms import EntryForm
+from .entries import declared
 from .entries.entry_pages import Stored
-from .turns import MEND, Outcome, Unfit, load, unknown_in
+from .round_trips import downgrades, trip_of_entry, trip_of_state
+from .trials import Trials
+from .turns import MEND, Outcome, Unfit, load
 
 MIGRATE = "$migrate"  # the method by which the host has a state and some entries converted
 VERSION = "$version"  # the one by which it looks for the latest class among the workers
-
-
-def downgrades(kind: Any) -> bool:
-    return has_downgrade(kind) and all(form.downgrade for form in declared(kind).values() if form.upgrade)
 
 
 def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: OtherSchemas,
@@ -30,6 +25,12 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
             raise Unfit("a class of %s with a later version than %d" % (kind._type, turn["version"]))
         return Outcome({"version": kind._version, "downgrades": downgrades(kind)}, None, [])
     stored = (turn.get("versions") or {}).get("stored", 0)
+    if turn["method"] == MIGRATE and args[2:]:
+        _require_stores(kind, turn, args[0], args[1], stored)
+        trials = Trials(Reader(kind, others), args[0])
+        return Outcome([trials.of("", turn["version"], turn["state"]), *(
+            trials.of(name, each["version"], each["value"]) for name, own in args[1].items() for each in own)],
+            None, [])
     if turn["method"] == MIGRATE:
         return Outcome(None, migrated(kind, turn, args[0], args[1], stored, others), [])
     if version_to_store(kind, stored) == kind._version:
@@ -53,15 +54,20 @@ def version_to_store(kind: Any, stored: int) -> int:
     return stored if 0 < stored < kind._version and downgrades(kind) else int(kind._version)
 
 
+def _require_stores(kind: Any, turn: Dict[str, Any], wanted: int, entries: Dict[str, List[Stored]],
+                    stored: int) -> None:
+    latest = max([turn["version"], *(each["version"] for own in entries.values() for each in own)])
+    if wanted and (wanted != version_to_store(kind, stored) or stored and latest > kind._version):
+        raise Unfit("a class of %s that converts version %d to %d" % (kind._type, latest, wanted))
+
+
 def migrated(kind: Any, turn: Dict[str, Any], wanted: int, entries: Dict[str, List[Stored]], stored: int,
              others: OtherSchemas) -> Dict[str, Any]:
     """The effects that store the state of the turn anew, and those of the entries that the class declares.
 
     @param wanted: the version; 0 if an operator has edited the entries, and any version will do
     @raises TypeError: if a value cannot be converted"""
-    latest = max([turn["version"], *(each["version"] for own in entries.values() for each in own)])
-    if wanted and (wanted != version_to_store(kind, stored) or stored and latest > kind._version):
-        raise Unfit("a class of %s that converts version %d to %d" % (kind._type, latest, wanted))
+    _require_stores(kind, turn, wanted, entries, stored)
     reader = Reader(kind, others, is_edit=not wanted)
     try:
         state = load(object.__new__(kind), turn["version"], turn["state"], Reader(kind, others))
@@ -84,10 +90,10 @@ def downgraded(kind: Any, effects: Dict[str, Any], stored: int, others: OtherSch
     try:
         result = dict(effects, version=stored)
         if effects["state"] is not None:
-            result["state"] = steady(partial(_state, kind, stored, reader), effects["state"], "the state")
+            result["state"] = steady(partial(trip_of_state, kind, stored, reader), effects["state"], "the state")
         if "entries" in effects:
             result["entries"] = [dict(each, put=[
-                [key, steady(partial(_entry, declared(kind)[each["name"]], key, stored, reader), data,
+                [key, steady(partial(trip_of_entry, declared(kind)[each["name"]], key, stored, reader), data,
                              "the entries %r" % each["name"])]
                 for key, data in each["put"]]) for each in effects["entries"]]
         return result
@@ -96,36 +102,3 @@ def downgraded(kind: Any, effects: Dict[str, Any], stored: int, others: OtherSch
         raise failure("%s cannot downgrade to version %d (%s); correct the downgrade, or let the type store its own "
                       "version with 'holdfast migrate %s/'"
                       % (kind.__name__, stored, reason(error), kind._type)) from error
-
-
-def _state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
-    """The downgrade of the state, and the upgrade of that."""
-    unknown = unknown_in(kind, state)
-    known = {name: each for name, each in state.items() if name not in unknown}
-    earlier = _plain(behind_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
-    if not isinstance(earlier, dict):
-        raise TypeError("downgrade() must return a dict")
-    whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
-    try:
-        return whole, load(object.__new__(kind), version, copy.deepcopy(whole), reader)
-    except Exception as error:  # whatever upgrade() does
-        raise TypeError("upgrade() cannot read what downgrade() has returned: %r"
-                        % (error.__cause__ or error)) from error
-
-
-def _entry(form: EntryForm, key: Any, version: int, reader: Reader, data: Any) -> Tuple[Any, Any]:
-    if form.downgrade is not None:
-        data = _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data)))
-    form.weigh(key, data)
-    return data, form.data(key, form.value({"key": key, "version": version, "value": copy.deepcopy(data)}, reader)[0])
-
-
-def _plain(data: Any) -> Any:
-    if data is None:
-        raise TypeError("a downgrade has returned None")
-    try:
-        exact(data)
-    except ValueError:
-        raise TypeError("a downgrade must return plain data, as it gets: text for a decimal, a dict for a "
-                        "dataclass") from None
-    return data

@@ -14,6 +14,7 @@ T = TypeVar("T")
 VALUE_FORMS = "HOLDFAST_VALUE_FORMS"
 MOST_WARNINGS = 100  # of one class, which may make up names of attributes without end
 _applied: "contextvars.ContextVar[Optional[Rules]]" = contextvars.ContextVar("holdfast rules", default=None)
+_collected: "contextvars.ContextVar[Optional[Dict[str, None]]]" = contextvars.ContextVar("holdfast risks", default=None)
 
 
 class Rules:
@@ -28,7 +29,6 @@ class Rules:
         self.has_forms_of_0_3 = forms.startswith("0.3") and not self.is_strict  # no class of 0.3 has the mark
         self._name: str = kind.__name__
         self._warnings: Dict[str, str] = {}
-        self._collected: Optional[Dict[str, None]] = None
 
     def doubt(self, refusal: Exception, risk: str) -> None:
         """Raises the refusal if the class is strict, and otherwise warns of the risk."""
@@ -38,8 +38,8 @@ class Rules:
 
     def warn(self, risk: str, if_strict: str = "this is refused") -> None:
         """Logs each risk once. @param risk: says what may be lost and what to do, and contains no data or key"""
-        if self._collected is not None:
-            self._collected[risk] = None
+        if (collected := _collected.get()) is not None:
+            collected[risk] = None
         elif risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
             advice = "" if self.is_strict else " With strict=True in its class statement, %s." % if_strict
             text = "%s: %s.%s" % (self._name, risk, advice)
@@ -48,12 +48,13 @@ class Rules:
 
     @contextlib.contextmanager
     def collecting(self) -> Iterator[Dict[str, None]]:
-        """For `holdfast preflight`, which has one thread: each risk becomes a key of this dict, and is not logged."""
-        self._collected = {}
+        """For a trial: each risk of this thread becomes a key of this dict, and is not logged."""
+        risks: Dict[str, None] = {}
+        token = _collected.set(risks)
         try:
-            yield self._collected
+            yield risks
         finally:
-            self._collected = None
+            _collected.reset(token)
 
     def has_warned(self, risk: str) -> bool:
         return risk in self._warnings

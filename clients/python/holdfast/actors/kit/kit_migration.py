@@ -6,7 +6,8 @@ from ...errors import BadArguments
 from ..data.drift import DriftingConversion
 from ..data.places import OtherSchemas
 from ..data.state_forms import exact
-from ..migration import downgrades, migrated
+from ..migration import migrated
+from ..round_trips import downgrades
 from .kit_entries import KitEntries
 
 PAGE = 512  # entries that one step stores

@@ -1,5 +1,6 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.error.HoldfastException;
@@ -30,6 +31,12 @@ public interface ActorCode {
 
   /** As {@link #convert}, as if the type stored this earlier version. */
   Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs);
+
+  /**
+   * Tries what a migration to this version would do, and the way back. Gives a trial for the state, and then one for
+   * each entry. Fails with {@code Unavailable} if the class cannot store that version.
+   */
+  Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs);
 
   /** Drops what it has cached, so that the next operation loads the state anew. */
   default void forget() {

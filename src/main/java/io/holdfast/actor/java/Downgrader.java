@@ -5,6 +5,7 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.EntryForm;
+import io.holdfast.actor.preflight.Drift;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact.StateSet;
@@ -14,10 +15,12 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.StateModel.Written;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -39,7 +42,7 @@ final class Downgrader {
    * @param result what the caller stores
    * @param back the object that the class then reads
    */
-  private record Trip<T>(T result, Value stored, Object back) {
+  record Trip<T>(T result, Value stored, Object back) {
   }
 
   final long version;
@@ -89,12 +92,16 @@ final class Downgrader {
   KeptComponents state(Written own, KeptComponents whole) {
     Map<Value, Value> unknown = new LinkedHashMap<>(whole.state().state().entries());
     unknown.keySet().removeAll(own.parts().entries().keySet());
-    return convert("the state", own.state(), state -> tripOfState(state, unknown),
-        state -> form.write(() -> state).parts());
+    return convert("the state", own.state(), state -> {
+      Trip<KeptComponents> trip = tripOfState(version, actor, form, home.knownSchemas(), state, unknown);
+      StateMending.requireStorable(home, trip.result.state());
+      return trip;
+    }, state -> form.write(() -> state).parts());
   }
 
   @SuppressWarnings("unchecked") // with another record than its state, it throws a ClassCastException
-  private Trip<KeptComponents> tripOfState(Object state, Map<Value, Value> unknown) {
+  static Trip<KeptComponents> tripOfState(long version, Actor<?> actor, StateModel form, List<ClassSchema> known,
+      Object state, Map<Value, Value> unknown) {
     Object earlier = ((Downgrade<Record>) actor).downgrade(version, (Record) state);
     Written record = earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).write(() -> earlier) : null;
     if (!((record != null ? record.parts() : JavaValues.toValue(earlier)) instanceof DictValue parts)) {
@@ -102,17 +109,12 @@ final class Downgrader {
     }
     Map<Value, Value> all = new LinkedHashMap<>(parts.entries());
     unknown.forEach(all::putIfAbsent);
-    StateSet stored = StateMending.requireStorable(home, new StateSet(version, new DictValue(all)));
+    StateSet stored = new StateSet(version, new DictValue(all));
     SortedParts sorted = record == null ? SortedParts.NONE : record.sorted();
-    return new Trip<>(new KeptComponents(stored, sorted), stored.state(), readBack(stored, sorted));
-  }
-
-  private Object readBack(StateSet stored, SortedParts sorted) {
     try {
-      Object[] state = new Object[1];
-      form.read(version, stored.state(), sorted, home.knownSchemas(), ActorAccess.upgradeOf(actor),
-          read -> state[0] = read);
-      return state[0];
+      Object[] back = new Object[1];
+      form.read(version, stored.state(), sorted, known, ActorAccess.upgradeOf(actor), read -> back[0] = read);
+      return new Trip<>(new KeptComponents(stored, sorted), stored.state(), back[0]);
     } catch (Unavailable unfit) {
       throw new IllegalStateException("upgrade() cannot read what downgrade() has returned: "
           + unfit.getMessage().replace("the kept state", "a state"), unfit);
@@ -120,11 +122,14 @@ final class Downgrader {
   }
 
   Value entry(EntryForm entries, Object value) {
-    return convert("a value in '" + entries.name() + "'", value, given -> {
-      Value stored = entries.downgraded(version, given);
-      return new Trip<>(stored, stored,
-          entries.read(version, stored, form.version(), form.strictness(), home.knownSchemas()));
-    }, entries.values()::toValue);
+    return convert("a value in '" + entries.name() + "'", value,
+        given -> tripOfEntry(version, entries, form, home.knownSchemas(), given), entries.values()::toValue);
+  }
+
+  static Trip<Value> tripOfEntry(long version, EntryForm entries, StateModel form, List<ClassSchema> known,
+      Object value) {
+    Value stored = entries.downgraded(version, value);
+    return new Trip<>(stored, stored, entries.read(version, stored, form.version(), form.strictness(), known));
   }
 
   private <T> T convert(String what, Object value, Function<Object, Trip<T>> trip, Function<Object, Value> write) {

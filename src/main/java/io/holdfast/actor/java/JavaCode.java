@@ -11,6 +11,7 @@ import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
+import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.KeptComponents;
 import io.holdfast.actor.scope.OperationScope;
@@ -36,6 +37,7 @@ import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,6 +126,19 @@ final class JavaCode implements ActorCode, ActorScope {
   public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
     return convert(actor, Downgrader.to(version, actor, form, home), given, version);
+  }
+
+  @Override
+  public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
+    Actor<?> actor = instance(StateCalls.MEND);
+    if (version != form.version() && Downgrader.to(version, actor, form, home) == null) {
+      throw new Unavailable(type + " cannot store version " + version + "; deploy the same class on every host");
+    }
+    Trials trials = new Trials(type, actor, home.knownSchemas(), version);
+    List<Trial> all = new ArrayList<>(List.of(trials.ofState(given.state(), given.sorted())));
+    given.entries().forEach((name, own) ->
+        own.forEach(entry -> all.add(trials.ofEntry(name, entry.version(), entry.value()))));
+    return Future.succeededFuture(all);
   }
 
   private Future<StoredValues> convert(Actor<?> actor, Downgrader down, StoredValues given, long version) {

@@ -8,11 +8,13 @@ import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
 import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.AnyActor;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Arguments;
@@ -35,6 +37,7 @@ import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorVerdict;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -154,25 +157,43 @@ public final class WorkerClass implements ActorClass {
 
     @Override
     public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
-      return convert(given, version, home.classes().storedVersion(home.actorClass().name()), deadlineMs);
+      boolean onlyState = version == 0 && given.entries().isEmpty(); // which workers of version 0.4 can check, too
+      return ask(onlyState ? StateCalls.MEND : StateCalls.MIGRATE, given.state(), onlyState ? Arguments.positional()
+          : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
+          home.classes().storedVersion(home.actorClass().name()), deadlineMs).map(said -> checked(said, given));
     }
 
     @Override
     public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
-      return convert(given, version, version, deadlineMs);
+      return ask(StateCalls.MIGRATE, given.state(), Arguments.positional(Value.of(version),
+          JavaValues.toValue(given.entries())), version, deadlineMs).map(said -> checked(said, given));
     }
 
-    private Future<StoredValues> convert(StoredValues given, long version, long stored, long deadlineMs) {
+    /** A worker of version 0.5 ignores the third argument, and returns no result. */
+    @Override
+    public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
+      return ask(StateCalls.MIGRATE, given.state(), Arguments.positional(Value.of(version),
+          JavaValues.toValue(given.entries()), Value.of(true)), version, deadlineMs).map(said -> {
+            ActorOutcome<?> outcome = WorkerTurn.outcomeIn(said);
+            if (outcome.lacks().isPresent()) {
+              throw unchecked("it needs " + outcome.lacks().get());
+            } else if (outcome.result() instanceof ListValue trials
+                && trials.items().size() == 1 + given.entries().values().stream().mapToInt(List::size).sum()) {
+              return trials.items().stream().map(each -> JavaValues.toJava(each, Trial.class)).toList();
+            }
+            throw new BadArguments("a worker of " + home.actorClass().name() + " is too old to try a migration; "
+                + "upgrade its Holdfast");
+          });
+    }
+
+    /** Has a worker run one of the host's own methods. Completes on the actor's loop. */
+    private Future<Value> ask(String method, StateSet state, Arguments arguments, long stored, long deadlineMs) {
       long nowMs = home.clock().nowMs();
       long endMs = Math.min(deadlineMs, nowMs + LONGEST_CHECK_MS);
-      boolean onlyState = version == 0 && given.entries().isEmpty(); // which workers of version 0.4 can check, too
-      ActorTurn turn = new ActorTurn(home.actorClass().name(), home.key(),
-          onlyState ? StateCalls.MEND : StateCalls.MIGRATE, given.state().version(), given.state().state(), Map.of(),
-          home.clock().wallMs());
+      ActorTurn turn = new ActorTurn(home.actorClass().name(), home.key(), method, state.version(), state.state(),
+          Map.of(), home.clock().wallMs());
       PromisedCall check = WorkerTurn.act(turn.with(WorkerTurn.versionsOf(home.classes(), turn.type(), stored)),
-          onlyState ? Arguments.positional()
-              : Arguments.positional(Value.of(version), JavaValues.toValue(given.entries())),
-          false, endMs, null);
+          arguments, false, endMs, null);
       Promise<Value> answer = Promise.promise();
       Clock.Timer limit = home.clock().after(Math.max(1, endMs - nowMs), () -> {
         answer.tryFail("it took too long");
@@ -183,7 +204,7 @@ public final class WorkerClass implements ActorClass {
       return Future.future(done -> answer.future().onComplete(over -> home.resume(() -> {
         limit.stop();
         answer.future().recover(why -> Future.failedFuture(why instanceof Failed ? why : unchecked(why.getMessage())))
-            .map(said -> checked(said, given)).onComplete(done);
+            .onComplete(done);
       })));
     }
 

@@ -1,4 +1,4 @@
-package io.holdfast.actor.java;
+package io.holdfast.actor.preflight;
 
 import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds what a second round trip through a downgrade and its upgrade changes. The first may lose detail. What changes
  * again would change with every call. {@code drift.py} has the same rule.
  */
-final class Drift {
+@ApiStatus.Internal
+public final class Drift {
   /** Floats that differ by less than this fraction were only rounded. */
   private static final double ROUNDING = 1e-6;
 
@@ -33,7 +35,7 @@ final class Drift {
    * @param twice after two
    * @param repeated after the first one, made again. Where it differs, a conversion reads a clock or draws a number
    */
-  static Optional<String> in(Value once, Value twice, Value repeated) {
+  public static Optional<String> in(Value once, Value twice, Value repeated) {
     if (once instanceof DictValue first && twice instanceof DictValue second && repeated instanceof DictValue again) {
       boolean hasSteadyKeys = first.entries().keySet().equals(again.entries().keySet());
       return Stream.concat(first.entries().keySet().stream(), second.entries().keySet().stream()).distinct()

@@ -1,0 +1,48 @@
+"""Passes one value through the downgrade of its class, and back through the upgrade."""
+import copy
+from functools import partial
+from typing import Any, Dict, Tuple
+
+from ..notes import behind_notes
+from .data.reading import Reader
+from .data.state_forms import exact
+from .entries import declared, has_downgrade
+from .entries.entry_forms import EntryForm
+from .turns import load, unknown_in
+
+
+def downgrades(kind: Any) -> bool:
+    return has_downgrade(kind) and all(form.downgrade for form in declared(kind).values() if form.upgrade)
+
+
+def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
+    """The downgrade of the state, and the upgrade of that."""
+    unknown = unknown_in(kind, state)
+    known = {name: each for name, each in state.items() if name not in unknown}
+    earlier = _plain(behind_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
+    if not isinstance(earlier, dict):
+        raise TypeError("downgrade() must return a dict")
+    whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
+    try:
+        return whole, load(object.__new__(kind), version, copy.deepcopy(whole), reader)
+    except Exception as error:  # whatever upgrade() does
+        raise TypeError("upgrade() cannot read what downgrade() has returned: %r"
+                        % (error.__cause__ or error)) from error
+
+
+def trip_of_entry(form: EntryForm, key: Any, version: int, reader: Reader, data: Any) -> Tuple[Any, Any]:
+    if form.downgrade is not None:
+        data = _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data)))
+    form.weigh(key, data)
+    return data, form.data(key, form.value({"key": key, "version": version, "value": copy.deepcopy(data)}, reader)[0])
+
+
+def _plain(data: Any) -> Any:
+    if data is None:
+        raise TypeError("a downgrade has returned None")
+    try:
+        exact(data)
+    except ValueError:
+        raise TypeError("a downgrade must return plain data, as it gets: text for a decimal, a dict for a "
+                        "dataclass") from None
+    return data
