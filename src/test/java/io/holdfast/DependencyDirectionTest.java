@@ -31,6 +31,7 @@ class DependencyDirectionTest {
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
+        .layer("archive").definedBy("io.holdfast.archive..")
         .layer("server").definedBy("io.holdfast.server..")
         .layer("demo").definedBy("io.holdfast.demo..")
         .layer("http").definedBy("io.holdfast.http..")
@@ -58,6 +59,7 @@ class DependencyDirectionTest {
         .whereLayer("schema").mayOnlyAccessLayers("value", "error")
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
+        .whereLayer("archive").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("demo").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli", "server")
@@ -70,7 +72,7 @@ class DependencyDirectionTest {
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client")
+            "client", "archive")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
         .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
@@ -78,8 +80,9 @@ class DependencyDirectionTest {
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "host", "actor", "types")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
-            "api", "types", "object")
-        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object")
+            "api", "types", "object", "archive")
+        .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object",
+            "archive")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(CLASSES);
   }

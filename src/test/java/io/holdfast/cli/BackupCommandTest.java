@@ -1,21 +1,24 @@
 package io.holdfast.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
+import io.holdfast.bridge.Bridge;
+import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.KeptHost;
 import io.holdfast.kit.LongTest;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @LongTest
 class BackupCommandTest {
@@ -61,23 +64,42 @@ class BackupCommandTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"403 AccessDenied,check the keys", "400 ExpiredToken,has expired", "400 InvalidToken,AWS_SESSION_TOKEN"})
+  void aRefusalIsNamedWithoutTheRequestThatItQuotes(String refusal, String advice) throws Exception {
+    try (MockBucket bucket = new MockBucket(directory)) {
+      bucket.refusal = refusal;
+      assertThat(CommandRun.run(directory, bucket.environment(), "backup", "list", "s3://bucket").onlyError())
+          .contains(refusal, advice).doesNotContain(S3Server.KEY_ID, "--s3-region");
+    }
+  }
+
   @Test
-  void theErrorOfAServerThatQuotesTheRequestIsNotRepeated() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", request -> {
-      byte[] body = ("<Error><Code>AccessDenied</Code><Message>" + request.getRequestHeaders().get("Authorization")
-          + "</Message></Error>").getBytes(StandardCharsets.UTF_8);
-      request.sendResponseHeaders(403, body.length);
-      request.getResponseBody().write(body);
-      request.close();
-    });
-    server.start();
-    try {
-      assertThat(CommandRun.run(directory, S3Server.environment("http://127.0.0.1:" + server.getAddress().getPort()),
-          "backup", "list", "s3://bucket/shop").onlyError()).contains("403 AccessDenied", "check the keys")
-          .doesNotContain(S3Server.KEY_ID);
-    } finally {
-      server.stop(0);
+  void slipsInTheLocationAndInTheTimeToKeepAreNamed() throws Exception {
+    try (AnasHost host = new AnasHost(directory, new HostOptions().setData(directory.resolve("data")))) {
+      assertThat(host.run("backup run s3:shop --once").onlyError()).contains("s3://BUCKET/PATH");
+      assertThat(directory.resolve("s3:shop")).doesNotExist();
+      assertThat(host.run("backup run ./s3:shop --once --keep 30d").err()).isEmpty();
+      Ended existing = host.run("backup run s3:shop --once");
+      assertThat(existing.code()).isZero();
+      assertThat(existing.err().get(0)).contains("warning", "a directory of this machine");
+
+      assertThat(host.run("backup run ./s3:shop --once --keep 6m").onlyError()).contains("in 24 h");
+      assertThat(host.run("top --once").out()).anyMatch(line -> line.contains("BACKUP EXPIRY"));
+      assertThat(host.run("backup run ./s3:shop --once --keep 30d").onlyError()).contains("goes on keeping");
+      assertThat(host.run("backup run ./s3:shop --once --keep 6m --yes").onlyError()).contains("now keeps");
+    }
+  }
+
+  @Test
+  void historyAndRevertCountBackFromTheClustersTime() throws Exception {
+    try (KeptHost host = new KeptHost(directory, Instant.parse("2100-01-01T09:00:00Z").toEpochMilli())) {
+      String at = "--at=127.0.0.1:" + Bridge.start(host.host(), new BridgeOptions(ServedShop.KEY.getBytes(UTF_8))
+          .setAddress("127.0.0.1", 0)).await().port();
+      assertThat(CommandRun.run(directory, ServedShop.WITH_KEY, "history", "account/", "--since=10m ago", at).out())
+          .anyMatch(line -> line.contains("after 2100-01-01T08:50"));
+      assertThat(CommandRun.run(directory, ServedShop.WITH_KEY, "revert", "account/", "--time=2100-01-01T08:50Z", at)
+          .code()).isZero();
     }
   }
 }

@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.host.HostOptions;
 import io.holdfast.host.KeptHost;
 import io.holdfast.journal.Events;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/backups.md, through the launcher and with a real S3 server. */
+/** The commands of docs/backups.md, through the launcher and with a real S3 server or a mock that misbehaves. */
 @ReleaseTest
 class BackupToS3IT {
   private static final String ARCHIVE = "s3://backups/our shop/é";
@@ -64,14 +68,86 @@ class BackupToS3IT {
           }
         }
         refusals(keys);
+        run(keys, 0, "backup", "run", ARCHIVE, "--once", "--full", "--at", at);
+        run(keys, 0, "call", "--at", at, "hits", "add", "1");
+        assertThat(backup.awaitLine("20")).as("the service goes on").contains("backup 4 added");
 
         s3.close();
         Events.until(() -> top(at).contains("The latest attempt failed"), "the failure in top");
-        assertThat(run(keys, 0, "call", "--at", at, "hits", "add", "1").out()).containsExactly("8");
+        assertThat(run(keys, 0, "call", "--at", at, "hits", "add", "1").out()).containsExactly("9");
         Ended stopped = backup.terminate().ended();
         assertThat(stopped.code()).isZero();
         assertThat(stopped.toString()).contains("will be tried again", "--s3-endpoint").doesNotContain(S3Server.SECRET);
       }
+    }
+  }
+
+  private MockBucket bucketWithABackup() throws Exception {
+    try (AnasHost host = new AnasHost(directory, new HostOptions().setData(directory.resolve("data")))) {
+      host.connect("test").counter("hits").add(7).await();
+      assertThat(host.run("backup run archive --once").code()).isZero();
+    }
+    return new MockBucket(directory.resolve("archive"));
+  }
+
+  @Test
+  void aRestoreOutlastsABusyServerAndBrokenDownloads() throws Exception {
+    try (MockBucket bucket = bucketWithABackup()) {
+      bucket.refusal = "503 SlowDown";
+      bucket.breaksDownloads = true;
+      try (HoldfastProcess restore = HoldfastProcess.start(directory, bucket.environment(), "backup", "restore",
+          "s3://bucket", "--data", "restored")) {
+        assertThat(restore.awaitError("SlowDown")).contains("trying again");
+        bucket.refusal = null;
+        assertThat(restore.awaitError("cannot read data/")).contains("trying again");
+        bucket.breaksDownloads = false;
+        assertThat(restore.ended().code()).isZero();
+      }
+    }
+    try (KeptHost restored = KeptHost.start(directory.resolve("restored"))) {
+      assertThat(restored.call("hits", "get")).isEqualTo(Value.of(7));
+    }
+  }
+
+  private boolean warnsOfVersions(MockBucket bucket) throws Exception {
+    return run(bucket.environment(), 0, "backup", "check", "s3://bucket").err().toString().contains("has versioning");
+  }
+
+  @Test
+  void aCheckWarnsOfVersionsThatNoRuleDeletes() throws Exception {
+    try (MockBucket bucket = bucketWithABackup()) {
+      assertThat(warnsOfVersions(bucket)).isFalse();
+      bucket.version = "3";
+      assertThat(warnsOfVersions(bucket)).as("although the keys may not read the settings").isTrue();
+      bucket.version = "null";
+      bucket.settings.put("versioning", "<Status>Suspended</Status>");
+      for (String prefix : List.of("other/", "")) {
+        bucket.settings.put("lifecycle", "<Rule><Status>Enabled</Status><Filter><Prefix>" + prefix + "</Prefix>"
+            + "</Filter><NoncurrentVersionExpiration><NoncurrentDays>7</NoncurrentDays></NoncurrentVersionExpiration>"
+            + "</Rule>");
+        assertThat(warnsOfVersions(bucket)).isEqualTo(!prefix.isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void theRoleOfAServiceAccountGivesTheKeys() throws Exception {
+    try (MockBucket bucket = bucketWithABackup()) {
+      bucket.key = MockBucket.KEY_OF_ROLE;
+      Path token = Files.writeString(directory.resolve("token"), MockBucket.TOKEN_OF_ACCOUNT);
+      Map<String, String> pod = new HashMap<>(bucket.environment());
+      pod.putAll(Map.of("AWS_ACCESS_KEY_ID", "", "AWS_SECRET_ACCESS_KEY", "", "AWS_WEB_IDENTITY_TOKEN_FILE",
+          token.toString(), "AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/backups",
+          // the SDK must find no other source of keys on this machine
+          "AWS_CONFIG_FILE", "none", "AWS_SHARED_CREDENTIALS_FILE", "none"));
+      List<String> list = new ArrayList<>(List.of("env", "-i"));
+      pod.forEach((name, value) -> list.add(name + "=" + value));
+      list.addAll(HostJvm.command());
+      list.addAll(List.of("backup", "list", "s3://bucket"));
+      assertThat(HoldfastProcess.startCommand(directory, Map.of(), list).ended().onlyError()).contains("1 backup");
+      Files.writeString(token, "another secret");
+      assertThat(HoldfastProcess.startCommand(directory, Map.of(), list).ended().onlyError())
+          .contains("AWS_WEB_IDENTITY_TOKEN_FILE", "trust policy").doesNotContain("another secret");
     }
   }
 

@@ -64,7 +64,7 @@ final class S3Server implements AutoCloseable {
 
   static Map<String, String> environment(String endpoint) {
     return Map.of("AWS_ENDPOINT_URL", endpoint, "AWS_REGION", "us-east-1", "AWS_ACCESS_KEY_ID", KEY_ID,
-        "AWS_SECRET_ACCESS_KEY", SECRET, "AWS_EC2_METADATA_DISABLED", "true");
+        "AWS_SECRET_ACCESS_KEY", SECRET, "AWS_EC2_METADATA_DISABLED", "true", "AWS_ENDPOINT_URL_STS", endpoint);
   }
 
   @Override

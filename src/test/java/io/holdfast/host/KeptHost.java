@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** A host that keeps what it has in a directory, for tests that stop it and look at what it left. */
 public final class KeptHost implements AutoCloseable {
@@ -34,12 +35,18 @@ public final class KeptHost implements AutoCloseable {
 
   /** A host whose wall clock stands at this time, so that nothing expires while stored files grow old. */
   public KeptHost(Path data, long wallMs) {
+    this(data, () -> wallMs);
+  }
+
+  /** A host whose wall clock the test sets. */
+  public KeptHost(Path data, LongSupplier wallMs) {
     JournalOptions options = new JournalOptions(data.resolve("journal"));
     journal = DiskJournal.open(options,
         DiskJournal.Surroundings.of(options.getDirectory(), Runnable::run, progress -> { }));
     Platform real = Platform.of(vertx, journal);
     Scheduler clock = (Scheduler) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Scheduler.class},
-        (proxy, method, given) -> method.getName().equals("wallMs") ? wallMs : method.invoke(real.clock(), given));
+        (proxy, method, given) -> method.getName().equals("wallMs") ? wallMs.getAsLong()
+            : method.invoke(real.clock(), given));
     host = await(Host.start(vertx, new HostOptions().setJournal(journal), starting -> { },
         new Platform(clock, real.random(), real.usedHeap(), real.network())));
   }

@@ -1,19 +1,26 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.Archive;
-import io.holdfast.cli.archive.DirectoryStore;
-import io.holdfast.cli.archive.S3Store;
-import io.holdfast.cli.archive.Store;
+import io.holdfast.archive.Archive;
+import io.holdfast.archive.ArchiveObserver;
+import io.holdfast.archive.DirectoryStore;
+import io.holdfast.archive.Retries;
+import io.holdfast.archive.S3Store;
+import io.holdfast.archive.Store;
+import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +31,8 @@ final class ArchiveOptions {
   static final String LOCATION = "A directory, or s3://BUCKET/PATH.";
   private static final Pattern S3 = Pattern.compile("(?i:s3)://([\\w.-]{1,255})(?:/+([^\\p{Cc}?]{0,800}?)/*)?");
   private static final Pattern URL = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
+  /** As other tools write it, or with a slip. */
+  private static final Pattern LIKE_A_BUCKET = Pattern.compile("(?i)(s3a?|gs|b2|azure|sftp|rclone|arn):|s3;?//");
 
   @Option(names = "--s3-endpoint", paramLabel = "URL",
       description = "The address of an S3 server other than Amazon's (default: the variable AWS_ENDPOINT_URL).")
@@ -37,7 +46,8 @@ final class ArchiveOptions {
   Archive open(Terminal terminal, String location) throws IOException {
     Store store = store(terminal, location);
     try {
-      return Archive.in(store);
+      return Archive.in(store, retries(new CountDownLatch(1),
+          e -> terminal.say("trying again, for five minutes at most: " + Terminal.oneLine(e.getMessage()))));
     } catch (IOException | RuntimeException e) {
       store.close();
       throw e;
@@ -45,10 +55,10 @@ final class ArchiveOptions {
   }
 
   /** A wrong address is never repeated in an error, because it may contain a key. */
-  Store store(Terminal terminal, String location) {
+  Store store(Terminal terminal, String location) throws IOException {
     Matcher bucket = S3.matcher(location);
     if (!bucket.matches()) {
-      return new DirectoryStore(terminal.resolve(requireDirectory(location)));
+      return directory(terminal, location);
     }
     MissingDependency.require("software.amazon.awssdk.services.s3.S3Client", "an archive in S3",
         "software.amazon.awssdk:s3");
@@ -59,6 +69,19 @@ final class ArchiveOptions {
     return new S3Store(bucket.group(1), rootOf(bucket),
         first(terminal, endpoint, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").map(ArchiveOptions::address).orElse(null),
         in, terminal.environment());
+  }
+
+  private static Store directory(Terminal terminal, String location) {
+    Path directory = terminal.resolve(requireDirectory(location));
+    if (LIKE_A_BUCKET.matcher(location).lookingAt()) {
+      String cause = "the location does not begin with s3://, so it names a directory of this machine; write "
+          + "s3://BUCKET/PATH for a bucket, or begin with ./ for a directory";
+      if (location.regionMatches(true, 0, "s3:", 0, 3) && !Files.isDirectory(directory)) {
+        throw new UsageException(cause);
+      }
+      terminal.say("warning: " + cause);
+    }
+    return new DirectoryStore(directory);
   }
 
   /** The name under which hosts know an archive. It is that of {@link Store#location}. */
@@ -102,13 +125,30 @@ final class ArchiveOptions {
         + "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
   }
 
-  /** Why an archive or a local file could not be used, with what to do. */
   static String reason(IOException e) {
-    if (e instanceof AccessDeniedException) {
-      return "this user may not use " + e.getMessage() + "; check its owner and its permissions";
-    }
-    String text = Terminal.oneLine(e instanceof FileSystemException || e.getMessage() == null ? e.toString()
-        : e.getMessage());
-    return text.contains("; ") || text.contains(". ") ? text : text + "; check the disk, and that it has room";
+    return Terminal.oneLine(Archive.reason(e));
+  }
+
+  static long steadyMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** Retries by the real clock, which end when the latch opens. */
+  static Retries retries(CountDownLatch stopped, Consumer<Exception> repeats) {
+    return new Retries(ArchiveOptions::steadyMs, ms -> stopped.await(ms, TimeUnit.MILLISECONDS), new Random(), repeats);
+  }
+
+  static ArchiveObserver observer(Terminal terminal) {
+    return new ArchiveObserver() {
+      @Override
+      public void say(String sentence) {
+        terminal.say(Terminal.oneLine(sentence));
+      }
+
+      @Override
+      public Progress progress(String verb, long bytes) {
+        return new ReadingProgress(terminal, verb, bytes);
+      }
+    };
   }
 }

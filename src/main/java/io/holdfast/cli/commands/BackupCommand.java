@@ -1,8 +1,8 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.Archive;
-import io.holdfast.cli.archive.ArchiveCheck;
-import io.holdfast.cli.archive.RoundName;
+import io.holdfast.archive.Archive;
+import io.holdfast.archive.ArchiveCheck;
+import io.holdfast.archive.RoundName;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.TextTable;
@@ -136,7 +136,8 @@ public final class BackupCommand implements CliCommand {
   static final class Check extends OfArchive {
     @Override
     int work(Terminal terminal, Archive archive) throws IOException {
-      ArchiveCheck.Findings found = new ArchiveCheck(archive, terminal).run();
+      ArchiveCheck.Findings found = new ArchiveCheck(archive, ArchiveOptions.observer(terminal)).run();
+      archive.warnings().forEach(warning -> terminal.say("warning: " + warning));
       found.problems().forEach(problem -> terminal.out().println(Terminal.oneLine(problem)));
       found.gaps().forEach(gap -> terminal.say("note: " + gap));
       String read = "checked " + found.files() + " files, " + size(found.bytes()) + "; ";

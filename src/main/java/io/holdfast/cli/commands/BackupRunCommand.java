@@ -1,10 +1,11 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.Archive;
-import io.holdfast.cli.archive.ArchiveWriter;
-import io.holdfast.cli.archive.BadArchive;
-import io.holdfast.cli.archive.HostFiles;
-import io.holdfast.cli.archive.Store;
+import io.holdfast.archive.Archive;
+import io.holdfast.archive.ArchiveWriter;
+import io.holdfast.archive.BadArchive;
+import io.holdfast.archive.HostFiles;
+import io.holdfast.archive.Retries;
+import io.holdfast.archive.Store;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.NoConnection;
 import io.holdfast.cli.terminal.StopSignal;
@@ -17,11 +18,11 @@ import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.PrivateFiles;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
-import io.holdfast.system.Backoff;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -41,7 +42,6 @@ import picocli.CommandLine.Parameters;
         "An archive contains all data and the secrets of sessions: protect it like the key."})
 final class BackupRunCommand implements CliCommand {
   private static final long DEFAULT_EVERY_MS = 60_000;
-  private static final Backoff AFTER_FAILURE = new Backoff(1_000, 30_000);
 
   @Parameters(index = "0", paramLabel = "LOCATION", description = ArchiveOptions.LOCATION)
   private String location;
@@ -51,8 +51,12 @@ final class BackupRunCommand implements CliCommand {
   private String every;
 
   @Option(names = "--keep", paramLabel = "DURATION", description = "How far back a restore can go (default: as "
-      + "before, or 7d for a new archive). Older backups are deleted, but never the last good one.")
+      + "before, or 7d for a new archive). Older backups are deleted, but never the last good one. A shorter time "
+      + "than before takes effect after a day.")
   private String keep;
+
+  @Option(names = "--yes", description = "Let a shorter --keep delete backups at once.")
+  private boolean yes;
 
   @Option(names = "--once", description = "Make one backup, and end.")
   private boolean once;
@@ -73,36 +77,35 @@ final class BackupRunCommand implements CliCommand {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private SharedObjects objects; // null while there is no connection
   private int connections;
+  private boolean hasFailed; // the attempt before this one
 
   @Override
   public Future<Integer> run(Terminal terminal) {
     long everyMs = every != null ? TimeText.duration("--every", every) : once ? 0 : DEFAULT_EVERY_MS;
     ArchiveWriter.Plan plan = new ArchiveWriter.Plan(everyMs, keep == null ? 0 : TimeText.duration("--keep", keep),
-        full, continueWith);
+        yes, full, continueWith);
+    Retries retries = ArchiveOptions.retries(stopped, failure -> tellOf(terminal, failure));
     Vertx vertx = Vertx.vertx(CommandLoop.options());
     try (Store store = archive.store(terminal, location)) {
       // Without its parent, the disk may not be mounted. The store then refuses the directory.
       if (ArchiveOptions.isDirectory(location) && Files.isDirectory(terminal.resolve(location + "/.."))) {
         PrivateFiles.directory(terminal.resolve(location), "LOCATION");
       }
-      ArchiveWriter writer = new ArchiveWriter(store, plan, terminal, System::currentTimeMillis);
-      return Future.succeededFuture(once ? once(terminal, vertx, writer) : repeat(terminal, vertx, writer, everyMs));
+      ArchiveWriter writer = retries.forMinutes(() -> new ArchiveWriter(store, plan, ArchiveOptions.observer(terminal),
+          System::currentTimeMillis, ArchiveOptions::steadyMs));
+      Retries.Attempt<?> round = () -> round(terminal, vertx, writer);
+      return Future.succeededFuture(once ? once(terminal, retries, round) : repeat(retries, round, everyMs));
     } catch (IOException e) {
       throw new UsageException(ArchiveOptions.reason(e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Future.succeededFuture(ExitCode.OK);
     } finally {
       disconnect();
       HostFiles.await(vertx.close().otherwiseEmpty());
     }
   }
 
-  private int once(Terminal terminal, Vertx vertx, ArchiveWriter writer) throws BadArchive {
+  private static int once(Terminal terminal, Retries retries, Retries.Attempt<?> round) throws BadArchive {
     try {
-      if (!round(terminal, vertx, writer)) {
-        terminal.say("nothing has changed since the latest backup");
-      }
+      retries.forMinutes(round);
       return ExitCode.OK;
     } catch (BadArchive e) {
       throw e;
@@ -112,43 +115,46 @@ final class BackupRunCommand implements CliCommand {
     }
   }
 
-  private int repeat(Terminal terminal, Vertx vertx, ArchiveWriter writer, long everyMs)
-      throws BadArchive, InterruptedException {
+  private int repeat(Retries retries, Retries.Attempt<?> round, long everyMs) throws IOException {
     StopSignal.on(stopped::countDown);
-    int failures = 0;
-    long pauseMs = 0;
-    while (!stopped.await(pauseMs, TimeUnit.MILLISECONDS)) {
-      long beganNs = System.nanoTime();
-      try {
-        if (!round(terminal, vertx, writer) && failures > 0) {
-          terminal.say("backups work again; nothing has changed since the latest one");
-        }
-        failures = 0;
-        pauseMs = everyMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
-      } catch (BadArchive e) {
-        throw e;
-      } catch (IOException | HoldfastException | NoConnection e) {
-        pauseMs = Math.min(everyMs, AFTER_FAILURE.pauseMs(failures++));
-        terminal.say(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " a backup to " + Terminal.oneLine(location)
-            + " has failed, and will be tried again: "
-            + (e instanceof IOException io ? ArchiveOptions.reason(io) : Terminal.oneLine(e.getMessage())));
-        if (!(e instanceof IOException)) {
-          disconnect();
-        }
+    try {
+      while (true) {
+        long beganMs = retries.run(() -> {
+          long nowMs = ArchiveOptions.steadyMs();
+          round.make();
+          return nowMs;
+        }, everyMs, e -> e instanceof IOException && !(e instanceof BadArchive) || e instanceof HoldfastException
+            || e instanceof NoConnection);
+        retries.pause(beganMs + everyMs - ArchiveOptions.steadyMs());
       }
+    } catch (InterruptedIOException stop) {
+      return ExitCode.OK;
     }
-    return ExitCode.OK;
   }
 
-  /** Returns whether there was something to copy. */
-  private boolean round(Terminal terminal, Vertx vertx, ArchiveWriter writer) throws IOException {
+  private void tellOf(Terminal terminal, Exception failure) {
+    hasFailed = true;
+    terminal.say(Terminal.oneLine(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " a backup to " + location
+        + " has failed, and will be tried again: "
+        + (failure instanceof IOException io ? Archive.reason(io) : failure.getMessage())));
+    if (!(failure instanceof IOException)) {
+      disconnect();
+    }
+  }
+
+  private Optional<Archive.Summary> round(Terminal terminal, Vertx vertx, ArchiveWriter writer) throws IOException {
     if (objects == null) {
       objects = HostFiles.await(client.connect(terminal, vertx, connections++));
     }
     try {
       Optional<Archive.Summary> made = writer.round(objects.host());
       made.ifPresent(backup -> print(terminal, backup));
-      return made.isPresent();
+      if (made.isEmpty() && (once || hasFailed)) {
+        terminal.say(once ? "nothing has changed since the latest backup"
+            : "backups work again; nothing has changed since the latest one");
+      }
+      hasFailed = false;
+      return made;
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

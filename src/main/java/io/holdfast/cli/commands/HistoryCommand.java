@@ -1,6 +1,6 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.Archive;
+import io.holdfast.archive.Archive;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -69,11 +69,14 @@ public final class HistoryCommand implements CliCommand {
   public Future<Integer> run(Terminal terminal) {
     List<String> patterns = HistoryPages.patterns(actors);
     boolean isOne = patterns.size() == 1 && !patterns.get(0).endsWith("*");
-    long sinceMs = since == null ? 0 : HistoryPages.parse("--since", since);
+    if (since != null) {
+      HistoryPages.requireTime("--since", since);
+    }
     if (last != null && (last < 1 || !isOne)) {
       throw UsageException.of("--last", last, "give 1 or more, and the name of one actor");
     } else if (location != null) {
       try (Archive archive = archiveOptions.open(terminal, location)) {
+        long sinceMs = since == null ? 0 : HistoryPages.parse("--since", since, archive);
         return Future.succeededFuture(show(terminal, HistoryPages.of(terminal, archive), patterns, sinceMs, isOne));
       } catch (IOException e) {
         throw HistoryPages.unreadable(e);
@@ -82,7 +85,8 @@ public final class HistoryCommand implements CliCommand {
       }
     }
     return client.converse(terminal, objects -> HistoryPages.blocking(() ->
-        show(terminal, HistoryPages.of(objects.host()), patterns, sinceMs, isOne)));
+        show(terminal, HistoryPages.of(objects.host()), patterns,
+            since == null ? 0 : HistoryPages.parse("--since", since, objects.host()), isOne)));
   }
 
   private int show(Terminal terminal, HistoryPages pages, List<String> patterns, long sinceMs, boolean isOne) {

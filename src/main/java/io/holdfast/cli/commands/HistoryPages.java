@@ -3,10 +3,14 @@ package io.holdfast.cli.commands;
 import io.holdfast.actor.history.HistoryLimits;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.history.HistoryReader;
-import io.holdfast.cli.archive.Archive;
-import io.holdfast.cli.archive.DamagedFile;
+import io.holdfast.archive.Archive;
+import io.holdfast.archive.ClusterClock;
+import io.holdfast.archive.DamagedFile;
+import io.holdfast.archive.RoundName;
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.HostOperations.ClusterTime;
 import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.PastEntries;
@@ -181,10 +185,30 @@ final class HistoryPages {
     return sentences;
   }
 
-  static long parse(String option, String time) {
-    long nowMs = System.currentTimeMillis();
+  /** Refuses a text that is no time, before anything is opened. */
+  static void requireTime(String option, String time) {
+    TimeText.time(option, time, 0, ZoneId.systemDefault());
+  }
+
+  /** Reads a time by the cluster's clock, which has dated the changes. */
+  static long parse(String option, String time, HostOperations host) {
+    long ownMs = System.currentTimeMillis();
+    try {
+      return parse(option, time, ClusterClock.read(host).map(ClusterTime::timeMs).orElse(ownMs), ownMs);
+    } catch (Unavailable noLeader) { // other partitions may still have theirs
+      return parse(option, time, ownMs, ownMs);
+    }
+  }
+
+  /** An archive does not know the present time, but none of its own times is in the future. */
+  static long parse(String option, String time, Archive archive) {
+    return parse(option, time, System.currentTimeMillis(),
+        archive.backups().stream().mapToLong(RoundName::timeMs).max().orElse(0));
+  }
+
+  private static long parse(String option, String time, long nowMs, long otherClockMs) {
     long timeMs = TimeText.time(option, time, nowMs, ZoneId.systemDefault());
-    if (timeMs > nowMs + CLOCKS_DIFFER_MS) {
+    if (timeMs > Math.max(nowMs, otherClockMs) + CLOCKS_DIFFER_MS) {
       throw UsageException.of(option, time, "that is in the future, for it is " + time(nowMs) + " now; check the date "
           + "and the time zone");
     }

@@ -1,6 +1,6 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.HostFiles;
+import io.holdfast.archive.HostFiles;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.host.HostOperations;
 import io.holdfast.journal.JournalCopy;

@@ -1,9 +1,9 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.cli.archive.Archive;
-import io.holdfast.cli.archive.ArchivedJournal;
-import io.holdfast.cli.archive.DamagedFile;
-import io.holdfast.cli.archive.RoundName;
+import io.holdfast.archive.Archive;
+import io.holdfast.archive.ArchivedJournal;
+import io.holdfast.archive.DamagedFile;
+import io.holdfast.archive.RoundName;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.backup.JournalExport;
@@ -22,6 +22,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -60,13 +61,17 @@ final class RestoreCommand extends ImportingCommand {
     requireNoJournal(terminal);
     try (Archive archive = options.open(terminal, location)) {
       String oldest = archive.requireBackups().get(0).time();
-      RoundName chosen = archive.backupAt(timeMs).orElseThrow(() ->
-          UsageException.of("--time", time, "the oldest backup is of " + oldest + "; use that time or a later one"));
+      RoundName chosen = archive.backupAt(timeMs).orElseThrow(() -> UsageException.of("--time", time, "every backup "
+          + "may have later changes: the oldest backup is of " + oldest + "; use that time or a later one"));
       ArchivedJournal backup = new ArchivedJournal(archive, chosen);
       int count = partitions != null ? partitions
           : isForCluster() ? Math.min(backup.partitions(), JournalImport.MOST_PARTITIONS) : 1;
       requireShape(count);
       terminal.say("restoring the backup of " + chosen.time());
+      archive.backups().stream().filter(other -> other.number() > chosen.number() && other.timeMs() < timeMs)
+          .max(Comparator.comparingLong(RoundName::timeMs)).ifPresent(other -> terminal.say("warning: a clock was "
+              + "wrong, so the backup of " + other.time() + " may have changes from after that time. To restore it all "
+              + "the same, give exactly its time"));
       archive.replacedAt(chosen).ifPresent(since -> terminal.say("warning: that is a backup of a cluster which another "
           + "one has replaced, as after a restore. The backups of the present one begin at " + since));
       PrivateFiles.directory(data(terminal), "--data");
@@ -98,7 +103,7 @@ final class RestoreCommand extends ImportingCommand {
   private static Path export(Terminal terminal, List<ObjectType> types, ArchivedJournal backup, WorkDirectory work)
       throws IOException {
     Path copy = work.path().resolve("journal");
-    backup.download(copy, JournalFile.newId(), terminal);
+    backup.download(copy, JournalFile.newId(), ArchiveOptions.observer(terminal));
     Path draft = work.newFile();
     try (StoppedJournal journal = StoppedJournal.open(copy); OutputStream out = Files.newOutputStream(draft);
         ReadingProgress progress = new ReadingProgress(terminal, "replayed", journal.bytes())) {

@@ -1,7 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.actor.history.Differences;
-import io.holdfast.cli.archive.Archive;
+import io.holdfast.archive.Archive;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -119,9 +119,10 @@ public final class RevertCommand implements CliCommand {
   @Override
   public Future<Integer> run(Terminal terminal) {
     List<String> patterns = HistoryPages.patterns(actors);
-    long timeMs = HistoryPages.parse("--time", time);
+    HistoryPages.requireTime("--time", time);
     return client.converse(terminal, (own, objects) -> HistoryPages.blocking(() -> {
       vertx = own;
+      long timeMs = HistoryPages.parse("--time", time, objects.host());
       try (Archive archive = location == null ? null : archiveOptions.open(terminal, location)) {
         return revert(terminal, objects.host(), archive == null ? null : HistoryPages.of(terminal, archive), patterns,
             timeMs);

@@ -1,8 +1,8 @@
 package io.holdfast.cli.terminal;
 
+import io.holdfast.archive.ArchiveObserver;
 import io.holdfast.journal.ReplayProgress;
 import io.holdfast.server.settings.Terminal;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  * away in the end, and elsewhere as lines.
  */
 @ApiStatus.Internal
-public final class ReadingProgress implements LongConsumer, AutoCloseable {
+public final class ReadingProgress implements ArchiveObserver.Progress {
   private static final long TELL_AFTER_MS = 2_000;
   private static final long TELL_EVERY_MS = 1_000;
   private static final int BAR = 28;

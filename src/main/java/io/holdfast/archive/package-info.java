@@ -1,2 +1,2 @@
 /** The archive of {@code holdfast backup}: its files in a directory or in S3, and what writes and reads them. */
-package io.holdfast.cli.archive;
+package io.holdfast.archive;

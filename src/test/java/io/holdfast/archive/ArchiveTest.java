@@ -1,13 +1,13 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import static io.holdfast.cli.archive.HostFiles.await;
+import static io.holdfast.archive.HostFiles.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.archive.ArchiveWriter.Plan;
 import io.holdfast.cli.HoldfastCommand;
-import io.holdfast.cli.archive.ArchiveWriter.Plan;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Full;
@@ -20,8 +20,8 @@ import io.holdfast.journal.format.PastEntries;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.BackupStatus;
-import io.holdfast.overview.HostErasure;
 import io.holdfast.overview.Finding;
+import io.holdfast.overview.HostErasure;
 import io.holdfast.overview.Overview;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
@@ -49,12 +49,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a real host to a directory, with a clock that the test moves. */
+/** Backups of a real host to a directory, with a clock that the test moves. The backup's machine is behind. */
 @LongTest
 class ArchiveTest {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
-  private static final Plan PLAN = new Plan(MINUTE, HOUR, false, null);
+  private static final Plan PLAN = new Plan(MINUTE, HOUR, false, false, null);
 
   @TempDir
   private Path directory;
@@ -85,7 +85,7 @@ class ArchiveTest {
       host.close();
     }
     data = its;
-    host = KeptHost.start(data);
+    host = new KeptHost(data, now::get);
     operations = await(SharedObjects.connect(host.host().vertx())).host();
   }
 
@@ -95,7 +95,11 @@ class ArchiveTest {
   }
 
   private ArchiveWriter writer(Plan plan) throws IOException {
-    return new ArchiveWriter(store, plan, terminal, now::get);
+    return new ArchiveWriter(store, plan, terminal::say, () -> now.get() - 2 * MINUTE, now::get);
+  }
+
+  private Archive archive() throws IOException {
+    return Archive.ofWriter(store, null);
   }
 
   private Optional<Archive.Summary> round() throws IOException {
@@ -128,7 +132,7 @@ class ArchiveTest {
   }
 
   private ArchiveCheck.Findings check() throws IOException {
-    return new ArchiveCheck(Archive.in(store), terminal).run();
+    return new ArchiveCheck(archive(), terminal::say).run();
   }
 
   private List<Path> files() throws IOException {
@@ -165,6 +169,15 @@ class ArchiveTest {
     }
   }
 
+  /** Lets all backups so far expire. */
+  private void expireAll() throws IOException {
+    host.call("d", "set", "time", now.get());
+    snapshot();
+    round();
+    now.addAndGet(2 * HOUR);
+    round();
+  }
+
   /** Writes more than two segments of log. */
   private void fillLog() {
     for (int i = 0; i < 36; i++) {
@@ -183,7 +196,7 @@ class ArchiveTest {
   /** The indexes of the entries that history would read, with a snapshot as its negative index. */
   private List<Long> past(long sinceMs) throws IOException {
     List<Long> read = new ArrayList<>();
-    Archive.in(store).past().read(0, sinceMs, new PastEntries.Reader() {
+    archive().past().read(0, sinceMs, new PastEntries.Reader() {
       @Override
       public void snapshot(long index) {
         read.add(-index);
@@ -313,9 +326,10 @@ class ArchiveTest {
       }
       store.step = what -> { };
       backUp(3);
-      assertThat(files()).as("no attempt has left a file").hasSize(check().files());
     }
-    assertThat(ends).hasSizeGreaterThan(8).anyMatch(why -> why.contains("is complete, but old files were not"));
+    assertThat(ends).hasSizeGreaterThan(7);
+    expireAll();
+    assertThat(files()).as("no attempt has left a file").hasSize(check().files());
     assertThat(restoredNumber()).isEqualTo(Value.of(3));
   }
 
@@ -357,7 +371,7 @@ class ArchiveTest {
     List<Path> early = files();
     backUp(2);
     List<Long> entries = past(0);
-    writer = writer(new Plan(MINUTE, HOUR, true, null));
+    writer = writer(new Plan(MINUTE, HOUR, false, true, null));
     backUp(3);
     assertThat(past(0)).startsWith(entries.toArray(Long[]::new)).isSorted().doesNotHaveDuplicates();
     Files.writeString(early.get(0), "damaged");
@@ -371,7 +385,7 @@ class ArchiveTest {
     backUp(1);
     for (boolean restarts : new boolean[] {true, false}) {
       for (String folder : List.of("data", "rounds")) {
-        String needed = String.format("%s/%010d", folder, Archive.in(store).latest().orElseThrow().needs());
+        String needed = String.format("%s/%010d", folder, archive().latest().orElseThrow().needs());
         backUp(1);
         store.delete(store.list(needed, "").get(0).name());
         writer = restarts ? writer(PLAN) : writer;
@@ -419,11 +433,11 @@ class ArchiveTest {
   @ReleaseTest
   void aWriterWithoutATimeToKeepTakesThatOfTheArchive() throws IOException {
     backUp(1);
-    writer = writer(new Plan(MINUTE, 1_000 * HOUR, false, null));
+    writer = writer(new Plan(MINUTE, 1_000 * HOUR, false, false, null));
     assertThat(round()).as("the new time is stored").isPresent();
     backUp(2);
+    writer = writer(new Plan(0, 0, false, true, null));
     now.addAndGet(900 * HOUR);
-    writer = writer(new Plan(0, 0, true, null));
     backUp(3);
     assertThat(check().good()).hasSize(4);
   }
@@ -442,7 +456,7 @@ class ArchiveTest {
 
   @Test
   @ReleaseTest
-  void aManifestThatArrivesLateIsNotTakenForThatOfAnotherWriter() throws IOException {
+  void aManifestThatArrivesLateIsContinued() throws IOException {
     backUp(1);
     List<Path> late = new ArrayList<>();
     store.step = what -> {
@@ -457,7 +471,7 @@ class ArchiveTest {
       store.step = any -> { };
       Files.move(directory.resolve("on its way"), late.get(0));
     };
-    assertThatThrownBy(() -> backUp(3)).isNotInstanceOf(BadArchive.class).hasMessageContaining("came late");
+    assertThatThrownBy(() -> backUp(3)).isInstanceOf(TransientFailure.class);
     backUp(4);
     assertThat(check().good()).hasSize(3);
   }
@@ -481,31 +495,83 @@ class ArchiveTest {
   }
 
   @Test
-  void ofTwoWritersAtMostOneGoesOnWheneverTheOtherComesBetween() throws IOException {
+  void aSingleBackupBesideTheServiceStopsNeitherItNorItsAlert() throws IOException {
     backUp(0);
     for (String moment : List.of("before put data", "after put data", "before put rounds", "after put rounds")) {
-      writer = writer(PLAN);
-      ArchiveWriter other = new ArchiveWriter(new DirectoryStore(location), PLAN, terminal, now::incrementAndGet);
+      ArchiveWriter single = writer(new Plan(0, 0, false, false, null));
+      List<String> made = new ArrayList<>();
       store.step = what -> {
         if (what.startsWith(moment)) {
           store.step = any -> { };
           host.call("d", "set", "number", 2);
-          if (moment.equals("after put rounds")) {
-            assertThatThrownBy(() -> other.round(operations)).isInstanceOf(BadArchive.class);
-          } else {
-            other.round(operations);
-          }
+          made.add(single.round(operations).orElseThrow().time());
+          assertThat(statuses().get(0).everyMs()).isEqualTo(MINUTE);
         }
       };
-      if (moment.equals("after put rounds")) {
-        backUp(1);
-      } else {
-        assertThatThrownBy(() -> backUp(1)).as(moment).isInstanceOf(BadArchive.class)
-            .hasMessageContaining("another process writes backups");
-      }
+      assertThatThrownBy(() -> backUp(1)).as(moment).isInstanceOf(TransientFailure.class);
+      made.add(backUp(3).time());
       assertThat(check().problems()).isEmpty();
-      assertThat(Archive.in(store).listed(0)).extracting(RoundName::number).doesNotHaveDuplicates();
+      assertThat(check().good()).extracting(RoundName::time).containsAll(made);
     }
+    assertThat(restoredNumber()).isEqualTo(Value.of(3));
+  }
+
+  private List<String> findingsOfExpiry() {
+    return await(operations.overview()).stuck().stream().filter(one -> Finding.of(one) == Finding.BACKUP_EXPIRY)
+        .map(Overview.Stuck::text).toList();
+  }
+
+  @Test
+  void keysThatMayNotDeleteFailNoBackupAndAreAFindingOfTheirOwn() throws IOException {
+    backUp(1);
+    store.step = what -> {
+      if (what.startsWith("before delete")) {
+        throw new IOException("AccessDenied");
+      }
+    };
+    expireAll();
+    backUp(2);
+    assertThat(said.toString(UTF_8)).containsOnlyOnce("were not deleted");
+    assertThat(findingsOfExpiry()).singleElement().asString().contains(location.toString(), "AccessDenied");
+    assertThat(statuses().get(0).text()).endsWith("the last good one is 0 s old");
+    MeterRegistry metrics = new SimpleMeterRegistry();
+    host.host().metrics().bindTo(metrics);
+    assertThat(metrics.get("holdfast.backup.expiry.problems").gauge().value()).isOne();
+
+    store.step = what -> { };
+    now.addAndGet(10 * MINUTE);
+    round();
+    assertThat(findingsOfExpiry()).isEmpty();
+    assertThat(files()).hasSize(check().files());
+  }
+
+  @Test
+  void aShorterTimeToKeepSaysWhatItWillDeleteAndWaitsADay() throws IOException {
+    writer = writer(new Plan(MINUTE, 720 * HOUR, false, false, null));
+    String first = backUp(1).time();
+    String second = backUp(2).time();
+    writer = writer(new Plan(MINUTE, 6 * MINUTE, false, false, null));
+    now.addAndGet(HOUR);
+    backUp(3);
+    assertThat(said.toString(UTF_8)).contains("in 24 h", "for 6 min, and no longer for 30 days",
+        "delete 2 of its 3 backups, from " + first + " to " + second, "--yes");
+    now.addAndGet(23 * HOUR);
+    backUp(4);
+    assertThat(archive().backups()).hasSize(4);
+    assertThat(findingsOfExpiry()).singleElement().asString().contains("in 59 min");
+    now.addAndGet(HOUR);
+    backUp(5);
+    assertThat(archive().backups()).hasSize(2);
+    assertThat(findingsOfExpiry()).isEmpty();
+  }
+
+  @Test
+  void aBackupIsLateAlsoAfterTheClockHasGoneBack() throws IOException {
+    backUp(1);
+    now.addAndGet(-720 * HOUR);
+    assertThat(statuses().get(0).lateMs()).isZero();
+    now.addAndGet(4 * MINUTE);
+    assertThat(statuses().get(0).lateMs()).isEqualTo(MINUTE);
   }
 
   @Test
@@ -520,7 +586,7 @@ class ArchiveTest {
         writer = writer(PLAN);
         LongStream.range(0, 2).forEach(each -> host.call("d", "set", "other", each));
         backUp(2);
-        backUp(3); // deletes the files of the loser
+        backUp(3);
         store.step = next -> {
           if (next.startsWith("after put")) {
             throw new IOException("killed");
@@ -530,7 +596,7 @@ class ArchiveTest {
     };
     now.addAndGet(10 * MINUTE);
     assertThatThrownBy(() -> loser.round(operations)).hasMessage("killed");
-    assertThat(Archive.in(store).listed(0)).hasSize(4);
+    assertThat(archive().listed(0)).hasSize(4);
     assertThat(check().good()).hasSize(3);
     assertThat(check().problems()).isEmpty();
   }
@@ -545,7 +611,7 @@ class ArchiveTest {
     assertThatThrownBy(() -> backUp(2)).isInstanceOf(BadArchive.class)
         .hasMessageContainingAll("another cluster", "--continue-with " + id);
     assertThat(statuses()).isEmpty();
-    writer = writer(new Plan(MINUTE, HOUR, false, id));
+    writer = writer(new Plan(MINUTE, HOUR, false, false, id));
     assertThat(backUp(2).begins()).isTrue();
     assertThat(backUp(3).begins()).isFalse();
     assertThat(past(0).get(0)).as("history begins with the import").isZero();

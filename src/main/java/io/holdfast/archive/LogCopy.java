@@ -1,10 +1,10 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import io.holdfast.cli.archive.HostFiles.File;
-import io.holdfast.cli.archive.Round.Log;
-import io.holdfast.cli.archive.Round.Piece;
-import io.holdfast.cli.archive.Round.Position;
-import io.holdfast.cli.archive.Round.Snapshot;
+import io.holdfast.archive.HostFiles.File;
+import io.holdfast.archive.Round.Log;
+import io.holdfast.archive.Round.Piece;
+import io.holdfast.archive.Round.Position;
+import io.holdfast.archive.Round.Snapshot;
 import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SegmentFile;
@@ -48,6 +48,7 @@ final class LogCopy {
   private final long first; // the first entry to store
   private final long firstRead; // the archive's last entry is read again, to compare it
   private final List<Piece> pieces = new ArrayList<>();
+  private final ChangeTimes times = new ChangeTimes(false, Long.MAX_VALUE);
   private Position end;
   private Bookmark bookmark;
 
@@ -90,6 +91,11 @@ final class LogCopy {
   long bytes() {
     return (takesSnapshot ? files.snapshot().bytes() : 0)
         + segments().stream().mapToLong(file -> file.bytes() - startIn(file)).sum();
+  }
+
+  /** The time of the latest change that is new to the archive; 0 if none has a time. */
+  long latestChangeMs() {
+    return times.latestMs();
   }
 
   /** For the next round. */
@@ -168,6 +174,8 @@ final class LogCopy {
       if (before != null && entry.index() == before.end().index()) {
         differs = !last.equals(before.end());
         offsetOfKnown = entry.at();
+      } else if (before == null || entry.index() > before.end().index()) {
+        times.add(entry);
       }
       if (entry.index() >= first) {
         from = from < 0 ? entry.at() : from;

@@ -1,8 +1,7 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import io.holdfast.cli.archive.Round.Log;
-import io.holdfast.cli.terminal.ReadingProgress;
-import io.holdfast.server.settings.Terminal;
+import io.holdfast.archive.ArchiveObserver.Progress;
+import io.holdfast.archive.Round.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ public final class ArchiveCheck {
   }
 
   private final Archive archive;
-  private final Terminal terminal;
+  private final ArchiveObserver observer;
   private final List<Round> rounds = new ArrayList<>(); // whose manifests are intact
   private final NavigableSet<Long> badRounds = new TreeSet<>();
   private final Set<Blob> badBlobs = new HashSet<>();
@@ -35,9 +34,9 @@ public final class ArchiveCheck {
   private record Problem(long round, String text) {
   }
 
-  public ArchiveCheck(Archive archive, Terminal terminal) {
+  public ArchiveCheck(Archive archive, ArchiveObserver observer) {
     this.archive = archive;
-    this.terminal = terminal;
+    this.observer = observer;
   }
 
   public Findings run() throws IOException {
@@ -91,7 +90,7 @@ public final class ArchiveCheck {
 
   private void readBlobs(List<Blob> blobs, long bytes) throws IOException {
     try (ParallelRequests<Blob, byte[]> files = archive.read(blobs);
-        ReadingProgress progress = new ReadingProgress(terminal, "checked", bytes)) {
+        Progress progress = observer.progress("checked", bytes)) {
       for (Blob blob : blobs) {
         try {
           files.next();
@@ -108,6 +107,6 @@ public final class ArchiveCheck {
   private Round.Kept keptNow() throws IOException {
     List<RoundName> later = problems.isEmpty() ? List.of() : archive.listed(archive.rounds().lastKey() + 1);
     return (later.isEmpty() ? archive.latest() : archive.intact(later.get(later.size() - 1))).or(archive::latest)
-        .map(Round::kept).orElse(new Round.Kept(0, 0, 0));
+        .map(Round::kept).orElse(new Round.Kept(0, 0, 0, null));
   }
 }

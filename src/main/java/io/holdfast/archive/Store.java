@@ -1,4 +1,4 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,4 +42,9 @@ public interface Store extends Closeable {
 
   /** Deletes a file, if it exists. */
   void delete(String name) throws IOException;
+
+  /** Says what is harmful about how this place is set up, as far as it can find out. Ask after reading files. */
+  default List<String> warnings() {
+    return List.of();
+  }
 }

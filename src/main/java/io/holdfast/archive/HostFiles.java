@@ -1,4 +1,4 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

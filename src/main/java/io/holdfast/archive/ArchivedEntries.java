@@ -1,21 +1,22 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import io.holdfast.cli.archive.Round.Log;
-import io.holdfast.cli.archive.Round.Piece;
-import io.holdfast.cli.archive.Round.Snapshot;
-import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.archive.Round.Log;
+import io.holdfast.archive.Round.Piece;
+import io.holdfast.archive.Round.Snapshot;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.PastEntries;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The past of one cluster's logs, as far back as the backups go that have not expired. */
 final class ArchivedEntries implements PastEntries {
   private final Archive archive;
   private final Round latest;
+  private final Map<Long, Long> backupsByTime = new HashMap<>(); // each page asks again
 
   ArchivedEntries(Archive archive, Round latest) {
     this.archive = archive;
@@ -29,8 +30,11 @@ final class ArchivedEntries implements PastEntries {
 
   @Override
   public void read(int partition, long sinceMs, Reader reader) throws IOException {
+    if (!backupsByTime.containsKey(sinceMs)) {
+      backupsByTime.put(sinceMs, archive.backupAt(sinceMs).map(RoundName::number).orElse(0L));
+    }
     long first = Math.max(Math.max(latest.history(), latest.kept().oldest()),
-        Math.min(latest.number(), archive.backupAt(sinceMs).map(RoundName::number).orElse(0L)));
+        Math.min(latest.number(), backupsByTime.get(sinceMs)));
     List<Log> stretches = new ArrayList<>(); // each begins after a gap
     List<Piece> pieces = new ArrayList<>(); // of the last of them
     add(stretches, pieces, archive.filesOf(archive.read(first)).logs(), partition);
@@ -88,7 +92,7 @@ final class ArchivedEntries implements PastEntries {
     long[] next = {RestorePoint.firstAfter(log.snapshot())};
     try (ParallelRequests<Blob, byte[]> files = archive.read(log.pieces().stream().map(Piece::file).toList())) {
       for (Piece piece : log.pieces()) {
-        new SegmentFile(Path.of(piece.file().name()), piece.first(), piece.last()).scan(files.next(), entry -> {
+        piece.segment().scan(files.next(), entry -> {
           if (entry.index() >= next[0]) {
             boolean counts = entry.records() != null && Entry.header(entry.records()).term() == entry.term();
             next[0] = !counts || reader.entry(entry.index(), false, entry.records()) ? entry.index() + 1

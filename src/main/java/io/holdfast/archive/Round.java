@@ -1,11 +1,14 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import io.holdfast.host.HostOperations.ClusterTime;
+import io.holdfast.journal.files.SegmentFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,10 +21,11 @@ import java.util.stream.Stream;
  * @param history the number of the first round that has copied these logs
  * @param needs the number of the earliest round with a file of this backup
  * @param kept what is left of the archive from this round on
+ * @param age null if version 0.5 has written it
  * @param logs one for each partition
  */
 record Round(int format, long number, long timeMs, String parent, String cluster, long history, long needs, Kept kept,
-    List<Log> logs) {
+    Age age, List<Log> logs) {
   static final int FORMAT = 1;
   private static final ObjectMapper JSON = new ObjectMapper()
       .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -40,8 +44,22 @@ record Round(int format, long number, long timeMs, String parent, String cluster
    * @param needs the number of the earliest round with a file of that backup
    * @param forMs the time to keep. It stays until a writer is given another, so that a single backup by hand does not
    *     let months of backups expire
+   * @param shorter null unless a shorter time to keep waits
    */
-  record Kept(long oldest, long needs, long forMs) {
+  record Kept(long oldest, long needs, long forMs, Shorter shorter) {
+  }
+
+  /** A time to keep that takes effect when the archive has this {@link Age}. */
+  record Shorter(long forMs, long atAgeMs) {
+  }
+
+  /**
+   * How much time has certainly passed, by clocks that never jump. Backups expire by this, and not by their dates.
+   *
+   * @param since the round with which the count has begun
+   * @param host the clocks of the cluster at this round; null if they could not be read
+   */
+  record Age(long since, long ms, ClusterTime host) {
   }
 
   /**
@@ -74,6 +92,9 @@ record Round(int format, long number, long timeMs, String parent, String cluster
 
   /** Some entries, in the format of a segment of the log. */
   record Piece(long first, long last, Blob file) {
+    SegmentFile segment() {
+      return new SegmentFile(Path.of(file.name()), first, last);
+    }
   }
 
   Stream<Blob> blobs() {

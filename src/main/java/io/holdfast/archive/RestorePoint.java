@@ -1,8 +1,8 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import io.holdfast.cli.archive.Round.Log;
-import io.holdfast.cli.archive.Round.Piece;
-import io.holdfast.cli.archive.Round.Snapshot;
+import io.holdfast.archive.Round.Log;
+import io.holdfast.archive.Round.Piece;
+import io.holdfast.archive.Round.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import java.time.Instant;
 import java.time.ZoneOffset;

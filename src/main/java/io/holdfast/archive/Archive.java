@@ -1,10 +1,12 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.holdfast.cli.archive.Round.Log;
+import io.holdfast.archive.Round.Log;
 import io.holdfast.journal.format.PastEntries;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Archive implements Closeable {
   private final Store store;
+  private final Retries retries; // null for a writer, which repeats its whole round
   private final NavigableMap<Long, RoundName> rounds = new TreeMap<>();
   private Round latest; // that can be read; null if there is none
 
@@ -41,32 +44,49 @@ public final class Archive implements Closeable {
     }
   }
 
-  private Archive(Store store) {
+  private Archive(Store store, Retries retries) {
     this.store = store;
+    this.retries = retries;
   }
 
   /** Lists the store. The archive closes it. */
-  public static Archive in(Store store) throws IOException {
-    Archive archive = new Archive(store);
-    archive.load();
-    return archive;
+  public static Archive in(Store store, Retries retries) throws IOException {
+    return new Archive(store, retries).load(null);
   }
 
-  private void load() throws IOException {
+  /** @param lost a manifest of this writer that has met a rival; null if there is none */
+  static Archive ofWriter(Store store, RoundName lost) throws IOException {
+    return new Archive(store, null).load(lost);
+  }
+
+  private Archive load(RoundName lost) throws IOException {
     List<RoundName> all = listed(0);
     for (int i = all.size() - 1; i >= 0; i--) {
       RoundName name = all.get(i);
-      // A writer that has lost a race may have died before it took its manifest back.
-      if (rounds.putIfAbsent(name.number(), name) != null && isParentOfNext(name)) {
+      RoundName rival = rounds.putIfAbsent(name.number(), name);
+      if (rival != null && (name.number() == rounds.lastKey() ? isBetterEnd(name, rival, lost)
+          : isParentOfNext(name))) {
         rounds.put(name.number(), name);
       }
     }
     for (RoundName name : rounds.descendingMap().values()) {
       latest = intact(name).orElse(null);
       if (latest != null) {
-        return;
+        break;
       }
     }
+    return this;
+  }
+
+  private <T> T ask(Retries.Attempt<T> request) throws IOException {
+    return retries == null ? request.make() : retries.forMinutes(request);
+  }
+
+  /** Both are whole backups. But the writer of either may have deleted what its manifest lets expire. */
+  private boolean isBetterEnd(RoundName name, RoundName rival, RoundName lost) throws IOException {
+    long expiresMore = intact(name).map(round -> round.kept().needs()).orElse(0L)
+        - intact(rival).map(round -> round.kept().needs()).orElse(0L);
+    return expiresMore > 0 || expiresMore == 0 && rival.equals(lost);
   }
 
   private boolean isParentOfNext(RoundName name) throws IOException {
@@ -76,12 +96,17 @@ public final class Archive implements Closeable {
 
   /** Asks the store for its manifests with this number or a higher one. */
   List<RoundName> listed(long from) throws IOException {
-    return store.list(RoundName.FOLDER, from == 0 ? "" : RoundName.prefix(from)).stream()
+    return ask(() -> store.list(RoundName.FOLDER, from == 0 ? "" : RoundName.prefix(from))).stream()
         .flatMap(item -> RoundName.parse(item.name()).stream()).toList();
   }
 
   public String location() {
     return store.location();
+  }
+
+  /** As {@link Store#warnings}. */
+  public List<String> warnings() {
+    return store.warnings();
   }
 
   /** All rounds by their numbers. The earliest may only have files of later backups. */
@@ -107,7 +132,7 @@ public final class Archive implements Closeable {
         : Optional.of(first.time());
   }
 
-  /** Notes a round that this process has written. */
+  /** Notes a round that continues the latest one. */
   void add(RoundName name, Round round) {
     rounds.put(name.number(), name);
     rounds.headMap(round.kept().needs()).clear();
@@ -128,9 +153,9 @@ public final class Archive implements Closeable {
     return backups();
   }
 
-  /** The latest backup that is not later than this time. */
-  public Optional<RoundName> backupAt(long timeMs) {
-    return backups().stream().filter(name -> name.timeMs() <= timeMs).reduce((earlier, later) -> later);
+  /** The latest backup without a change from after this time. {@link Long#MAX_VALUE} stands for the last of all. */
+  public Optional<RoundName> backupAt(long timeMs) throws IOException {
+    return new BackupChoice(this, timeMs).find();
   }
 
   /**
@@ -223,7 +248,7 @@ public final class Archive implements Closeable {
 
   private byte[] get(String file) throws IOException {
     try {
-      return store.get(file);
+      return ask(() -> store.get(file));
     } catch (NoSuchFileException e) {
       throw new DamagedFile(file, "is missing");
     }
@@ -246,6 +271,15 @@ public final class Archive implements Closeable {
       throw new DamagedFile(RoundName.prefix(round.number()) + "*.json", "does not continue the rounds before it");
     }
     return files;
+  }
+
+  /** Why an archive or a local file could not be used, with what to do. */
+  public static String reason(IOException e) {
+    if (e instanceof AccessDeniedException) {
+      return "this user may not use " + e.getMessage() + "; check its owner and its permissions";
+    }
+    String text = e instanceof FileSystemException || e.getMessage() == null ? e.toString() : e.getMessage();
+    return text.contains("; ") || text.contains(". ") ? text : text + "; check the disk, and that it has room";
   }
 
   @Override

@@ -1,14 +1,13 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
-import io.holdfast.cli.archive.Round.Log;
-import io.holdfast.cli.archive.Round.Piece;
-import io.holdfast.cli.terminal.ReadingProgress;
+import io.holdfast.archive.ArchiveObserver.Progress;
+import io.holdfast.archive.Round.Log;
+import io.holdfast.archive.Round.Piece;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentFile;
-import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +37,7 @@ public final class ArchivedJournal {
    * @param node the id of the host that will have the data
    * @throws DamagedFile if a file of the backup cannot be read
    */
-  public void download(Path directory, String node, Terminal terminal) throws IOException {
+  public void download(Path directory, String node, ArchiveObserver observer) throws IOException {
     List<Path> targets = new ArrayList<>(); // in the order of the blobs
     for (int partition = 0; partition < partitions(); partition++) {
       Log log = files.logs().get(partition);
@@ -57,7 +56,7 @@ public final class ArchivedJournal {
       targets.add(journal.resolve(SchemaFile.NAME));
     }
     try (ParallelRequests<Blob, byte[]> blobs = archive.read(files.blobs().toList());
-        ReadingProgress progress = new ReadingProgress(terminal, "downloaded", files.bytes())) {
+        Progress progress = observer.progress("downloaded", files.bytes())) {
       for (Path draft : targets) {
         byte[] bytes = blobs.next();
         Files.write(draft, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

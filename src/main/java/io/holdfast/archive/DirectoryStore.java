@@ -1,4 +1,4 @@
-package io.holdfast.cli.archive;
+package io.holdfast.archive;
 
 import io.holdfast.system.DurableFiles;
 import java.io.IOException;
