@@ -22,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class Archive implements Closeable {
   private final Store store;
-  private final Retries retries; // null for a writer, which repeats its whole round
+  private final ArchiveRetries retries; // null for a writer, which repeats its whole round
   private final NavigableMap<Long, RoundName> rounds = new TreeMap<>();
   private Round latest; // that can be read; null if there is none
 
@@ -44,13 +44,13 @@ public final class Archive implements Closeable {
     }
   }
 
-  private Archive(Store store, Retries retries) {
+  private Archive(Store store, ArchiveRetries retries) {
     this.store = store;
     this.retries = retries;
   }
 
   /** Lists the store. The archive closes it. */
-  public static Archive in(Store store, Retries retries) throws IOException {
+  public static Archive in(Store store, ArchiveRetries retries) throws IOException {
     return new Archive(store, retries).load(null);
   }
 
@@ -78,7 +78,7 @@ public final class Archive implements Closeable {
     return this;
   }
 
-  private <T> T ask(Retries.Attempt<T> request) throws IOException {
+  private <T> T ask(ArchiveRetries.Attempt<T> request) throws IOException {
     return retries == null ? request.make() : retries.forMinutes(request);
   }
 

@@ -168,7 +168,7 @@ public final class S3Store implements Store {
   }
 
   /** The text of a server's error is left out, because it may quote the request with its keys. */
-  private <T> T send(String what, Retries.Attempt<T> request) throws IOException {
+  private <T> T send(String what, ArchiveRetries.Attempt<T> request) throws IOException {
     String failed = "cannot " + what + " in " + location() + ": ";
     try {
       T answer = request.make();

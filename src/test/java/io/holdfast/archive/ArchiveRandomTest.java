@@ -254,7 +254,7 @@ class ArchiveRandomTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, TestExtent.of(12, 200)).map(Seeds::of);
+    return LongStream.range(0, TestExtent.of(12, 500)).map(Seeds::of);
   }
 
   @ParameterizedTest
@@ -333,7 +333,7 @@ class ArchiveRandomTest {
   void aReaderTriesAgainForFiveMinutes() {
     long beganMs = cluster.realMs;
     List<Exception> told = new ArrayList<>();
-    Retries retries = new Retries(() -> cluster.realMs, ms -> {
+    ArchiveRetries retries = new ArchiveRetries(() -> cluster.realMs, ms -> {
       cluster.realMs += ms;
       return false;
     }, random, told::add);

@@ -61,7 +61,7 @@ class HostArtifactIT {
         .map(found -> found.group(1)).toList();
     String host = Files.readString(Path.of("src/assembly/holdfast-host/pom.xml"));
     assertThat(optional).filteredOn(name -> !host.contains("<artifactId>" + name + "<"))
-        .containsExactly("s3", "url-connection-client", "logback-classic");
+        .containsExactly("s3", "sts", "url-connection-client", "logback-classic");
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.holdfast.cli.commands;
 
 import io.holdfast.archive.Archive;
 import io.holdfast.archive.ArchiveObserver;
+import io.holdfast.archive.ArchiveRetries;
 import io.holdfast.archive.DirectoryStore;
-import io.holdfast.archive.Retries;
 import io.holdfast.archive.S3Store;
 import io.holdfast.archive.Store;
 import io.holdfast.cli.terminal.ReadingProgress;
@@ -133,9 +133,10 @@ final class ArchiveOptions {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Retries by the real clock, which end when the latch opens. */
-  static Retries retries(CountDownLatch stopped, Consumer<Exception> repeats) {
-    return new Retries(ArchiveOptions::steadyMs, ms -> stopped.await(ms, TimeUnit.MILLISECONDS), new Random(), repeats);
+  /** Tries again by the real clock, until the latch opens. */
+  static ArchiveRetries retries(CountDownLatch stopped, Consumer<Exception> repeats) {
+    return new ArchiveRetries(ArchiveOptions::steadyMs, ms -> stopped.await(ms, TimeUnit.MILLISECONDS), new Random(),
+        repeats);
   }
 
   static ArchiveObserver observer(Terminal terminal) {

@@ -1,10 +1,10 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.archive.Archive;
+import io.holdfast.archive.ArchiveRetries;
 import io.holdfast.archive.ArchiveWriter;
 import io.holdfast.archive.BadArchive;
 import io.holdfast.archive.HostFiles;
-import io.holdfast.archive.Retries;
 import io.holdfast.archive.Store;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.NoConnection;
@@ -84,7 +84,7 @@ final class BackupRunCommand implements CliCommand {
     long everyMs = every != null ? TimeText.duration("--every", every) : once ? 0 : DEFAULT_EVERY_MS;
     ArchiveWriter.Plan plan = new ArchiveWriter.Plan(everyMs, keep == null ? 0 : TimeText.duration("--keep", keep),
         yes, full, continueWith);
-    Retries retries = ArchiveOptions.retries(stopped, failure -> tellOf(terminal, failure));
+    ArchiveRetries retries = ArchiveOptions.retries(stopped, failure -> tellOf(terminal, failure));
     Vertx vertx = Vertx.vertx(CommandLoop.options());
     try (Store store = archive.store(terminal, location)) {
       // Without its parent, the disk may not be mounted. The store then refuses the directory.
@@ -93,7 +93,7 @@ final class BackupRunCommand implements CliCommand {
       }
       ArchiveWriter writer = retries.forMinutes(() -> new ArchiveWriter(store, plan, ArchiveOptions.observer(terminal),
           System::currentTimeMillis, ArchiveOptions::steadyMs));
-      Retries.Attempt<?> round = () -> round(terminal, vertx, writer);
+      ArchiveRetries.Attempt<?> round = () -> round(terminal, vertx, writer);
       return Future.succeededFuture(once ? once(terminal, retries, round) : repeat(retries, round, everyMs));
     } catch (IOException e) {
       throw new UsageException(ArchiveOptions.reason(e));
@@ -103,7 +103,8 @@ final class BackupRunCommand implements CliCommand {
     }
   }
 
-  private static int once(Terminal terminal, Retries retries, Retries.Attempt<?> round) throws BadArchive {
+  private static int once(Terminal terminal, ArchiveRetries retries, ArchiveRetries.Attempt<?> round)
+      throws BadArchive {
     try {
       retries.forMinutes(round);
       return ExitCode.OK;
@@ -115,7 +116,7 @@ final class BackupRunCommand implements CliCommand {
     }
   }
 
-  private int repeat(Retries retries, Retries.Attempt<?> round, long everyMs) throws IOException {
+  private int repeat(ArchiveRetries retries, ArchiveRetries.Attempt<?> round, long everyMs) throws IOException {
     StopSignal.on(stopped::countDown);
     try {
       while (true) {

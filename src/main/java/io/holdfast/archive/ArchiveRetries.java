@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Repeats a request or a whole backup that has failed, and says so. Thread-safe; blocks. */
 @ApiStatus.Internal
-public final class Retries {
+public final class ArchiveRetries {
   private static final long LONGEST_MS = 300_000;
   private static final Backoff PAUSES = new Backoff(1_000, 30_000);
 
@@ -32,7 +32,7 @@ public final class Retries {
   private final Consumer<Exception> repeats;
 
   /** @param repeats takes each failure after which there will be another attempt */
-  public Retries(LongSupplier steadyMs, Pause pause, RandomGenerator random, Consumer<Exception> repeats) {
+  public ArchiveRetries(LongSupplier steadyMs, Pause pause, RandomGenerator random, Consumer<Exception> repeats) {
     this.steadyMs = steadyMs;
     this.pause = pause;
     this.random = random;
