@@ -145,8 +145,8 @@ public final class S3Store implements Store {
       return List.of();
     }
     return List.of("the bucket " + bucket + " has versioning, and these keys see no lifecycle rule that deletes old "
-        + "versions. Without one, expired backups and erased data stay for ever. See docs/backups.md, 'Buckets with "
-        + "versioning'");
+        + "versions. Without one, expired backups and erased data stay for ever. "
+        + "See docs/backups.md, 'Buckets with versioning'");
   }
 
   private static boolean isKnown(BooleanSupplier setting) {
