@@ -78,9 +78,9 @@ export interface Holdfast extends Types {
   actor<T = HostedObject>(type: string, key: string | Integer): T & SharedObject;
   /** The last committed state of an actor, as it is stored. It waits for no operation, and needs no class. */
   state<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
-    options?: Abortable): Promise<ActorState<StateOf<T> | null>>;
+    options?: ReadOptions): Promise<ActorState<StateOf<T> | null>>;
   /** The same for a type that `Actors` lacks. */
-  state<S = any>(type: string, key: string | Integer, options?: Abortable): Promise<ActorState<S | null>>;
+  state<S = any>(type: string, key: string | Integer, options?: ReadOptions): Promise<ActorState<S | null>>;
   /** Finds actors by their states. It asks for the next page when the loop wants more. */
   states<T extends keyof Actors, S extends StateOf<T>>(type: T,
     options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
@@ -122,10 +122,10 @@ export interface Holdfast extends Types {
    * changes of the leader.
    */
   follow<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
-    options?: Abortable): AsyncGenerator<ActorState<StateOf<T> | null>, never>;
+    options?: ReadOptions): AsyncGenerator<ActorState<StateOf<T> | null>, never>;
   /** The same for a type that `Actors` lacks. */
   follow<S = any>(type: string, key: string | Integer,
-    options?: Abortable): AsyncGenerator<ActorState<S | null>, never>;
+    options?: ReadOptions): AsyncGenerator<ActorState<S | null>, never>;
   /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
   until<A extends SharedObject, R, S extends R>(actor: A, question: (actor: A) => PromiseLike<R>,
     holds: (answer: R) => answer is S, options?: Abortable): Promise<S>;
@@ -138,9 +138,9 @@ export interface Holdfast extends Types {
     options?: Abortable): Promise<R>;
   /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
   until<T extends keyof Actors, K extends EntryKey>(type: T, key: K, holds: (state: StateOf<T>) => unknown,
-    options?: Abortable): Promise<StateOf<T>>;
+    options?: ReadOptions): Promise<StateOf<T>>;
   /** The same for a type that `Actors` lacks. */
-  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: Abortable): Promise<S>;
+  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: ReadOptions): Promise<S>;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
   find<T = HostedObject>(name: string): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
@@ -192,7 +192,7 @@ export interface ChangedEntries {
   removed: EntryKey[];
 }
 
-export interface EntryOptions extends Abortable {
+export interface EntryOptions extends ReadOptions {
   /** Only this key and higher ones. */
   from?: EntryKey;
   /** Only this key and lower ones. */
@@ -218,7 +218,12 @@ export interface Abortable {
   signal?: AbortSignal;
 }
 
-export interface SearchOptions extends Abortable {
+export interface ReadOptions extends Abortable {
+  /** The version of the actor's class that this program is written for. The class converts what others have stored. */
+  version?: number;
+}
+
+export interface SearchOptions extends ReadOptions {
   /** Values by their paths, for equality; or conditions. All must hold. */
   where?: string | readonly StateCondition[] | Record<string, unknown>;
   /** The beginning of the keys. */

@@ -1942,6 +1942,14 @@ export interface Host {
       string; incarnation: number; host: string })[]; next: string | null }>;
 
   /**
+   * Says for each of at most 1000 states, which a reader has upgraded itself, whether the conditions hold that its
+   * search has left open. A user needs the permission to watch an actor of the type.
+   */
+  matchingStates(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown |
+      null; upgrades: boolean }, type: string, where: readonly unknown[], states: readonly ({ version: Integer; value:
+      unknown; sorted?: readonly (readonly Integer[])[] | null })[]): Promise<boolean[]>;
+
+  /**
    * Changes or removes one entry of an actor, if its state still has this number; else fails with StaleToken.
    * 'changes' and 'version' are as for mend_state, 'value' replaces the whole value, and 'delete' removes the
    * entry. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if there is no such
@@ -2005,6 +2013,15 @@ export interface Host {
    */
   partitions(): Promise<({ partition: number; leader: string | null; copies: ({ host: string; works: boolean;
       behind: number | null })[]; objects: number; bytes: number; spare: number })[]>;
+
+  /**
+   * Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
+   * {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If
+   * the reader has 'fields', each result stays as it is stored, and may gain 'converted' or 'error'. A user needs
+   * the permission for that operation.
+   */
+  readAs(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown | null;
+      upgrades: boolean }, operation: string, arguments: unknown): Promise<any>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

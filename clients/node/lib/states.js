@@ -53,6 +53,13 @@ function nameOf(actor) {
   return reference.name;
 }
 
+/** The reads of the host, with states and entries in this version of their class; without one, as they are stored. */
+function inVersion(host, version) {
+  const read = (operation) => (...args) => host.readAs({ versions: [version] }, operation, args);
+  return version === undefined ? host
+    : { actorState: read('actor_state'), actorStates: read('actor_states'), actorEntries: read('actor_entries') };
+}
+
 /** The states of one client. */
 class States {
   #host;
@@ -86,27 +93,29 @@ class States {
   }
 
   /** @returns {Promise<ActorState>} */
-  async state(type, key, { signal } = {}) {
+  async state(type, key, { version, signal } = {}) {
     const name = actorName(type, key);
-    return this.#read((host) => host.actorState(name), signal);
+    return this.#read((host) => inVersion(host, version).actorState(name), signal);
   }
 
   /** Asks for a page only when the loop wants more, so a search that nobody reads has ended. */
-  async* states(type, { where = [], prefix = '', signal } = {}) {
+  async* states(type, { where = [], prefix = '', version, signal } = {}) {
     const [names, conditions] = [actorName(type, prefix), conditionsOf(where)];
     for (let after = ''; after !== null;) {
-      const page = await this.#read((host) => host.actorStates(names, conditions, after, PAGE), signal);
+      const page = await this.#read((host) => inVersion(host, version).actorStates(names, conditions, after, PAGE),
+        signal);
       yield* page.states;
       after = page.next;
     }
   }
 
-  async* entries(type, key, name, { from, through, before, prefix, reverse = false, signal } = {}) {
+  async* entries(type, key, name, { from, through, before, prefix, reverse = false, version, signal } = {}) {
     const actor = actorName(type, key);
     const bounds = [from, through, before, prefix].map((bound) => bound ?? null);
     let after = null;
     do {
-      const page = await this.#read((host) => host.actorEntries(actor, name, ...bounds, after, reverse, PAGE), signal);
+      const page = await this.#read((host) => inVersion(host, version)
+        .actorEntries(actor, name, ...bounds, after, reverse, PAGE), signal);
       yield* page.entries;
       after = page.next;
     } while (after !== null);
@@ -128,10 +137,11 @@ class States {
     if (all.length > 0) await this.#host.with({ signal }).mendState(actor, number, all);
   }
 
-  async* follow(type, key, { signal } = {}) {
+  async* follow(type, key, { version, signal } = {}) {
     const name = actorName(type, key);
     for (let seen = null; ;) {
-      const now = await this.#read((host) => host.actorState(name, seen, WAIT_MS), signal, Infinity);
+      const now = await this.#read((host) => inVersion(host, version).actorState(name, seen, WAIT_MS), signal,
+        Infinity);
       const isNews = now.number !== seen;
       seen = now.number;
       if (isNews) yield now;

@@ -14,7 +14,7 @@ function scripted(answers, patience = 60_000, requireReading = () => {}) {
     if (next instanceof Error) throw next;
     return next;
   };
-  const host = { actorState: answer, actorStates: answer, requireReading };
+  const host = { actorState: answer, actorStates: answer, readAs: answer, requireReading };
   return [new States({ with: () => host }, { patience }), calls];
 }
 
@@ -62,6 +62,16 @@ test('a search repeats a page, passes an empty one, and asks no further than it 
     break;
   }
   assert.deepEqual(calls.map(([, , after]) => after), ['', 'a', 'a']);
+});
+
+test('each read can name its version', async () => {
+  const [states, calls] = scripted([{}, { state: {} }, { states: [], next: null }, { entries: [], next: null }]);
+  await states.state('cart', 1, { version: 2 });
+  await states.until('cart', 1, () => true, { version: 2 });
+  await states.states('cart', { version: 2 }).next();
+  await states.entries('cart', 1, 'lines', { version: 2 }).next();
+  assert.deepEqual(calls.map(([{ versions }, operation, [name]]) => `${versions} ${operation} ${name}`),
+    ['2 actor_state cart/1', '2 actor_state cart/1', '2 actor_states cart/', '2 actor_entries cart/1']);
 });
 
 test('a read gives up after the reconnect timeout', async () => {

@@ -269,6 +269,12 @@ class HostOperations(Proxy):
         although 'next' says that more follow."""
         return self._call("list", prefix, type, after, limit)
 
+    def matching_states(self, reader: Dict[str, Any], type: str, where: List[Any],
+                        states: List[Dict[str, Any]]) -> Answer[List[bool]]:
+        """Says for each of at most 1000 states, which a reader has upgraded itself, whether the conditions hold that
+        its search has left open. A user needs the permission to watch an actor of the type."""
+        return self._call("matching_states", reader, type, where, states)
+
     def mend_entry(self, actor: str, number: int, name: str, key: Any,
                    changes: Optional[List[Any]] = None, value: Optional[Any] = None,
                    version: Optional[int] = None, delete: bool = False) -> Answer[None]:
@@ -305,6 +311,13 @@ class HostOperations(Proxy):
         """Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
         answers by itself, also when it cannot reach the others."""
         return self._call("partitions")
+
+    def read_as(self, reader: Dict[str, Any], operation: str, arguments: Any) -> Answer[Any]:
+        """Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
+        {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If the
+        reader has 'fields', each result stays as it is stored, and may gain 'converted' or 'error'. A user needs the
+        permission for that operation."""
+        return self._call("read_as", reader, operation, arguments)
 
     def reload(self) -> Answer[List[str]]:
         """Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

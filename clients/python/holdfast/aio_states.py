@@ -2,13 +2,14 @@
 import asyncio
 import inspect
 from functools import partial
-from typing import Any, AsyncIterator, Awaitable, Callable, Optional, Tuple, Type, TypeVar, Union, overload
+from typing import Any, AsyncIterator, Awaitable, Callable, List, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
 from .aio_namesakes import states_or_namesake
-from .errors import HoldfastError
+from .errors import HoldfastError, NoSuchOperation
 from .namesakes import chosen_by
 from .questions import Asking, is_question
+from .readers import Undecided, aread_as, reader_of
 from .remembered_schemas import OtherSchemas, with_schemas
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
@@ -28,7 +29,7 @@ async def _read(reading: Reading, ask: Callable[[], Awaitable[R]]) -> R:
 
 async def _next(following: Following) -> Data:
     while True:
-        stored: Data = await _read(following, following.ask)
+        stored: Data = await _read(following, lambda: following.ask(aread_as))
         if following.is_news(stored):
             return stored
 
@@ -69,9 +70,16 @@ class States:
     async def _converted(self: Any, kind: Any, read: Callable[[OtherSchemas], A]) -> A:
         return await with_schemas(self.host, kind, read)
 
-    async def _read_states(self, ask: Callable[[Any], Awaitable[Data]]) -> Data:
+    async def _read_states(self, ask: Callable[[Any], Awaitable[R]]) -> R:
         host = await self._host_of_states()
         return await _read(Reading(host, self._line.settings.patience), lambda: ask(host))
+
+    async def _matches(self, page: Undecided) -> List[Data]:
+        try:
+            return page.matches(page.question and await self._read_states(
+                lambda host: host.matching_states(*page.question)))
+        except NoSuchOperation:  # a host of version 0.5 has left nothing open
+            return page.matches([])
 
     @overload
     async def state(self, type: Type[A], key: Key) -> Optional[A]: ...
@@ -83,7 +91,7 @@ class States:
     async def state(self, type: Union[str, Type[A]], key: Key) -> Any:
         """The last committed state of an actor; None if it has none."""
         name = actor_at(type, key).name
-        stored = await self._read_states(lambda host: host.actor_state(name))
+        stored = await self._read_states(lambda host: aread_as(host, reader_of(type), "actor_state", name))
         return await self._converted(type, partial(typed, type, stored))
 
     @overload
@@ -99,9 +107,10 @@ class States:
         names, asked = actor_at(type, prefix).name, conditions(type, where)
         page: Data = {"next": ""}
         while page["next"] is not None:
-            page = await self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
-            for each in await self._converted(type, lambda known: [found_in(type, one, known)
-                                                                   for one in page["states"]]):
+            page = await self._read_states(lambda host: aread_as(
+                host, reader_of(type, None, bool(asked)), "actor_states", names, asked, page["next"], PAGE))
+            found = await self._matches(await self._converted(type, partial(Undecided, type, asked, page)))
+            for each in await self._converted(type, lambda known: [found_in(type, one, known) for one in found]):
                 yield each
 
     @chosen_by(states_or_namesake)
@@ -112,7 +121,8 @@ class States:
         asked, read = (actor_at(type, key).name, name, from_, through, before, prefix), entry_reader(type, name)
         page: Data = {"next": None}
         while True:
-            page = await self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
+            page = await self._read_states(lambda host: aread_as(
+                host, reader_of(type, name), "actor_entries", *asked, page["next"], reverse, PAGE))
             for each in await self._converted(type, lambda known: [read(one, known) for one in page["entries"]]):
                 yield each
             if page["next"] is None:
@@ -128,7 +138,7 @@ class States:
     async def mend(self, type: Union[str, Type[A]], key: Key, change: Change[Any]) -> None:
         """Changes a state without an operation."""
         name = actor_at(type, key).name
-        stored = await self._read_states(lambda host: host.actor_state(name))
+        stored = await self._read_states(lambda host: aread_as(host, reader_of(type), "actor_state", name))
         if arguments := await self._converted(type, partial(mending, type, stored, change)):
             await (await self._host_of_states()).mend_state(**arguments)
 
@@ -149,7 +159,7 @@ class States:
             asking = await self._asking(type, key, None)
             while True:
                 yield await _next_answer(asking)
-        following = Following(await self._host_of_states(), actor_at(type, key).name, None)
+        following = Following(await self._host_of_states(), actor_at(type, key).name, None, type)
         while True:
             yield (await self._converted(type, partial(found_in, type, await _next(following)))).state
 
@@ -175,7 +185,7 @@ class States:
             while not condition(answer := await _next_answer(asking)):
                 pass
             return answer
-        following = Following(await self._host_of_states(), actor_at(type, key).name, timeout)
+        following = Following(await self._host_of_states(), actor_at(type, key).name, timeout, type)
         while True:
             state = await self._converted(type, partial(typed, type, await _next(following)))
             if state is not None and condition(state):

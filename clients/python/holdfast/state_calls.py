@@ -7,10 +7,11 @@ from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple
 from .actor_names import actor_at
 from .backoff import backoff_pause
 from .calls import within
-from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
+from .errors import BadArguments, HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
 from .notes import like_stored, without_notes
+from .readers import in_own_version, reader_of
 from .remembered_schemas import OtherSchemas
-from .times import Time, in_seconds
+from .times import Time, in_ms, in_seconds
 
 S = TypeVar("S", covariant=True)
 T = TypeVar("T")
@@ -95,11 +96,11 @@ def typed(kind: Any, stored: Mapping[str, Any], schemas: OtherSchemas = tuple) -
     if isinstance(kind, str) or stored["state"] is None:
         return without_notes(stored["state"])
     from .actors import states
-    return states.instance(kind, stored, schemas)
+    return states.instance(kind, in_own_version(kind, stored, "state"), schemas)
 
 
 def entry_reader(kind: Any, name: str) -> Callable[..., Tuple[Any, Any]]:
-    """Makes a key and a value of a stored entry. With a class, the value has its type, and is upgraded."""
+    """Makes a key and a value of a stored entry. With a class, the value has its type, and its version."""
     if isinstance(kind, str):
         return lambda stored, _=tuple: (stored["key"], without_notes(stored["value"]))
     from .actors.entries import declared
@@ -110,7 +111,13 @@ def entry_reader(kind: Any, name: str) -> Callable[..., Tuple[Any, Any]]:
 
     def read(stored: Data, schemas: OtherSchemas = tuple) -> Tuple[Any, Any]:
         try:
-            return stored["key"], forms[name].value(stored, Reader(kind, schemas, only_looks=True))[0]
+            own = in_own_version(kind, stored, "value")
+        except TypeError as refused:
+            if stored["version"] > kind._version:
+                return stored["key"], _Unfit(str(refused))
+            own = stored  # its own class reads earlier values as they are
+        try:
+            return stored["key"], forms[name].value(own, Reader(kind, schemas, only_looks=True))[0]
         except Unavailable as unfit:  # one such entry must not end the loop
             return stored["key"], _Unfit("%s; pass \"%s\" in place of the class to get it as it is stored"
                                          % (unfit, kind._type))
@@ -147,10 +154,22 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
+        elif "converted" in stored:
+            _require_same_form(stored, change)
         return like_stored(dict(asked, changes=changes), stored) if changes else None
     from .actors import states
     mended = states.changed(None if isinstance(kind, str) else kind, stored, change, schemas)
     return mended and like_stored(dict(asked, **mended), stored)
+
+
+def _require_same_form(stored: Data, paths: Iterable[Any]) -> None:
+    """A later version may store the field in another unit."""
+    for path in paths:
+        name = path.split(".")[0] if isinstance(path, str) else path[0]
+        if name in stored["state"] and stored["converted"].get(name, stored["state"][name]) != stored["state"][name]:
+            raise BadArguments("'%s' was not changed: its state has version %d, in which '%s' has another form; mend "
+                               "it with the class of that version, or pass the name of the type"
+                               % (stored["actor"], stored["version"], name))
 
 
 class Reading:
@@ -175,18 +194,21 @@ class Reading:
 class Following(Reading):
     """Where a follower is."""
 
-    def __init__(self, host: Any, name: str, timeout: Optional[Time]) -> None:
+    def __init__(self, host: Any, name: str, timeout: Optional[Time], kind: Any = "") -> None:
         super().__init__(host, in_seconds(timeout))
-        self.name = name
+        self.name, self._reader = name, reader_of(kind)
         self._seen: Optional[int] = None
         self._wait_s = WAIT_S
 
-    def ask(self) -> Any:
-        """Calls the host."""
+    def ask(self, read: Optional[Callable[..., Any]] = None) -> Any:
+        """Calls the host. @param read: read_as or aread_as, unless only the number matters"""
         left = self.left()
         if not left and self._seen is not None:
             raise self.too_late()
-        return self.in_time(self.host).actor_state(self.name, self._seen, min(left, self._wait_s))
+        host, wait_s = self.in_time(self.host), min(left, self._wait_s)
+        if read is None or self._reader is None:
+            return host.actor_state(self.name, self._seen, wait_s)
+        return read(host, self._reader, "actor_state", self.name, self._seen, in_ms(wait_s))
 
     def in_time(self, proxy: Any) -> Any:
         """The proxy, with a deadline for its next call."""

@@ -1,11 +1,12 @@
 """The methods of a manager for the states of actors."""
 import time
-from typing import Any, Callable, Coroutine, Iterator, Optional, Tuple, Type, TypeVar, Union, overload
+from typing import Any, Callable, Coroutine, Iterator, List, Optional, Tuple, Type, TypeVar, Union, overload
 
 from .actor_names import Key, actor_at
-from .errors import HoldfastError
+from .errors import HoldfastError, NoSuchOperation
 from .namesakes import chosen_by, states_or_namesake
 from .questions import Asking, is_question
+from .readers import Undecided, read_as, reader_of
 from .remembered_schemas import OtherSchemas, schemas_from
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
@@ -25,7 +26,7 @@ def _read(reading: Reading, ask: Callable[[], R]) -> R:
 
 def _followed(following: Following) -> Iterator[Data]:
     while True:
-        stored = _read(following, following.ask)
+        stored = _read(following, lambda: following.ask(read_as))
         if following.is_news(stored):
             yield stored
 
@@ -58,9 +59,15 @@ class States:
     def _schemas_of(self: Any, kind: Any) -> OtherSchemas:
         return schemas_from(self.host, kind)
 
-    def _read_states(self, ask: Callable[[Any], Data]) -> Data:
+    def _read_states(self, ask: Callable[[Any], R]) -> R:
         host = self._host_of_states()
         return _read(Reading(host, self._line.settings.patience), lambda: ask(host))
+
+    def _matches(self, page: Undecided) -> List[Data]:
+        try:
+            return page.matches(page.question and self._read_states(lambda host: host.matching_states(*page.question)))
+        except NoSuchOperation:  # a host of version 0.5 has left nothing open
+            return page.matches([])
 
     @overload
     def state(self, type: Type[A], key: Key) -> Optional[A]: ...
@@ -73,7 +80,8 @@ class States:
         """The last committed state of an actor; None if it has none. With a class it is a copy of the actor, whose
         attributes have their types. With the name of a type it is a dict, as it is stored."""
         name = actor_at(type, key).name
-        return typed(type, self._read_states(lambda host: host.actor_state(name)), self._schemas_of(type))
+        stored = self._read_states(lambda host: read_as(host, reader_of(type), "actor_state", name))
+        return typed(type, stored, self._schemas_of(type))
 
     @overload
     def states(self, type: Type[A], where: Where = None, *, prefix: str = "") -> Iterator[ActorState[A]]: ...
@@ -92,9 +100,11 @@ class States:
         def found() -> Iterator[ActorState[Any]]:
             page: Data = {"next": ""}
             while page["next"] is not None:
-                page = self._read_states(lambda host: host.actor_states(names, asked, page["next"], PAGE))
+                page = self._read_states(lambda host: read_as(
+                    host, reader_of(type, None, bool(asked)), "actor_states", names, asked, page["next"], PAGE))
                 schemas = self._schemas_of(type)
-                yield from (found_in(type, each, schemas) for each in page["states"])
+                yield from (found_in(type, each, schemas) for each in
+                            self._matches(Undecided(type, asked, page, schemas)))
         return found()
 
     @chosen_by(states_or_namesake)
@@ -113,7 +123,8 @@ class States:
         def found() -> Iterator[Tuple[Any, Any]]:
             page: Data = {"next": None}
             while True:
-                page = self._read_states(lambda host: host.actor_entries(*asked, page["next"], reverse, PAGE))
+                page = self._read_states(lambda host: read_as(
+                    host, reader_of(type, name), "actor_entries", *asked, page["next"], reverse, PAGE))
                 schemas = self._schemas_of(type)
                 yield from (read(each, schemas) for each in page["entries"])
                 if page["next"] is None:
@@ -134,7 +145,7 @@ class States:
         @param change: new values by their paths, as in `{"address.city": "Ulm"}`; or a function that changes the state
             in place"""
         name = actor_at(type, key).name
-        stored = self._read_states(lambda host: host.actor_state(name))
+        stored = self._read_states(lambda host: read_as(host, reader_of(type), "actor_state", name))
         if arguments := mending(type, stored, change, self._schemas_of(type)):
             self._host_of_states().mend_state(**arguments)
 
@@ -157,7 +168,7 @@ class States:
         key, it gives each new answer of a reading operation: `m.follow(auction, lambda a: a.highest())`."""
         if is_question(type, key):
             return _answers(Asking(self._host_of_states(), type, key, None))
-        following = Following(self._host_of_states(), actor_at(type, key).name, None)
+        following = Following(self._host_of_states(), actor_at(type, key).name, None, type)
         return (found_in(type, stored, self._schemas_of(type)).state for stored in _followed(following))
 
     @overload
@@ -183,6 +194,6 @@ class States:
         if is_question(type, key):
             return next(each for each in _answers(Asking(self._host_of_states(), type, key, timeout))
                         if condition(each))
-        for stored in _followed(Following(self._host_of_states(), actor_at(type, key).name, timeout)):
+        for stored in _followed(Following(self._host_of_states(), actor_at(type, key).name, timeout, type)):
             if (state := typed(type, stored, self._schemas_of(type))) is not None and condition(state):
                 return state

@@ -4,6 +4,7 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Sequence
 
 from ..errors import Unavailable
+from .conversions import CONVERT, converted
 from .data.drift import DriftingConversion, steady
 from .data.places import OtherSchemas
 from .data.reading import Reader, reason
@@ -24,6 +25,8 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
         if kind._version <= turn["version"]:
             raise Unfit("a class of %s with a later version than %d" % (kind._type, turn["version"]))
         return Outcome({"version": kind._version, "downgrades": downgrades(kind)}, None, [])
+    if turn["method"] == CONVERT:
+        return Outcome(converted(kind, turn["version"], args[0], others), None, [])
     stored = (turn.get("versions") or {}).get("stored", 0)
     if turn["method"] == MIGRATE and args[2:]:
         _require_stores(kind, turn, args[0], args[1], stored)

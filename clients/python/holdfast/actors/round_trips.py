@@ -15,13 +15,23 @@ def downgrades(kind: Any) -> bool:
     return has_downgrade(kind) and all(form.downgrade for form in declared(kind).values() if form.upgrade)
 
 
-def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
-    """The downgrade of the state, and the upgrade of that."""
+def earlier_state(kind: Any, version: int, state: Dict[str, Any]) -> Dict[str, Any]:
+    """The downgrade of the components that the class knows."""
     unknown = unknown_in(kind, state)
     known = {name: each for name, each in state.items() if name not in unknown}
     earlier = _plain(behind_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
     if not isinstance(earlier, dict):
         raise TypeError("downgrade() must return a dict")
+    return earlier
+
+
+def earlier_entry(form: EntryForm, version: int, data: Any) -> Any:
+    return _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data))) if form.downgrade else data
+
+
+def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
+    """The downgrade of the state, and the upgrade of that."""
+    earlier, unknown = earlier_state(kind, version, state), unknown_in(kind, state)
     whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
     try:
         return whole, load(object.__new__(kind), version, copy.deepcopy(whole), reader)
@@ -31,8 +41,7 @@ def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]
 
 
 def trip_of_entry(form: EntryForm, key: Any, version: int, reader: Reader, data: Any) -> Tuple[Any, Any]:
-    if form.downgrade is not None:
-        data = _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data)))
+    data = earlier_entry(form, version, data)
     form.weigh(key, data)
     return data, form.data(key, form.value({"key": key, "version": version, "value": copy.deepcopy(data)}, reader)[0])
 

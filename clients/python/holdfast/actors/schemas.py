@@ -41,6 +41,11 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
             "$defs": nodes.definitions()}
 
 
+def schema_of_state(kind: Any) -> Schema:
+    nodes = _Nodes()
+    return {"state": nodes.of_record(state_shape(kind)), "$defs": nodes.definitions()}
+
+
 def is_within_limits(schema: Schema) -> bool:
     return _depth(schema) <= DEEPEST and len(marshal.dumps(schema, 2)) <= MOST_BYTES
 

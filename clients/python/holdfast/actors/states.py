@@ -1,4 +1,5 @@
 """Converts between stored states and the classes of a program that reads, searches or mends them."""
+import contextlib
 import copy
 import dataclasses
 import datetime
@@ -10,15 +11,37 @@ import uuid
 from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 from ..notes import behind_notes
-from . import turns
+from . import Actor, turns
 from .data.places import OtherSchemas
 from .data.reading import Reader
 from .data.rules import rules_of
 from .data.shapes import Choice, Items, Pairs, Record, Shape, state_shape
 from .data.unset import left_out_by
 from .data.values import Writer, attributes
+from .entries import declared
+from .schemas import is_within_limits, schema_of_state
 
 _COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
+
+
+def reader(kind: Any, entries: Optional[str], with_schema: bool) -> Dict[str, Any]:
+    """Tells a host in which version the class wants its states, or these entries."""
+    forms = declared(kind)
+    upgrades = (forms[entries].upgrade is not None if entries is not None
+                else inspect.getattr_static(kind, "upgrade") is not vars(Actor)["upgrade"])
+    described = {"versions": [kind._version], "fields": [] if entries else list(attributes(kind)), "upgrades": upgrades}
+    with contextlib.suppress(TypeError):  # a class that only reads may have marks that no worker would take
+        if with_schema and is_within_limits(schema := schema_of_state(kind)):
+            described["schema"] = schema
+    return described
+
+
+def upgraded(kind: Any, stored: Mapping[str, Any], other_schemas: OtherSchemas) -> Dict[str, Any]:
+    """The state with its version. If the upgrade fails, the host decides whether the stored one will do."""
+    try:
+        return {"version": kind._version, "value": loaded(Reader(kind, other_schemas, only_looks=True), stored)[1]}
+    except TypeError:
+        return {"version": stored["version"], "value": stored["state"]}
 
 
 def instance(kind: Any, stored: Mapping[str, Any], other_schemas: OtherSchemas = tuple) -> Any:

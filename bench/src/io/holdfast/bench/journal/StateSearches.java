@@ -1,22 +1,30 @@
 package io.holdfast.bench.journal;
 
+import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Strict;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.host.Host;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
- * How fast a search reads small states that are on disk, and what it leaves of the rate of calls.
+ * How fast a search reads small states that are on disk, what it leaves of the rate of calls, and what it costs to
+ * upgrade each state for the reader.
  *
  * <pre>java -Xmx256m … io.holdfast.bench.journal.StateSearches ACTORS ROUNDS DIRECTORY</pre>
  */
@@ -29,6 +37,30 @@ public final class StateSearches {
   private final Vertx vertx = HostKeeper.vertx();
   private final Host host;
   private final SharedObjects objects;
+
+  /** The next version of the actor, which only converts. */
+  @Strict
+  @StateVersion(2)
+  public static final class InTenths extends Actor<InTenths.State> implements Converting {
+    /** In tenths. */
+    public record State(long total) {
+    }
+
+    @Override
+    protected State initial() {
+      return new State(0);
+    }
+
+    @Override
+    protected State upgrade(long version, Map<String, Object> parts) {
+      return new State(10 * (Long) parts.get("total"));
+    }
+  }
+
+  /** It has no operations. */
+  @SharedType("tally")
+  public interface Converting {
+  }
 
   private StateSearches(Path data) {
     host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
@@ -51,6 +83,7 @@ public final class StateSearches {
       bench.callMeanwhile(Integer.parseInt(arguments[1]));
       bench.fill(count / 10, key -> "r" + Long.toHexString(key * SCATTER));
       bench.search("random keys", "tally/r", count / 10);
+      bench.compareWithUpgrades(count, Integer.parseInt(arguments[1]));
       HostKeeper.join(bench.host.stop());
     } finally {
       HostKeeper.join(bench.vertx.close());
@@ -86,6 +119,31 @@ public final class StateSearches {
     }
     return String.format(Locale.ROOT, "%,.0f/s and %.1f us of processor each",
         count * 1e9 / (System.nanoTime() - began), (cpuNanos() - cpuBefore) / 1e3 / count);
+  }
+
+  /** The same states, for a reader of the version that has stored them and for one of the next, in turn. */
+  private void compareWithUpgrades(int count, int rounds) {
+    HostKeeper.join(vertx.deployVerticle(Actors.of(InTenths.class)));
+    Map.of("total<0", 0L, "total>0", (long) count).forEach((condition, matches) -> {
+      double[] stored = new double[rounds];
+      double[] upgraded = new double[rounds];
+      for (int round = -1; round < rounds; round++) { // the first warms up
+        stored[Math.max(0, round)] = seconds(TallyActor.State.class, TallyActor.State::total, condition, matches);
+        upgraded[Math.max(0, round)] = seconds(InTenths.State.class, InTenths.State::total, condition, 10 * matches);
+      }
+      System.out.printf(Locale.ROOT, "%,d of %,d match: %.2f s with upgrades; / the time without: %s%n", matches, count,
+          Ratios.median(upgraded), Ratios.of(upgraded, stored));
+    });
+  }
+
+  private <S> double seconds(Class<S> type, ToLongFunction<S> total, String condition, long expected) {
+    long began = System.nanoTime();
+    long sum = objects.states("tally/n", type).where(condition)
+        .collect(Collectors.summingLong(each -> total.applyAsLong(each.state()))).await();
+    if (sum != expected) {
+      throw new IllegalStateException("the states add up to " + sum + ", and not to " + expected);
+    }
+    return (System.nanoTime() - began) / 1e9;
   }
 
   private static long cpuNanos() {

@@ -123,12 +123,12 @@ public abstract class Actor<S extends Record> implements Cloneable {
 
   /** The key of this actor: {@code 42} for {@code cart/42}. */
   protected final String key() {
-    return object().home().key();
+    return object().key();
   }
 
   /** The time on the host's clock, which reminders use too. In {@link ActorKit} it is the test's. */
   protected final Instant now() {
-    return Instant.ofEpochMilli(object().home().clock().wallMs());
+    return Instant.ofEpochMilli(object().wallMs());
   }
 
   // ---------------------------------------------------------------- state

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
+import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.TypedReads;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -17,14 +17,14 @@ import java.util.List;
  */
 public final class ActorEntry<K, V> {
   private final String name;
-  private final TypedReads reads;
+  private final HostsView view;
   private final StoredEntry stored;
   private final Class<K> keys;
   private final Class<V> values;
 
-  ActorEntry(String name, StoredEntry stored, Class<K> keys, Class<V> values, TypedReads reads) {
+  ActorEntry(String name, StoredEntry stored, Class<K> keys, Class<V> values, HostsView view) {
     this.name = name;
-    this.reads = reads;
+    this.view = view;
     this.stored = stored;
     this.keys = keys;
     this.values = values;
@@ -36,21 +36,22 @@ public final class ActorEntry<K, V> {
    * @throws Failed if it does not fit the class
    */
   public K key() {
-    return as(keys, stored.key(), "key");
+    return as(keys, stored.key(), "key", HostsView.NONE);
   }
 
   /**
-   * The value. One that an earlier version of the class has stored is not upgraded.
+   * The value, which the actor's class has converted to the reader's version. The changes of {@code ChangesTo} are not
+   * converted.
    *
    * @throws Failed if it does not fit the class. {@link #stored} has it in any case
    */
   public V value() {
-    return as(values, stored.value(), "value");
+    return as(values, stored.value(), "value", view);
   }
 
-  private <T> T as(Class<T> type, Value part, String what) {
+  private <T> T as(Class<T> type, Value part, String what, HostsView seen) {
     try {
-      return reads.entry(name, stored.version(), part, type);
+      return seen.read(stored.version(), part, (reads, version, value) -> reads.entry(name, version, value, type));
     } catch (IllegalArgumentException e) {
       throw new Failed("TypeError", "the " + what + " of the entry " + ValueJson.toText(stored.key()) + ", of version "
           + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or "

@@ -1,8 +1,10 @@
 package io.holdfast.client;
 
-import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
-import io.holdfast.overview.StatePage;
+import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -28,11 +30,13 @@ public final class ActorSearch<S> extends StateStream<S> {
 
   private static final class Pages<S> implements PageSource<ActorState<S>> {
     private final Class<S> type;
+    private final ReadersClasses classes;
     private final String prefix;
     private final List<Value> where;
     private Optional<String> after = Optional.of("");
 
-    Pages(Class<S> type, String prefix, List<Value> where) {
+    Pages(Class<S> type, ReadersClasses classes, String prefix, List<Value> where) {
+      this.classes = classes;
       this.type = type;
       this.prefix = prefix;
       this.where = where;
@@ -44,22 +48,36 @@ public final class ActorSearch<S> extends StateStream<S> {
     }
 
     @Override
-    public Arguments next() {
-      return after.map(at -> Arguments.positional(Value.of(prefix), Value.list(where), Value.of(at), Value.of(PAGE)))
+    public Value next() {
+      return after.map(at -> Value.list(Value.of(prefix), Value.list(where), Value.of(at), Value.of(PAGE)))
           .orElse(null);
     }
 
     @Override
-    public Future<List<ActorState<S>>> take(Value answer, RunningClasses classes) {
-      StatePage page = JavaValues.toJava(answer, StatePage.class);
-      after = page.next();
-      return classes.readsOf(prefix, type)
-          .map(reads -> page.states().stream().map(stored -> new ActorState<>(stored, type, reads)).toList());
+    public Future<List<ActorState<S>>> take(Value answer, TypedReader reader) {
+      DictValue page = (DictValue) answer;
+      after = page.get("next") instanceof StringValue next ? Optional.of(next.value()) : Optional.empty();
+      return Future.succeededFuture(((ListValue) page.get("states")).items().stream()
+          .map(item -> reader.state(item, type)).toList());
+    }
+
+    @Override
+    public ReadersClasses classes() {
+      return classes;
+    }
+
+    @Override
+    public boolean hasConditions() {
+      return !where.isEmpty();
+    }
+
+    Pages<S> with(List<Value> conditions) {
+      return new Pages<>(type, classes, prefix, conditions);
     }
   }
 
-  ActorSearch(Shared client, ContextInternal context, String prefix, Class<S> type) {
-    this(client, context, new Pages<>(type, prefix, List.of()));
+  ActorSearch(Shared client, ContextInternal context, String prefix, Class<S> type, ReadersClasses classes) {
+    this(client, context, new Pages<>(type, classes, prefix, List.of()));
   }
 
   private ActorSearch(Shared client, ContextInternal context, Pages<S> pages) {
@@ -91,12 +109,11 @@ public final class ActorSearch<S> extends StateStream<S> {
   private ActorSearch<S> with(Value condition) {
     List<Value> all = new ArrayList<>(pages.where);
     all.add(condition);
-    return new ActorSearch<>(client, context, new Pages<>(pages.type, pages.prefix, all));
+    return new ActorSearch<>(client, context, pages.with(all));
   }
 
   /** Runs the search anew, and collects all that it finds in memory. */
   public Future<List<ActorState<S>>> toList() {
-    return CallFutures.of(new ActorSearch<>(client, context, new Pages<>(pages.type, pages.prefix, pages.where))
-        .collect(Collectors.toList()));
+    return CallFutures.of(new ActorSearch<>(client, context, pages.with(pages.where)).collect(Collectors.toList()));
   }
 }

@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
+import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.TypedReads;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
@@ -20,17 +20,17 @@ import java.util.Map;
 public final class ActorState<S> {
   private final StoredState stored;
   private final Class<S> type;
-  private final TypedReads reads;
+  private final HostsView view;
 
-  ActorState(StoredState stored, Class<S> type, TypedReads reads) {
+  ActorState(StoredState stored, Class<S> type, HostsView view) {
     this.stored = stored;
     this.type = type;
-    this.reads = reads;
+    this.view = view;
   }
 
   /** Reads an item of the queue that a class names in {@code ChangesTo}. */
   public static <S> ActorState<S> of(StoredState item, Class<S> type) {
-    return new ActorState<>(item, type, TypedReads.WITHOUT_CLASS);
+    return new ActorState<>(item, type, HostsView.NONE);
   }
 
   /** The key of the actor. */
@@ -43,7 +43,7 @@ public final class ActorState<S> {
     return stored.number();
   }
 
-  /** The {@code StateVersion} of the class that has stored it. Earlier versions are not upgraded. */
+  /** The {@code StateVersion} of the class that has stored it. */
   public long version() {
     return stored.version();
   }
@@ -54,13 +54,14 @@ public final class ActorState<S> {
   }
 
   /**
-   * The state; null unless it {@link #exists}.
+   * The state in the version that its class here means, as {@code docs/deploy.md} says; null unless it {@link #exists}.
    *
    * @throws Failed if it does not fit the class. {@link #stored} has it in any case
    */
   public S state() {
     try {
-      return exists() ? reads.state(version(), stored.state().get(), type) : null;
+      return exists() ? view.read(version(), stored.state().get(),
+          (reads, version, value) -> reads.state(version, value, type)) : null;
     } catch (IllegalArgumentException e) {
       DictValue parts = stored.state().get();
       throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "
@@ -88,10 +89,14 @@ public final class ActorState<S> {
    */
   public <K, V> EntryChanges<K, V> changed(String name, Class<K> keys, Class<V> values) {
     return new EntryChanges<>(changed().stream().filter(each -> each.name().equals(name)).findFirst()
-        .orElseGet(() -> new ChangedEntries(name, false, List.of(), List.of())), keys, values, reads);
+        .orElseGet(() -> new ChangedEntries(name, false, List.of(), List.of())), keys, values);
   }
 
-  /** All of this as data. */
+  HostsView view() {
+    return view;
+  }
+
+  /** All of this as data, in the version that has stored it. */
   public StoredState stored() {
     return stored;
   }

@@ -3,7 +3,6 @@ package io.holdfast.client;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
-import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.call.TypedProxies;
@@ -66,13 +65,13 @@ final class AnswerSource<T, R> implements PagedStream.PageSource<R> {
   }
 
   @Override
-  public Arguments next() {
-    return Arguments.positional(Value.of(name), seen, Value.of(waitMs));
+  public Value next() {
+    return Value.list(Value.of(name), seen, Value.of(waitMs));
   }
 
   /** Also asks if the wait has ended without a change: an answer may depend on the time, or on other actors. */
   @Override
-  public Future<List<R>> take(Value state, RunningClasses classes) {
+  public Future<List<R>> take(Value state, TypedReader reader) {
     long number = JavaValues.toJava(state, StoredState.class).number();
     seen = Value.of(number);
     waitMs = 0; // after a failure, it asks again without waiting for a change

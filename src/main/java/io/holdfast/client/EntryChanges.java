@@ -1,8 +1,8 @@
 package io.holdfast.client;
 
+import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.binding.TypedReads;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -18,13 +18,11 @@ public final class EntryChanges<K, V> {
   private final ChangedEntries stored;
   private final Class<K> keys;
   private final Class<V> values;
-  private final TypedReads reads;
 
-  EntryChanges(ChangedEntries stored, Class<K> keys, Class<V> values, TypedReads reads) {
+  EntryChanges(ChangedEntries stored, Class<K> keys, Class<V> values) {
     this.stored = stored;
     this.keys = keys;
     this.values = values;
-    this.reads = reads;
   }
 
   /** Returns true if all earlier entries are gone. */
@@ -34,7 +32,8 @@ public final class EntryChanges<K, V> {
 
   /** The entries that are new, or have a new value. */
   public List<ActorEntry<K, V>> put() {
-    return stored.put().stream().map(entry -> new ActorEntry<>(stored.name(), entry, keys, values, reads)).toList();
+    return stored.put().stream().map(entry -> new ActorEntry<>(stored.name(), entry, keys, values, HostsView.NONE))
+        .toList();
   }
 
   /**

@@ -1,9 +1,10 @@
 package io.holdfast.client;
 
-import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
-import io.holdfast.overview.EntryPage;
-import io.holdfast.value.StringValue;
+import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.overview.StoredEntry;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
@@ -30,14 +31,17 @@ public final class EntryStream<K, V> extends PagedStream<ActorEntry<K, V>, Entry
   private final Class<K> keys;
   private final Class<V> values;
   private final Map<String, Value> asked;
+  private final ReadersClasses classes;
 
   private static final class EntrySource<K, V> implements PageSource<ActorEntry<K, V>> {
     private final Class<K> keys;
     private final Class<V> values;
     private final Map<String, Value> asked;
+    private final ReadersClasses classes;
     private Optional<Value> after = Optional.of(Value.none());
 
-    EntrySource(Class<K> keys, Class<V> values, Map<String, Value> asked) {
+    EntrySource(Class<K> keys, Class<V> values, Map<String, Value> asked, ReadersClasses classes) {
+      this.classes = classes;
       this.keys = keys;
       this.values = values;
       this.asked = with(asked, "limit", PAGE);
@@ -49,27 +53,29 @@ public final class EntryStream<K, V> extends PagedStream<ActorEntry<K, V>, Entry
     }
 
     @Override
-    public Arguments next() {
-      return after.map(key -> Arguments.named(with(asked, "after", key))).orElse(null);
+    public Value next() {
+      return after.map(key -> Value.from(with(asked, "after", key))).orElse(null);
     }
 
     @Override
-    public Future<List<ActorEntry<K, V>>> take(Value answer, RunningClasses classes) {
-      EntryPage page = JavaValues.toJava(answer, EntryPage.class);
-      after = page.next();
-      return classes.readsOf(text("actor"), values).map(reads -> page.entries().stream()
-          .map(stored -> new ActorEntry<>(text("name"), stored, keys, values, reads)).toList());
+    public Future<List<ActorEntry<K, V>>> take(Value answer, TypedReader reader) {
+      DictValue page = (DictValue) answer;
+      after = Optional.ofNullable(page.get("next")).filter(next -> next != Value.none());
+      return Future.succeededFuture(((ListValue) page.get("entries")).items().stream().map(item -> new ActorEntry<>(
+          classes.entries(), JavaValues.toJava(item, StoredEntry.class), keys, values, reader.viewIn(item))).toList());
     }
 
-    private String text(String argument) {
-      return ((StringValue) asked.get(argument)).value();
+    @Override
+    public ReadersClasses classes() {
+      return classes;
     }
   }
 
   /** @param asked arguments of the host's {@code actor_entries} */
   EntryStream(Shared client, ContextInternal context, CancelSignal cancel, Class<K> keys, Class<V> values,
-      Map<String, Value> asked) {
-    super(client, context, new EntrySource<>(keys, values, asked), cancel);
+      Map<String, Value> asked, ReadersClasses classes) {
+    super(client, context, new EntrySource<>(keys, values, asked, classes), cancel);
+    this.classes = classes;
     this.keys = keys;
     this.values = values;
     this.asked = asked;
@@ -101,7 +107,7 @@ public final class EntryStream<K, V> extends PagedStream<ActorEntry<K, V>, Entry
   }
 
   private EntryStream<K, V> asking(String name, Object value) {
-    return new EntryStream<>(client, context, cancel, keys, values, with(asked, name, value));
+    return new EntryStream<>(client, context, cancel, keys, values, with(asked, name, value), classes);
   }
 
   private static Map<String, Value> with(Map<String, Value> arguments, String name, Object value) {

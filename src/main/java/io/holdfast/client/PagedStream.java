@@ -1,11 +1,15 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.overview.StateReader;
 import io.holdfast.system.Backoff;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -39,11 +43,20 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   interface PageSource<T> {
     String operation();
 
-    /** Of the next call; null if there are no more items. */
-    Arguments next();
+    /** The arguments of the next call, as a list or a dict; null if there are no more items. */
+    Value next();
 
     /** The new items that follow from its answer. To get them, the source may make calls of its own. */
-    Future<List<T>> take(Value answer, RunningClasses classes);
+    Future<List<T>> take(Value answer, TypedReader reader);
+
+    /** Those as which it reads stored values; null if it reads none. */
+    default ReadersClasses classes() {
+      return null;
+    }
+
+    default boolean hasConditions() {
+      return false;
+    }
 
     /** The stream has ended, and wants no more from such calls. */
     default void close() {
@@ -71,7 +84,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   private Handler<Void> endHandler;
   private long demand = Long.MAX_VALUE;
   private ClientCall asking; // null while nothing is asked
-  private boolean isBusy; // it tells the handler, or pauses after a failure
+  private boolean isBusy; // it tells the handler, waits for the schemas, or pauses after a failure
   private int failures; // in a row
   private long retry = -1; // the timer of the latest pause
   private volatile Throwable passingFailure; // null if the latest attempt has succeeded
@@ -172,7 +185,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     }
     isBusy = false;
     if (handler != null && !hasEnded && items.isEmpty() && asking == null) {
-      Arguments next = source.next();
+      Value next = source.next();
       if (next == null) {
         end(null);
       } else if (demand > 0) {
@@ -181,13 +194,31 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     }
   }
 
-  private void ask(Arguments arguments) {
-    Promise<Object> answer = context.promise();
-    ClientCall call = client.calls.newCall(CallTarget.of(""), source.operation(), arguments, answer);
-    asking = call;
+  private void ask(Value arguments) {
+    isBusy = true;
     client.open.add(this);
+    if (cancel != null) {
+      cancel.add(this);
+    }
+    client.classes.readerOf(source.classes()).onComplete(known -> run(() -> {
+      isBusy = false;
+      if (known.failed()) {
+        end(known.cause());
+      } else if (!hasEnded) {
+        ask(arguments, known.result(), known.result().describe(source.hasConditions()));
+      }
+    }));
+  }
+
+  private void ask(Value arguments, TypedReader reader, StateReader described) {
+    Promise<Object> answer = context.promise();
+    ClientCall call = described == null
+        ? client.calls.newCall(CallTarget.of(""), source.operation(), Arguments.of(arguments), answer)
+        : client.calls.newCall(CallTarget.of(""), "read_as", Arguments.positional(JavaValues.toValue(described),
+            Value.of(source.operation()), arguments), answer);
+    asking = call;
     Future<List<T>> taken = answer.future()
-        .compose(page -> hasEnded ? Future.succeededFuture() : source.take((Value) page, client.classes));
+        .compose(page -> hasEnded ? Future.succeededFuture() : source.take((Value) page, reader));
     taken.onComplete(done -> context.runOnContext(later -> { // an answer may come at once, page after page
       asking = null;
       if (!hasEnded && done.succeeded()) {
@@ -196,13 +227,12 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
         passingFailure = null;
         items.addAll(done.result());
         tell();
+      } else if (!hasEnded && described != null && done.cause() instanceof NoSuchOperation) {
+        ask(arguments, reader, null); // a host of version 0.5 gives only what is stored
       } else if (!hasEnded) {
         failed(done.cause(), answer.future().succeeded() || client.calls.mayReconnect());
       }
     }));
-    if (cancel != null) {
-      cancel.add(this);
-    }
     client.calls.send(call);
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.host.HostOperations;
+import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.model.binding.TypedReads;
 import io.holdfast.schema.ClassSchema;
 import io.vertx.core.Future;
@@ -16,11 +17,15 @@ final class RunningClasses {
   /** A client notices a deployment after this time. */
   private static final long FRESH_MS = 1_000;
   private static final long TIMEOUT_MS = 5_000;
-  private static final Future<TypedReads> NONE = Future.succeededFuture(TypedReads.WITHOUT_CLASS);
+
+  /** The schemas of one type, and the readers that follow from them. */
+  private record KnownType(TypedReads reads, Map<ReadersClasses, TypedReader> readers) {
+  }
 
   private final Vertx vertx;
   private final HostOperations host;
-  private final Map<String, Future<TypedReads>> byType = new ConcurrentHashMap<>();
+  private final Map<String, Future<KnownType>> byType = new ConcurrentHashMap<>();
+  private final Map<String, TypedReads> latest = new ConcurrentHashMap<>(); // for when the host does not answer
 
   RunningClasses(Vertx vertx, HostOperations host) {
     this.vertx = vertx;
@@ -29,16 +34,16 @@ final class RunningClasses {
 
   /**
    * Completes on any thread. It never fails: a host of version 0.4 has no schemas, and then the reader's class decides.
-   *
-   * @param actor a name, or its beginning
    */
-  Future<TypedReads> readsOf(String actor, Class<?> as) {
-    String type = actor.split("/", 2)[0];
-    if (!TypedReads.hasFields(as)) {
-      return NONE;
-    }
-    Promise<TypedReads> asked = Promise.promise();
-    Future<TypedReads> known = byType.putIfAbsent(type, asked.future());
+  Future<TypedReader> readerOf(ReadersClasses classes) {
+    return classes == null || !classes.hasVersion() ? Future.succeededFuture(TypedReader.AS_STORED)
+        : schemasOf(classes.type())
+            .map(type -> type.readers.computeIfAbsent(classes, first -> new TypedReader(classes, type.reads)));
+  }
+
+  private Future<KnownType> schemasOf(String type) {
+    Promise<KnownType> asked = Promise.promise();
+    Future<KnownType> known = byType.putIfAbsent(type, asked.future());
     if (known != null) {
       return known;
     }
@@ -48,7 +53,9 @@ final class RunningClasses {
     ((HostOperations) ObjectProxy.behind(host).with(CallTerms.OFF_CONTEXT.withTimeout(TIMEOUT_MS)).newProxy())
         .actorSchemas(type).map(all -> new TypedReads(all.running().map(ClassSchema::parse).orElse(null),
             all.remembered().stream().map(ClassSchema::parse).toList()))
-        .otherwise(TypedReads.WITHOUT_CLASS).onComplete(asked);
+        .onSuccess(reads -> latest.compute(type, (same, before) -> reads.known().isEmpty() ? null : reads))
+        .otherwise(unknown -> latest.getOrDefault(type, TypedReads.WITHOUT_CLASS))
+        .map(reads -> new KnownType(reads, new ConcurrentHashMap<>())).onComplete(asked);
     return asked.future();
   }
 }

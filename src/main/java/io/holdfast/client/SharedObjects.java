@@ -578,12 +578,12 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   /** Searches the states of all actors that have this interface. */
   public <S> ActorSearch<S> states(Class<?> declaration, Class<S> type) {
-    return states.search(ActorNames.of(declaration, ""), type);
+    return states.search(ActorNames.of(declaration, ""), declaration, type);
   }
 
   /** Searches the states of the actors whose names begin so: with {@code TYPE/}, and perhaps more. */
   public <S> ActorSearch<S> states(String prefix, Class<S> type) {
-    return states.search(prefix, type);
+    return states.search(prefix, null, type);
   }
 
   /**

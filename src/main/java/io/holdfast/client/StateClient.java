@@ -1,15 +1,15 @@
 package io.holdfast.client;
 
+import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.host.HostOperations;
-import io.holdfast.model.Arguments;
-import io.holdfast.model.JavaValues;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.Wait;
-import io.holdfast.model.binding.TypedReads;
+import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
@@ -18,8 +18,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -39,10 +41,12 @@ final class StateClient {
   private static final class Following<S> implements PagedStream.PageSource<ActorState<S>> {
     private final String actor;
     private final Class<S> type;
+    private final ReadersClasses classes;
     private Value seen = Value.none();
 
-    Following(String actor, Class<S> type) {
-      this.actor = actor;
+    Following(Object actor, Class<S> type) {
+      this.actor = nameOf(actor);
+      classes = classesOf(actor, type, null);
       this.type = type;
     }
 
@@ -52,17 +56,21 @@ final class StateClient {
     }
 
     @Override
-    public Arguments next() {
-      return Arguments.positional(Value.of(actor), seen, Value.of(WAIT_MS));
+    public Value next() {
+      return Value.list(Value.of(actor), seen, Value.of(WAIT_MS));
     }
 
     @Override
-    public Future<List<ActorState<S>>> take(Value answer, RunningClasses classes) {
-      StoredState state = JavaValues.toJava(answer, StoredState.class);
+    public Future<List<ActorState<S>>> take(Value answer, TypedReader reader) {
+      ActorState<S> state = reader.state(answer, type);
       Value before = seen;
       seen = Value.of(state.number());
-      return seen.equals(before) ? Future.succeededFuture(List.of())
-          : classes.readsOf(actor, type).map(reads -> List.of(new ActorState<>(state, type, reads)));
+      return Future.succeededFuture(seen.equals(before) ? List.of() : List.of(state));
+    }
+
+    @Override
+    public ReadersClasses classes() {
+      return classes;
     }
 
     @Override
@@ -90,6 +98,11 @@ final class StateClient {
     return found.result().name();
   }
 
+  private static ReadersClasses classesOf(Object actor, Class<?> value, String entries) {
+    return new ReadersClasses(nameOf(actor).split("/", 2)[0],
+        actor instanceof String ? null : ObjectProxy.behind(actor).model().declaration(), value, entries);
+  }
+
   private static CallTerms termsOf(Object actor) {
     return actor instanceof String ? CallTerms.NONE : ObjectProxy.behind(actor).terms().withKey(null);
   }
@@ -104,22 +117,30 @@ final class StateClient {
   }
 
   <S> Future<ActorState<S>> read(Object actor, Class<S> type) {
-    Future<TypedReads> known = streams.classes().readsOf(nameOf(actor), type);
+    Future<TypedReader> known = streams.classes().readerOf(classesOf(actor, type, null));
     return CallFutures.of(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none())
-        .compose(stored -> known.map(reads -> new ActorState<>(stored, type, reads))));
+        .compose(stored -> known.compose(reader -> {
+          Future<ActorState<S>> asStored = Future.succeededFuture(new ActorState<>(stored, type,
+              new HostsView(reader, null, null)));
+          return !reader.needsHost(stored.version()) ? asStored : host(actor).readAs(reader.describe(false),
+              "actor_state", Value.list(Value.of(stored.actor()))).map(item -> reader.state(item, type))
+              .recover(why -> why instanceof NoSuchOperation ? asStored : Future.failedFuture(why));
+        })));
   }
 
-  <S> ActorSearch<S> search(String prefix, Class<S> type) {
-    return new ActorSearch<>(streams, context(), prefix, type);
+  /** The declaration may be null. */
+  <S> ActorSearch<S> search(String prefix, Class<?> declaration, Class<S> type) {
+    return new ActorSearch<>(streams, context(), prefix, type,
+        new ReadersClasses(prefix.split("/", 2)[0], declaration, type, null));
   }
 
   <K, V> EntryStream<K, V> entries(Object actor, String name, Class<K> keys, Class<V> values) {
     return new EntryStream<>(streams, context(), termsOf(actor).cancel(), keys, values,
-        Map.of("actor", Value.of(nameOf(actor)), "name", Value.of(name)));
+        Map.of("actor", Value.of(nameOf(actor)), "name", Value.of(name)), classesOf(actor, values, name));
   }
 
   <S> StateStream<S> follow(Object actor, Class<S> type) {
-    return new StateStream<>(streams, context(), new Following<>(nameOf(actor), type), termsOf(actor).cancel());
+    return new StateStream<>(streams, context(), new Following<>(actor, type), termsOf(actor).cancel());
   }
 
   <S> Future<S> until(Object actor, Class<S> type, Predicate<? super S> condition) {
@@ -162,30 +183,48 @@ final class StateClient {
     return reached.future();
   }
 
-  /** A record has the form of the present class. Any other type has that of the state that was read. */
+  /** A record has the form of its own version. A map has that of the state that was read. */
   <S> Future<Void> mend(Object actor, Class<S> type, UnaryOperator<S> change) {
     boolean isTyped = type.isRecord() && !Value.class.isAssignableFrom(type);
     return CallFutures.of(read(actor, type).compose(now -> {
+      DictValue converted = (DictValue) now.view().converted();
+      long own = now.view().reader().version;
+      boolean isUpgraded = converted != null && now.version() < own;
       if (now.exists() && isTyped) {
-        requireWhole(now.stored(), type);
+        requireWhole(now.stored().actor(), converted != null ? converted : now.stored().state().orElseThrow(), type);
       }
       // The host has the error for an actor without a state.
-      Value mended = now.exists() ? StateModel.toValue(change.apply(now.state())) : DictValue.of();
+      Value mended = !now.exists() ? DictValue.of()
+          : StateModel.toValue(change.apply(isUpgraded ? StateModel.toJava(converted, type) : now.state()));
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
       }
-      return host(actor).mendState(now.stored().actor(), now.number(), List.of(), Optional.of(next),
-          Optional.of(now.version()).filter(version -> !isTyped), false);
+      return host(actor).mendState(now.stored().actor(), now.number(), List.of(),
+          Optional.of(converted == null || isUpgraded ? next : inStoredVersion(now.stored(), converted, next)),
+          Optional.of(isUpgraded ? own : now.version()).filter(version -> !isTyped || converted != null), false);
     }));
   }
 
+  /** A downgrade may lose detail, so only the changes are taken over, and only where both versions agree. */
+  private static DictValue inStoredVersion(StoredState stored, DictValue shown, DictValue mended) {
+    Map<Value, Value> parts = new LinkedHashMap<>(stored.state().orElseThrow().entries());
+    mended.entries().forEach((name, value) -> {
+      if (!value.equals(shown.entries().get(name))
+          && !Objects.equals(parts.put(name, value), shown.entries().get(name))) {
+        throw new BadArguments("'" + stored.actor() + "' was not changed: its state has version " + stored.version()
+            + ", in which " + name + " has another form; mend it with the record of that version, or as a Map");
+      }
+    });
+    return new DictValue(parts);
+  }
+
   /** A record that is older than the host's class would lose the components that it lacks. */
-  private static void requireWhole(StoredState stored, Class<?> record) {
+  private static void requireWhole(String actor, DictValue state, Class<?> record) {
     StateModel form = StateModel.ofActor(record, record);
     try {
-      form.read(form.version(), stored.state().orElseThrow(), null, read -> { });
+      form.read(form.version(), state, null, read -> { });
     } catch (HoldfastException unfit) {
-      throw new BadArguments("'" + stored.actor() + "' was not changed: its state does not fit " + record.getName()
+      throw new BadArguments("'" + actor + "' was not changed: its state does not fit " + record.getName()
           + ", or has more than that; mend it as a Map");
     }
   }

@@ -618,6 +618,13 @@ public final class Host implements Shareable {
     return Optional.ofNullable(ActorNames.type(object)).flatMap(actors.classes()::runningSchema);
   }
 
+  /** The latest known schema of this version of an actor's class. */
+  @ApiStatus.Internal
+  public Optional<ClassSchema> schemaOf(String actor, long version) {
+    return actors.classes().schemas().of(ActorNames.type(actor)).stream().filter(each -> each.version() == version)
+        .reduce((earlier, later) -> later);
+  }
+
   /** Shows the operator a warning about the class of this actor, if this host has one. */
   @ApiStatus.Internal
   public void warnOf(String object, String sentence) {

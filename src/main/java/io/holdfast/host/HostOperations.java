@@ -18,6 +18,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -322,6 +323,16 @@ public interface HostOperations {
       @Default("null") Optional<Value> through, @Default("null") Optional<Value> before,
       @Default("null") Optional<String> prefix, @Default("null") Optional<Value> after,
       @Default("false") boolean reverse, @Default("100") int limit);
+
+  @Operation(value = "Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a "
+      + "reader such as {versions: [1]}. The class converts what other versions have stored, in memory, also for the "
+      + "conditions. If the reader has 'fields', each result stays as it is stored, and may gain 'converted' or "
+      + "'error'. A user needs the permission for that operation.", reads = true)
+  Future<Value> readAs(StateReader reader, String operation, Value arguments);
+
+  @Operation(value = "Says for each of at most 1000 states, which a reader has upgraded itself, whether the conditions "
+      + "hold that its search has left open. A user needs the permission to watch an actor of the type.", reads = true)
+  Future<List<Boolean>> matchingStates(StateReader reader, String type, List<Value> where, List<PastValue> states);
 
   @Operation("Changes the state of an actor, if it still has this number; else fails with StaleToken. Each of "
       + "'changes' is text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' "

@@ -8,6 +8,8 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.StateReader;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
@@ -33,6 +35,7 @@ import java.util.function.Function;
  */
 final class StateRoutes {
   private static final String READ = "actor_state";
+  private static final String VERSION = "state_version";
   /** After so long without a change, a comment shows proxies and the client that the stream lives. */
   static final long QUIET_MS = 15_000;
   private static final long RETRY_MS = 500;
@@ -59,8 +62,8 @@ final class StateRoutes {
 
     @Override
     public Future<Optional<Buffer>> next() {
-      Arguments asked = Arguments.positional(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS));
-      return calls.call(request, "", READ, asked).answer().compose(state -> {
+      Value asked = Value.list(Value.of(request.pathParam("name")), seen, Value.of(QUIET_MS));
+      return call(request, READ, asked).compose(state -> {
         Value number = ((DictValue) state).get("number");
         return number.equals(seen) ? Future.succeededFuture(Optional.empty()) : stateJson(request, state).map(json -> {
           seen = number;
@@ -78,20 +81,20 @@ final class StateRoutes {
   }
 
   void read(RoutingContext request) {
-    answer(request, READ, Arguments.positional(Value.of(request.pathParam("name"))),
+    answer(request, READ, Value.list(Value.of(request.pathParam("name"))),
         stored -> stateJson(request, stored));
   }
 
   void search(RoutingContext request) {
     Map<String, Value> arguments = query(request);
     arguments.put("where", Value.from(request.queryParams().getAll("where")));
-    answer(request, "actor_states", Arguments.named(arguments), StateRoutes::tagged);
+    answer(request, "actor_states", Value.from(arguments), StateRoutes::tagged);
   }
 
   void entries(RoutingContext request) {
     Map<String, Value> arguments = query(request);
     arguments.put("actor", Value.of(request.pathParam("name")));
-    answer(request, "actor_entries", Arguments.named(arguments), page -> entriesJson(request, (DictValue) page));
+    answer(request, "actor_entries", Value.from(arguments), page -> entriesJson(request, (DictValue) page));
   }
 
   private static Map<String, Value> query(RoutingContext request) {
@@ -102,12 +105,19 @@ final class StateRoutes {
       default -> Value.of(text);
     }));
     arguments.remove("timeout");
+    arguments.remove(VERSION);
     return arguments;
   }
 
-  private void answer(RoutingContext request, String operation, Arguments arguments,
-      Function<Value, Future<Buffer>> json) {
-    calls.call(request, "", operation, arguments).answer().compose(json)
+  private Future<Value> call(RoutingContext request, String operation, Value arguments) {
+    String version = request.queryParams().get(VERSION);
+    return (version == null ? calls.call(request, "", operation, Arguments.of(arguments))
+        : calls.call(request, "", "read_as", Arguments.positional(JavaValues.toValue(
+            StateReader.of(Calls.number(VERSION, version))), Value.of(operation), arguments))).answer();
+  }
+
+  private void answer(RoutingContext request, String operation, Value arguments, Function<Value, Future<Buffer>> json) {
+    call(request, operation, arguments).compose(json)
         .onSuccess(written -> HttpAnswers.json(request, 200, written)).onFailure(request::fail);
   }
 
@@ -117,15 +127,22 @@ final class StateRoutes {
 
   private Future<Buffer> stateJson(RoutingContext request, Value stored) {
     return !ObjectPaths.isPlain(request) ? tagged(stored) : apis.of(request, request.pathParam("name"))
-        .map(api -> plainWith("state", (DictValue) stored, null, api).toBuffer());
+        .map(api -> plainWith("state", (DictValue) stored, null, inAskedVersion(request, api)).toBuffer());
   }
 
   private Future<Buffer> entriesJson(RoutingContext request, DictValue page) {
     String name = request.queryParams().get("name");
     return !ObjectPaths.isPlain(request) ? tagged(page) : apis.ofEntries(request, request.pathParam("name"), name)
+        .map(api -> inAskedVersion(request, api))
         .map(api -> new JsonObject().put("entries", ((ListValue) page.get("entries")).items().stream()
             .map(entry -> plainWith("value", (DictValue) entry, name, api)).toList())
             .put("next", Encoder.plain(page.get("next"), Type.ANYTHING)).toBuffer());
+  }
+
+  private ClassApi inAskedVersion(RoutingContext request, ClassApi running) {
+    return Optional.ofNullable(request.queryParams().get(VERSION)).map(text -> Calls.number(VERSION, text))
+        .filter(version -> running.schema() == null || running.schema().version() != version)
+        .flatMap(version -> host.schemaOf(request.pathParam("name"), version)).map(ClassApi::of).orElse(running);
   }
 
   /** Writes a record that has a version, and in this part a state or the value of one of these entries. */

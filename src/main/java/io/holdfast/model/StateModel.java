@@ -220,6 +220,11 @@ public final class StateModel {
     return StoredKind.ofComponents(recordClass);
   }
 
+  /** Returns the stored form of a record that is only looked at, and so needs no checks. */
+  public Value partsOf(Object state) {
+    return shape.toValue(state);
+  }
+
   // ---------------------------------------------------------------- to the journal
 
   /** A state as the journal gets it. One thread uses it at a time. */

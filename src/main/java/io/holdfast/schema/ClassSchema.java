@@ -90,8 +90,8 @@ public final class ClassSchema {
   public static DictValue partOf(Value document, List<String> operations, boolean withState) {
     Map<Value, Value> part = new LinkedHashMap<>(TypeParser.dict(document).entries());
     Map<Value, Value> definitions = TypeParser.dict(part.remove(Value.of("$defs"))).entries();
-    (withState ? Stream.of("tasks") : Stream.of("tasks", "state", "entries", "entries_as_stored")).map(Value::of)
-        .forEach(part::remove);
+    (withState ? Stream.of("tasks", "x-claims")
+        : Stream.of("tasks", "x-claims", "state", "entries", "entries_as_stored")).map(Value::of).forEach(part::remove);
     Map<Value, Value> calls = new LinkedHashMap<>(TypeParser.dict(part.get(Value.of("operations"))).entries());
     calls.keySet().retainAll(operations.stream().map(Value::of).collect(Collectors.toSet()));
     part.put(Value.of("operations"), new DictValue(calls));
@@ -124,6 +124,12 @@ public final class ClassSchema {
   /** The version of the state and the entries. */
   public long version() {
     return document.get("version") instanceof IntValue version ? version.value() : 1;
+  }
+
+  /** The version that a Java class of this name claims in this build; 0 for none. */
+  public long claimOf(String javaClass) {
+    return document.get("x-claims") instanceof DictValue all && all.get(javaClass) instanceof IntValue version
+        ? version.value() : 0;
   }
 
   public boolean isStrict() {

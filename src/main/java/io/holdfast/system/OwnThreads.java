@@ -29,6 +29,8 @@ public enum OwnThreads {
   SEARCH(1),
   /** Likewise for the pages of actors' histories. They read whole logs, and searches must not wait for that. */
   HISTORY(1),
+  /** For the upgrades and downgrades that readers need. They are code of users, which must not hold up searches. */
+  CONVERSION(2),
   /** For the links of a cluster, which wait for name servers. */
   LOOKUP(20),
   /** For calls of Hazelcast, which can stall for minutes. */

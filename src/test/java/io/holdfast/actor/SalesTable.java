@@ -7,6 +7,7 @@ import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.run.StateSearch.StateQuery;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.state.StateCalls.StateRead;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -119,7 +121,9 @@ final class SalesTable implements AutoCloseable {
 
   Future<StatePage> page(String after, int limit, Object... where) {
     return StateSearch.page(table, new StateQuery("sale", List.of("sale/*"), values(where), after, limit,
-        after.isEmpty(), true)).map(StateSearch.FoundStates::page);
+        after.isEmpty(), true), new ReaderVersions("sale", null, classes,
+            batch -> classes.find("sale").convert(batch, classes, null, loop, false, Long.MAX_VALUE)
+                .expecting(Objects::nonNull))).map(StateSearch.FoundStates::page);
   }
 
   private static List<Value> values(Object... all) {

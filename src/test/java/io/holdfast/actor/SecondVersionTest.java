@@ -188,10 +188,11 @@ class SecondVersionTest {
   void aMarkedRenameIsFoundAndReadInBothDirections() {
     deploy(Renamed.class);
     set("new", new Renamed.State(7L));
-    assertThat(keys("funds>0")).containsExactly("new", "old");
+    assertThat(keys("funds>0")).isEqualTo(keys("bestBid>0")).containsExactly("new", "old");
+    assertThat(keys("best_bid?>0")).containsExactly("old");
     assertThat(read("new", First.State.class)).isEqualTo(new First.State(7L));
     deploy(First.class);
-    assertThat(keys("bestBid>0")).containsExactly("new", "old");
+    assertThat(keys("bestBid>0")).isEqualTo(keys("funds>0")).containsExactly("new", "old");
     set("new", new First.State(8L));
     assertThat(sales.read("new").state()).contains(DictValue.of("best_bid", 8));
   }
@@ -208,8 +209,7 @@ class SecondVersionTest {
     record Change(String key, long number, StrictConsumer.State state) { }
     deploy(Upgraded.class);
     assertThat(sales.done(get("old"))).isEqualTo(DictValue.of("funds", 5));
-    assertThat(sales.page("", 10, "funds>0").cause()).hasMessageContaining("holdfast migrate sale/");
-    assertThat(keys("best_bid>0")).containsExactly("old");
+    assertThat(keys("funds>0")).isEqualTo(keys("best_bid>0")).containsExactly("old");
     assertThat(read("old", First.State.class)).isEqualTo(new First.State(5L));
     assertThatThrownBy(() -> read("old", Upgraded.State.class)).hasMessageContaining("has not upgraded it");
     assertThatThrownBy(ActorState.of(sales.read("old"), StrictConsumer.State.class)::state)
@@ -229,9 +229,9 @@ class SecondVersionTest {
   }
 
   @Test
-  void aStrictClassRefusesThemAlsoIfOnlyTheMeaningHasChanged() {
+  void aStrictClassNeedsItsUpgradeAlsoIfOnlyTheMeaningHasChanged() {
     deploy(InCents.class);
-    assertThat(sales.page("", 10, "best_bid>100").cause()).hasMessageContaining("holdfast migrate sale/");
+    assertThat(keys("best_bid>100")).containsExactly("old");
     assertThatThrownBy(() -> read("old", First.State.class)).hasMessageContaining("has not upgraded it");
     assertThat(keys("best_bid?=5")).containsExactly("old");
   }
@@ -263,6 +263,8 @@ class SecondVersionTest {
     deploy(Renamed.class);
     sales.done(sales.mend("old", "funds=9"));
     assertThat(sales.read("old").state()).contains(DictValue.of("funds", 9));
+    sales.done(sales.mend("old", "bestBid=8"));
+    assertThat(sales.read("old").state()).contains(DictValue.of("funds", 8));
   }
 
   // ---------------------------------------------------------------- calls that wait

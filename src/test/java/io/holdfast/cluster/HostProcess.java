@@ -39,6 +39,7 @@ public final class HostProcess {
   private String classPath = HostJvm.CLASS_PATH;
   private Path launcher; // null unless one starts it
   private String launcherOptions;
+  private List<String> program; // null for holdfast serve
 
   /**
    * Starts nothing yet.
@@ -64,6 +65,11 @@ public final class HostProcess {
   public HostProcess on(List<String> machine) {
     prefix = machine;
     return this;
+  }
+
+  /** From its next start on, this program runs in place of {@code serve}. It must print a READY line. */
+  public void runAs(Class<?> main, String argument) {
+    program = List.of(main.getName(), argument);
   }
 
   /** From its next start on, {@code ./holdfast} starts it. @param javaOptions its {@code HOLDFAST_JAVA_OPTS} */
@@ -99,6 +105,10 @@ public final class HostProcess {
       command.addAll(List.of("--http", "off"));
     }
     command.addAll(arguments);
+    if (program != null) {
+      command = HostJvm.java("-Xmx256m");
+      command.addAll(program);
+    }
     command.addAll(0, prefix);
     Files.createDirectories(directory);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

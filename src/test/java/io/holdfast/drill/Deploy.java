@@ -12,12 +12,11 @@ final class Deploy implements Act {
 
     drill.operator.run("preflight @production " + TicketHosts.code(2));
     drill.operator.run("preflight @production " + WalletWorkers.module(2));
-    drill.logbook.open(KnownGap.SEARCH_NEEDS_UPGRADE);
-    drill.logbook.open(KnownGap.READ_NEEDS_DOWNGRADE);
     drill.hosts.install(2);
     for (HostProcess host : drill.hosts.leaderLast(random)) {
       host.stop();
       host.start().awaitReady();
+      host.await("a look of its list page", line -> line.startsWith(TicketService.LOOKED));
     }
     drill.workers.deploy(WalletWorkers.module(2));
     drill.hosts.awaitHealth();

@@ -79,6 +79,7 @@ final class Drill {
     TicketBuyer.audit(client, customers.buyers, bank);
     WalletOwner.audit(client, customers.owners);
     checks.forEach(Runnable::run);
+    assertThat(hosts.all()).allSatisfy(host -> assertThat(host.latest(TicketService.WRONG)).isEmpty());
     assertThat(operator.run("failed @production")).contains("No message has failed or waits.");
     assertThat(Patience.await(client.host().overview()).actors())
         .filteredOn(use -> List.of("order", "event", "wallet", "kiosk").contains(use.type())).hasSize(4)

@@ -13,7 +13,6 @@ final class Migrate implements Act {
     for (String type : List.of("order/", "event/", "wallet/")) {
       drill.operator.run("migrate @production " + type);
     }
-    drill.logbook.close(KnownGap.SEARCH_NEEDS_UPGRADE);
     assertThat(drill.operator.run("top --once @production")).doesNotContain("Versions of");
   }
 }

@@ -41,11 +41,6 @@ final class Restore implements Act {
       Files.move(drill.operator.directory.resolve(into + "/host-" + ++number), host.data());
     }
     drill.start(copy.version());
-    if (copy.version() > 1) {
-      drill.logbook.open(KnownGap.READ_NEEDS_DOWNGRADE);
-      drill.operator.run("migrate @production event/");
-      drill.operator.run("migrate @production wallet/");
-    }
     drill.checks.retainAll(copy.checks());
     drill.customers.goBackTo(copy, drill.hosts.client());
     drill.customers.start(drill.hosts);

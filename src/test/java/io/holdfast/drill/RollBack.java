@@ -9,18 +9,16 @@ import java.util.random.RandomGenerator;
 final class RollBack implements Act {
   @Override
   public void perform(Drill drill, RandomGenerator random) throws Exception {
-    drill.logbook.open(KnownGap.SEARCH_NEEDS_UPGRADE);
     downgrade(drill.operator, "event/", TicketHosts.code(1));
     downgrade(drill.operator, "wallet/", WalletWorkers.module(1));
-    drill.logbook.close(KnownGap.READ_NEEDS_DOWNGRADE);
+    drill.customers.awaitProgress();
     drill.hosts.install(1);
     for (HostProcess host : drill.hosts.leaderLast(random)) {
       host.stop();
-      host.start().await("its verdict", line -> line.startsWith("READY") || line.contains("has an older class"));
+      host.start().awaitReady();
     }
     drill.hosts.awaitHealth();
     drill.workers.deploy(WalletWorkers.module(1)); // last: they must go on downgrading through the hosts' restarts
-    drill.logbook.close(KnownGap.SEARCH_NEEDS_UPGRADE);
   }
 
   private static void downgrade(Operator operator, String type, String oldCode) throws Exception {

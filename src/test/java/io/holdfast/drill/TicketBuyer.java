@@ -3,6 +3,7 @@ package io.holdfast.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.client.ActorEntry;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Orders two seats in each step, which other buyers may want too. These actors are in Java. */
@@ -86,6 +88,9 @@ final class TicketBuyer extends Visitor {
     Wish last = wish(steps - 1);
     logbook.call("read order", () -> client.state("order/" + order(steps - 1), Wish.class),
         found -> assertThat(found.state()).isEqualTo(last));
+    logbook.call("read seats", () -> client.entries("event/" + last.event, "taken", Integer.class, String.class)
+        .from(ALL_SEATS - 2).collect(Collectors.mapping(ActorEntry::value, Collectors.toList())),
+        found -> assertThat(found).containsExactly("club", "club"));
     switch (steps % 3) {
       case 0 -> logbook.call("search orders",
           () -> client.states("order/" + name, Wish.class).where("event", last.event).toList(),
@@ -94,7 +99,7 @@ final class TicketBuyer extends Visitor {
       case 1 -> logbook.call("read event", () -> client.state("event/" + last.event, Hall.class),
           found -> assertThat(found.state()).isEqualTo(new Hall(ALL_SEATS, new BigDecimal("39.50"))));
       default -> logbook.call("search events",
-          () -> client.states("event/gig", Object.class).where("seats", ALL_SEATS).toList(),
+          () -> client.states("event/gig", Hall.class).where("price", "<", 40).toList(),
           found -> assertThat(found).extracting(ActorState::key).containsExactlyInAnyOrderElementsOf(EVENTS));
     }
   }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.spi.ToolProvider;
 
-/** Three hosts with partitions, TLS and users, which run {@code examples/tickets}. */
+/** Three hosts with partitions, TLS and users, which run {@code examples/tickets} in a {@link TicketService}. */
 final class TicketHosts {
   static final int PARTITIONS = 3;
 
@@ -48,13 +48,21 @@ final class TicketHosts {
       operator.run("users " + words);
     }
     Certificates certificates = new Certificates(operator.directory).own("host");
-    Files.writeString(file("holdfast.json"), new JsonObject(MarkedData.SETTINGS) // nearly all actors are on disk
-        .put("tls", JsonObject.of("certificate", certificates.certificate("host"), "key", certificates.key("host")))
-        .put("access", JsonObject.of("users", file("conf/users.json").toString())).encode());
     cluster = new ClusterOfHosts(operator.directory);
-    cluster.add(3, "--expect", "3", "--partitions", "" + PARTITIONS, "--config", file("holdfast.json").toString(),
-        "--classpath", file("tickets.jar").toString(), "--actors", ACTORS + "," + PatientActor.class.getName(),
-        "--tasks", "tickets.HttpPayments:20", "--declare", "mail=queue");
+    List<ClusterOfHosts.Place> places = cluster.add(3);
+    for (ClusterOfHosts.Place place : places) {
+      JsonObject config = new JsonObject(MarkedData.SETTINGS) // nearly all actors are on disk
+          .put("tls", JsonObject.of("certificate", certificates.certificate("host"), "key", certificates.key("host")))
+          .put("access", JsonObject.of("users", file("conf/users.json").toString()))
+          .put("data", place.host().data().toString()).put("bridge", place.bridge()).put("python", place.python())
+          .put("http", JsonObject.of("address", "off")).put("jar", file("tickets.jar").toString())
+          .put("cluster", JsonObject.of("address", place.cluster(), "expect", 3, "partitions", PARTITIONS, "join",
+              places.stream().map(ClusterOfHosts.Place::cluster).toList(), "secretFile", file("secret").toString()))
+          .put("actors", List.of((ACTORS + "," + PatientActor.class.getName()).split(",")))
+          .put("tasks", List.of("tickets.HttpPayments:20")).put("declare", List.of("mail=queue"));
+      place.host().runAs(TicketService.class,
+          Files.writeString(file(place.host() + ".json"), config.encode()).toString());
+    }
     Files.writeString(file("authkey"), HostProcess.KEY);
     Files.writeString(file("production"), "--at " + bridges() + " --authkey-file authkey --trust host.pem");
   }

@@ -2,13 +2,16 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.ActorEntry;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Tops up its wallet in each step, at a kiosk that all owners share. These actors are in Python. */
@@ -16,6 +19,7 @@ final class WalletOwner extends Visitor {
   private static final String KIOSK = "gate";
 
   @SharedType("wallet")
+  @StateVersion(1)
   interface Wallet {
     Future<Integer> topUp(String kiosk, int euros);
 
@@ -51,10 +55,13 @@ final class WalletOwner extends Visitor {
     if (steps % 2 == 0) {
       logbook.call("read wallet", () -> client.state("wallet/" + name, Balance.class),
           found -> assertThat(found.state()).isEqualTo(new Balance(balanceAfter(steps), steps)));
+      logbook.call("read lines", () -> client.entries(client.actor(Wallet.class, name), "lines", Long.class, Long.class)
+          .collect(Collectors.summingLong(ActorEntry::value)), sum -> assertThat(sum).isEqualTo(balanceAfter(steps)));
     } else {
-      logbook.call("search wallets", () -> client.states(Wallet.class, Object.class).where("payments", steps).toList(),
-          found -> assertThat(found).allMatch(each -> payments(each) == steps).extracting(ActorState::key)
-              .containsOnlyOnce(name));
+      logbook.call("search wallets",
+          () -> client.states(Wallet.class, Balance.class).where("euros", balanceAfter(steps)).toList(),
+          found -> assertThat(found).allMatch(each -> each.state().euros == balanceAfter(steps))
+              .extracting(ActorState::key).containsOnlyOnce(name));
     }
   }
 

@@ -14,6 +14,7 @@ import io.holdfast.actor.Auction;
 import io.holdfast.actor.CountingAuction;
 import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
+import io.holdfast.actor.Savings;
 import io.holdfast.client.SharedObjects;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
@@ -108,6 +109,25 @@ class StateRoutesTest extends HttpHost {
       assertThat(ana.get("/api/states" + path).error()).isEqualTo("Denied");
     }
     assertThat(ana.post("/api/objects/sale%2Fb-secret/$state", "[{\"wait_ms\":0}]").error()).isEqualTo("Denied");
+  }
+
+  @Test
+  void aReaderWithAVersionGetsThatVersionOfWhatItsUserMayWatch() {
+    String deployment = await(vertx().deployVerticle(Actors.of(Savings.SecondSavings.class)));
+    Stream.of("a", "secret").forEach(key -> await(objects.actor(Savings.class, key).book(0, 1, 3)));
+    Program ana = ana(may("savings/a", "reads"));
+    for (String path : List.of("states/savings%2Fa?", "states?prefix=savings/a&where=euros=3&",
+        "states/savings%2Fa/entries?name=lines&", "actors/savings/a/state?", "actors/savings/a/entries?name=lines&")) {
+      assertThat(ana.get("/api/" + path + "state_version=1").json().encode())
+          .contains("\"version\":1", "{\"euros\":3}").doesNotContain("cents");
+      assertThat(ana.get("/api/" + path + "state_version=3").error()).isEqualTo("Unavailable");
+      assertThat(ana.get("/api/" + path.replaceFirst("(/|%2F)a", "$1secret") + "state_version=1").error())
+          .isEqualTo("Denied");
+    }
+    assertThat(ana.get("/api/states?prefix=savings/&state_version=1").json().getJsonArray("states")).hasSize(1);
+    assertThat(ana.post("/api/host/matching_states", "[{\"versions\":[1]},\"sale\",[],[]]").error())
+        .isEqualTo("Denied");
+    await(vertx().undeploy(deployment));
   }
 
   @Test

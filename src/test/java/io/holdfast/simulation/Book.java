@@ -32,6 +32,10 @@ record Book(String actor, int index, Stored state, SortedMap<String, Stored> lin
       return inCents().inEuros().amount();
     }
 
+    Stored in(long other) {
+      return new Stored(other, other == 1 ? inCents().inEuros() : inCents());
+    }
+
     Stored withNote(String note) {
       return new Stored(version, new Sum(sum.amount(), sum.bookings(), note));
     }

@@ -170,6 +170,9 @@ class ComebackScriptsTest {
       assertThat(older.host().notReady().orElseThrow()).contains("has an older class than host");
       assertThat(leads(older)).isZero();
       callCouriers(cluster);
+      restart(cluster, 2, Deployment.USUAL); // so it was meant, and the third host stops next
+      assertThat(cluster.hosts()).allSatisfy(host -> assertThat(host.host().notReady()).isEmpty());
+      callCouriers(cluster);
     });
   }
 

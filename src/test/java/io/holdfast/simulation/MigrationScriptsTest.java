@@ -8,13 +8,20 @@ import io.holdfast.actor.Savings;
 import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.NotedSavings;
 import io.holdfast.actor.Savings.SecondSavings;
+import io.holdfast.host.Host;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.simulation.SimulatedHost.Deployment;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +70,52 @@ class MigrationScriptsTest {
       cluster.world.run(20_000);
       cluster.awaitBalance(machines, 120_000);
       assertThat(callAll(cluster, "booked", 0)).containsOnly(Value.of(3));
+    });
+  }
+
+  /** Searches at each host, in each version, and by the field that only that version has. */
+  private static void assertAllAreFound(SimulatedCluster cluster) {
+    cluster.hosts().forEach(host -> Map.of(1, "euros=3", 2, "cents=300").forEach((version, condition) -> {
+      for (boolean isNamed : List.of(true, false)) {
+        List<String> found = new ArrayList<>();
+        for (Optional<String> after = Optional.of(""); after.isPresent();) {
+          Value[] search = SimulatedClient.values("savings/", List.of(condition), after.get());
+          StatePage page = JavaValues.toJava(cluster.world.await("a page", !isNamed
+              ? cluster.command(host, "actor_states", search) : cluster.command(host, "read_as",
+                  SimulatedClient.values(StateReader.of(version), "actor_states", search))), StatePage.class);
+          page.states().stream().filter(each -> !isNamed || each.version() == version)
+              .forEach(each -> found.add(each.actor()));
+          after = page.next();
+        }
+        assertThat(found).containsExactlyInAnyOrderElementsOf(NAMES);
+      }
+    }));
+  }
+
+  private static void replace(SimulatedCluster cluster, int machine, Class<? extends Actor<?>> type) {
+    cluster.world.await("the stop", cluster.hosts().get(machine).ask(Host::stop));
+    cluster.hosts().get(machine).kill();
+    cluster.world.await("the start", cluster.start(machine, of(type)).ready());
+    cluster.world.run(5_000);
+    assertThat(cluster.hosts()).allSatisfy(host -> assertThat(host.host().notReady()).isEmpty());
+  }
+
+  @Test
+  void allHostsAreReadyAndSearchInBothVersionsWhileOneHasTheLaterClass() {
+    SimulatedCluster.run(Seeds.of(3), PARTITIONS, of(FirstSavings.class), cluster -> {
+      cluster.awaitBalance(List.of(0, 1, 2), 120_000);
+      callAll(cluster, "book", 0, 1, 3);
+      for (int machine = 0; machine < 3; machine++) {
+        replace(cluster, machine, SecondSavings.class);
+        assertAllAreFound(cluster);
+        callAll(cluster, "book", machine + 1, 1, 0);
+      }
+      command(cluster, "begin_migration", TYPE, Value.of(1));
+      NAMES.forEach(name -> command(cluster, "migrate_actor", Value.of(name), Value.of(1)));
+      for (int machine = 0; machine < 2; machine++) {
+        replace(cluster, machine, FirstSavings.class);
+        assertAllAreFound(cluster);
+      }
     });
   }
 

@@ -17,7 +17,8 @@ final class Scene {
   /** After the faults, whatever waits must go on within this time. */
   static final int HEALING_MS = 20_000;
   private static final int WAIT_FOR_A_LEADER_MS = 30_000;
-  private static final Set<String> READS = Set.of("actor_state", "actor_states", "actor_entries");
+  private static final Set<String> READS = Set.of("actor_state", "actor_states", "actor_entries",
+      "read_as");
 
   final SimulatedCluster cluster;
   final World world;

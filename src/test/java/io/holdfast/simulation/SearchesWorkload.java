@@ -1,6 +1,6 @@
 package io.holdfast.simulation;
 
-import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
@@ -15,19 +15,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Clients search, read and follow states, and read entries, in small pages. All that they see was committed at some
- * moment of the read. What exists throughout the read comes exactly once. A later state has a higher number.
+ * moment of the read. What exists throughout the read comes exactly once. A later state has a higher number. A
+ * search in a version compares and gives the amounts of that version.
  */
 final class SearchesWorkload extends Workload {
-  private static final Pattern OTHER_VERSION = Pattern.compile("some states have version (\\d), and their class has");
-
   private final Goal busy = new Goal("a search finds a customer that changes meanwhile");
   private final Goal quiet = new Goal("a search finds a customer that does not change");
+  private final Goal converted = new Goal("a search finds a customer that another version has stored");
   private final Goal followed = new Goal("a reader waits for the next state");
   private final Goal paged = new Goal("entries are read in several pages");
   private final Map<String, Map<Integer, Long>> numbers = new HashMap<>(); // by customer, and by the index of its book
@@ -40,34 +38,46 @@ final class SearchesWorkload extends Workload {
   Future<?> step(SimulatedClient client, String id) {
     Book book = books.of(anyCustomer());
     return switch (world.random.nextInt(6)) {
-      case 0 -> search(client, 0);
-      case 1 -> search(client, book.lines().size());
+      case 0 -> search(client, 0, 0);
+      case 1 -> search(client, book.index() % 3, book.exists() ? book.state().euros() : 1);
       case 2 -> follow(client, book);
       case 3 -> entries(client, book, Optional.empty(), new HashSet<>());
       default -> book(client, id, book.actor());
     };
   }
 
-  private Future<?> search(SimulatedClient client, int leastBookings) {
+  @Override
+  void start() {
+    scene.refusals.add(call -> lacksCode(call.error()));
+  }
+
+  /** Without a version, which is 0, it asks for nothing that has a unit. */
+  private Future<?> search(SimulatedClient client, long version, long leastEuros) {
     List<Book> first = books.all();
-    List<String> where = leastBookings == 0 ? List.of() : List.of("bookings>=" + leastBookings);
-    Predicate<Book> matches = book -> book.exists() && book.state().sum().bookings() >= leastBookings;
-    return client.search("customer/", where, 1 + world.random.nextInt(3)).onSuccess(found -> first.forEach(book -> {
+    List<String> where = leastEuros == 0 ? List.of()
+        : List.of(version == 0 ? "bookings>=0" : "amount>=" + leastEuros * (version == 1 ? 1 : 100));
+    Predicate<Book> matches = book -> book.exists() && (version == 0 || book.state().euros() >= leastEuros);
+    int limit = 1 + world.random.nextInt(3);
+    return client.search(version, "customer/", where, limit).onSuccess(found -> first.forEach(book -> {
       List<StoredState> own = found.stream().filter(state -> state.actor().equals(book.actor())).toList();
       world.require(own.size() == 1 || own.isEmpty() && !books.since(book).allMatch(matches),
           () -> "a search has found " + book.actor() + " " + own.size() + " times");
       own.forEach(state -> {
-        shown(books.since(book).filter(matches), state);
+        world.require(version == 0 || state.version() == version, () -> state + " is not of version " + version);
+        shown(books.since(book).filter(matches)
+            .map(each -> where.isEmpty() && version == 0 ? each : each.withState(each.state().in(state.version()))),
+            state);
+        if (books.since(book).filter(matches).allMatch(each -> each.state().version() != state.version())) {
+          converted.reach(book.actor());
+        }
         (books.of(book.actor()) == book ? quiet : busy).reach(book.actor());
       });
-    })).recover(tolerate(e -> !where.isEmpty() && meetsOtherVersion(e, first)));
+    })).recover(tolerate(this::lacksCode));
   }
 
-  /** A search with conditions fails while a state has another version than its strict class (docs/deploy.md). */
-  private boolean meetsOtherVersion(Throwable failure, List<Book> first) {
-    Matcher said = OTHER_VERSION.matcher(String.valueOf(failure.getMessage()));
-    return failure instanceof BadArguments && said.find() && first.stream().flatMap(books::since)
-        .anyMatch(book -> book.exists() && book.state().version() == Long.parseLong(said.group(1)));
+  /** Only a host of version 2 can convert (docs/deploy.md). */
+  private boolean lacksCode(Throwable failure) {
+    return failure instanceof Unavailable && failure.getMessage().contains("whose class has version 2");
   }
 
   private void shown(Stream<Book> possible, StoredState read) {
@@ -117,7 +127,7 @@ final class SearchesWorkload extends Workload {
 
   @Override
   void check(SimulatedClient client) {
-    world.await("a search", search(client, 1));
+    world.await("a search", search(client, 1, 1));
     books.all().forEach(book -> world.await("the entries", entries(client, book, Optional.empty(), new HashSet<>())));
   }
 }

@@ -15,6 +15,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -153,14 +155,21 @@ final class SimulatedClient {
 
   /** Reads all pages of a search. */
   Future<List<StoredState>> search(String prefix, List<String> where, int limit) {
-    return search(prefix, where, limit, "", new ArrayList<>());
+    return search(0, prefix, where, limit);
   }
 
-  private Future<List<StoredState>> search(String prefix, List<String> where, int limit, String after,
+  /** The same in this version of the class; 0 for none. */
+  Future<List<StoredState>> search(long version, String prefix, List<String> where, int limit) {
+    return pages(after -> version == 0 ? command(StatePage.class, "actor_states", prefix, where, after, limit)
+        : command(StatePage.class, "read_as", StateReader.of(version), "actor_states",
+            List.of(prefix, where, after, limit)), "", new ArrayList<>());
+  }
+
+  private static Future<List<StoredState>> pages(Function<String, Future<StatePage>> ask, String after,
       List<StoredState> found) {
-    return command(StatePage.class, "actor_states", prefix, where, after, limit).compose(page -> {
+    return ask.apply(after).compose(page -> {
       found.addAll(page.states());
-      return page.next().map(next -> search(prefix, where, limit, next, found)).orElse(Future.succeededFuture(found));
+      return page.next().map(next -> pages(ask, next, found)).orElse(Future.succeededFuture(found));
     });
   }
 

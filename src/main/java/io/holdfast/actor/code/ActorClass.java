@@ -1,7 +1,9 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.model.Call;
 import io.holdfast.model.binding.ClassRevision;
+import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
@@ -39,6 +41,14 @@ public interface ActorClass {
 
   /** Gives the latest version of the code that runs now, or null if none runs. Workers are asked through the router. */
   Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs);
+
+  /**
+   * Converts values for a reader, off the event loops, and stores nothing. Gives null if the code is too old for them.
+   *
+   * @param waits whether it waits for a worker if none is attached
+   */
+  Future<List<ConvertedValue>> convert(ValueBatch batch, ActorClasses classes, Consumer<Call> router, Clock clock,
+      boolean waits, long deadlineMs);
 
   /** Whether its values may have {@code UnsetNotes}. */
   default boolean writesNotes() {

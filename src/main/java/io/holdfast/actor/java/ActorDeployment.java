@@ -2,6 +2,7 @@ package io.holdfast.actor.java;
 
 import io.holdfast.object.CallbackOrder;
 import io.holdfast.object.Loop;
+import io.holdfast.system.OwnThreads;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
@@ -10,6 +11,7 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -66,9 +68,19 @@ public final class ActorDeployment {
     return vertx;
   }
 
+  /** Runs a conversion for a reader, with the config and the class loader of the deployment. */
+  <T> Future<T> convert(Supplier<T> conversion) {
+    return deployment == null ? Future.succeededFuture().map(now -> conversion.get())
+        : OwnThreads.CONVERSION.run(on(deployment.nettyEventLoop()).context, conversion::get);
+  }
+
   /** Null in a test kit. */
-  synchronized OnLoop on(Loop loop) {
-    return deployment == null ? null : loops.computeIfAbsent(loop.context().nettyEventLoop(), OnLoop::new);
+  OnLoop on(Loop loop) {
+    return deployment == null ? null : on(loop.context().nettyEventLoop());
+  }
+
+  private synchronized OnLoop on(EventLoop loop) {
+    return loops.computeIfAbsent(loop, OnLoop::new);
   }
 
   private synchronized Future<?> close() {

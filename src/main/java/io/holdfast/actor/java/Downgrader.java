@@ -104,9 +104,7 @@ final class Downgrader {
       Object state, Map<Value, Value> unknown) {
     Object earlier = ((Downgrade<Record>) actor).downgrade(version, (Record) state);
     Written record = earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).write(() -> earlier) : null;
-    if (!((record != null ? record.parts() : JavaValues.toValue(earlier)) instanceof DictValue parts)) {
-      throw new IllegalStateException("downgrade() must return a record or a Map");
-    }
+    DictValue parts = record != null ? record.parts() : partsOf(earlier);
     Map<Value, Value> all = new LinkedHashMap<>(parts.entries());
     unknown.forEach(all::putIfAbsent);
     StateSet stored = new StateSet(version, new DictValue(all));
@@ -119,6 +117,15 @@ final class Downgrader {
       throw new IllegalStateException("upgrade() cannot read what downgrade() has returned: "
           + unfit.getMessage().replace("the kept state", "a state"), unfit);
     }
+  }
+
+  /** Returns the stored form of what a downgrade has returned. */
+  static DictValue partsOf(Object earlier) {
+    if ((earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).partsOf(earlier)
+        : JavaValues.toValue(earlier)) instanceof DictValue parts) {
+      return parts;
+    }
+    throw new IllegalStateException("downgrade() must return a record or a Map");
   }
 
   Value entry(EntryForm entries, Object value) {

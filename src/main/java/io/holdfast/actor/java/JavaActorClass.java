@@ -7,11 +7,14 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.TimeLimit;
 import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.KnownSchemas;
+import io.holdfast.actor.code.ValueBatch;
+import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.FactObject;
@@ -30,6 +33,7 @@ import io.holdfast.model.binding.CallSchemas;
 import io.holdfast.model.binding.ClassRevision;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.object.Clock;
 import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
@@ -208,6 +212,13 @@ public final class JavaActorClass implements ActorClass {
   @Override
   public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
     return Future.succeededFuture(new ClassVersion(state.version(), Downgrade.class.isAssignableFrom(state.type())));
+  }
+
+  @Override
+  public Future<List<ConvertedValue>> convert(ValueBatch batch, ActorClasses classes, Consumer<Call> router,
+      Clock clock, boolean waits, long deadlineMs) {
+    return batch.leastVersionOfClass() > state.version() ? Future.succeededFuture() : deployment.convert(() ->
+        clock.nowMs() > deadlineMs ? null : new ReadConversion(this, batch, classes.schemas(), clock).all());
   }
 
   @Override

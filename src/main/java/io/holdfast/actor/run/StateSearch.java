@@ -2,7 +2,9 @@ package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.state.ClassView;
+import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.state.StateCondition;
+import io.holdfast.actor.state.StateFilter;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.ActorFile.Named;
 import io.holdfast.actor.store.StateNumbers;
@@ -10,23 +12,22 @@ import io.holdfast.actor.store.StateNumbers.NumberedState;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.journal.Replica.Captured;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Loop;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.system.OwnThreads;
-import io.holdfast.value.DictValue;
-import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,6 +39,7 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>It takes the actors in the heap first, and then reads the others from the file. An actor leaves the heap only when
  * the file has it, and stays in the file when it comes back. So none is missed, and each state was the actor's present
  * one at some moment of this page. The event loops only hand out references; a worker thread decodes and compares.
+ * It pauses for each batch of states that the class has to convert.
  */
 @ApiStatus.Internal
 public final class StateSearch {
@@ -48,7 +50,8 @@ public final class StateSearch {
   private static final int MOST_PAGE_BYTES = 256 << 10;
   private static final int AROUND_STATE_BYTES = 64;
   private static final int NAMES_AT_ONCE = 256;
-  private static final int MOST_COMPONENTS = 1_000;
+  /** The class converts at most so many states at a time, or about {@link #MOST_PAGE_BYTES}. */
+  private static final int BATCH = 512;
   private static final long LONGEST_PAUSE_MS = 200;
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
@@ -68,29 +71,29 @@ public final class StateSearch {
 
   private final ActorTable table;
   private final StateQuery query;
-  private final List<StateCondition> conditions;
-  private final boolean hidesNotes;
+  private final StateFilter filter;
   private final int mostActors;
   private final int callsBefore;
   private final NavigableMap<String, Future<Supplier<NumberedState>>> inHeap = new TreeMap<>();
   private final List<StoredState> found = new ArrayList<>();
-  private final Set<Value> components = new HashSet<>();
+  private final Map<String, NumberedState> batch = new LinkedHashMap<>(); // read, but not compared yet
+  private long batchBytes;
   private String lastInHeap; // null unless the heap has more than this page takes
-  private String last;
+  private String lastRead;
+  private String last; // that was compared
   private int actors;
   private long readBytes;
   private long pageBytes;
   private long scanMs;
 
-  private StateSearch(ActorTable table, StateQuery query) {
+  private StateSearch(ActorTable table, StateQuery query, ReaderVersions versions) {
     this.table = table;
     this.query = query;
     ActorClass code = table.classes.find(query.type);
-    conditions = StateCondition.of(query.where, code == null ? ClassView.NONE : new ClassView(query.type,
-        code.schema().orElse(null), table.classes.schemas().of(query.type), code.warnings()));
-    hidesNotes = !conditions.isEmpty() && (code == null || code.writesNotes());
-    mostActors = conditions.isEmpty() ? query.limit + 1 : MOST_ACTORS;
+    filter = new StateFilter(query.where, versions, code == null || code.writesNotes(), query.checks);
+    mostActors = query.where.isEmpty() ? query.limit + 1 : MOST_ACTORS;
     last = query.after;
+    lastRead = last;
     callsBefore = table.calls();
   }
 
@@ -100,19 +103,24 @@ public final class StateSearch {
   }
 
   /** Completes on any thread. */
-  public static Future<FoundStates> page(ActorTable table, StateQuery query) {
+  public static Future<FoundStates> page(ActorTable table, StateQuery query, ReaderVersions versions) {
     if (query.checks && !table.covers(query.type + "/")) {
       return Future.failedFuture(new NoSuchObject("there is nothing to search: "
           + table.classes.missing(query.type)));
     }
-    return Future.succeededFuture().compose(now -> new StateSearch(table, query).run())
+    return Future.succeededFuture().compose(now -> new StateSearch(table, query, versions).run())
         .recover(e -> Future.failedFuture(e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e)
             : StateReads.failure(e)));
   }
 
   private Future<FoundStates> run() {
-    return offLoop(this::cellsInHeap).compose(this::look).compose(looked -> offLoop(this::scan))
+    return offLoop(this::cellsInHeap).compose(this::look).compose(looked -> scanOffLoop(true))
         .compose(page -> table.confirmRead().compose(confirmed -> giveWay()).map(page));
+  }
+
+  /** Compares the batch, and then reads on if there are further names. */
+  private Future<FoundStates> scanOffLoop(boolean hasMore) {
+    return offLoop(() -> scan(hasMore)).compose(page -> page);
   }
 
   /** Beside a thousand calls a second, a search pauses after each page: the fewer processors, the longer. */
@@ -147,11 +155,11 @@ public final class StateSearch {
   }
 
   private String from(String range) {
-    return isInclusive(range) ? beginning(range) : query.after;
+    return isInclusive(range) ? beginning(range) : lastRead;
   }
 
   private boolean isInclusive(String range) {
-    return beginning(range).compareTo(query.after) > 0;
+    return beginning(range).compareTo(lastRead) > 0;
   }
 
   private static String beginning(String range) {
@@ -179,18 +187,26 @@ public final class StateSearch {
 
   // ---------------------------------------------------------------- on the worker thread
 
-  private FoundStates scan() {
+  private Future<FoundStates> scan(boolean hasMore) {
     long beganMs = table.firstLoop().nowMs();
-    boolean isComplete = query.names.stream().allMatch(this::scan) && lastInHeap == null;
-    scanMs = table.firstLoop().nowMs() - beganMs;
-    if (query.checks && (!components.isEmpty() || query.isLast)) {
-      conditions.forEach(condition -> condition.requireSensible(components));
+    boolean hasRoom = batch.entrySet().stream().allMatch(each -> compare(each.getKey(), each.getValue()));
+    batch.clear();
+    batchBytes = 0;
+    boolean isAtEnd = hasRoom && (!hasMore || query.names.stream().allMatch(this::scan));
+    scanMs += table.firstLoop().nowMs() - beganMs;
+    if (!batch.isEmpty()) {
+      Map<String, StateSet> states = new LinkedHashMap<>();
+      batch.forEach((name, each) -> states.compute(ActorNames.key(name), (key, none) -> each.state()));
+      return filter.convert(states).compose(converted -> scanOffLoop(!isAtEnd));
+    } else if (query.checks && (filter.hasSeenStates() || query.isLast)) {
+      filter.requireSensible();
     }
-    return new FoundStates(new StatePage(found, isComplete ? Optional.empty() : Optional.of(last)),
-        !components.isEmpty());
+    return Future.succeededFuture(new FoundStates(
+        new StatePage(found, isAtEnd && lastInHeap == null ? Optional.empty() : Optional.of(last)),
+        filter.hasSeenStates()));
   }
 
-  /** @return false if the page has ended within the range */
+  /** @return false if the page or the batch has ended within the range */
   private boolean scan(String range) {
     String from = from(range);
     boolean inclusive = isInclusive(range);
@@ -209,7 +225,7 @@ public final class StateSearch {
         if (!covers(range, name)) {
           return true;
         } else if (lastInHeap != null && name.compareTo(lastInHeap) > 0
-            || !name.equals(last) && !take(name, isOnly ? names.get(i).incarnation() : null)) {
+            || !name.equals(lastRead) && !take(name, isOnly ? names.get(i).incarnation() : null)) {
           return false;
         }
       }
@@ -223,10 +239,11 @@ public final class StateSearch {
 
   /**
    * @param incarnation in the file; null if it has to be looked up
-   * @return false if the actor is for the next page
+   * @return false if the actor is for the next page or batch
    */
   private boolean take(String name, Long incarnation) {
-    if (found.size() == query.limit || actors++ == mostActors || readBytes > MOST_READ_BYTES) {
+    if (found.size() == query.limit || actors == mostActors || readBytes > MOST_READ_BYTES
+        || batch.size() == BATCH || batchBytes > MOST_PAGE_BYTES) {
       return false;
     }
     Future<Supplier<NumberedState>> known = inHeap.get(name);
@@ -234,27 +251,28 @@ public final class StateSearch {
     NumberedState state = known != null ? known.result().get()
         : idle != null ? StateNumbers.read(idle) : StateReads.onDisk(table.file, name);
     readBytes += state.bytes();
-    if (state.state() != null && matches(state.state())) {
+    actors++;
+    lastRead = name;
+    if (batch.isEmpty() && (state.state() == null || !filter.needsClass(state.state()))) {
+      return compare(name, state);
+    }
+    batch.put(name, state);
+    batchBytes += state.bytes();
+    return true;
+  }
+
+  /** Returns false if the actor is for the next page. */
+  private boolean compare(String name, NumberedState state) {
+    if (found.size() == query.limit) {
+      return false;
+    } else if (state.state() != null && filter.matches(state.state())) {
       pageBytes += state.bytes() + AROUND_STATE_BYTES + 2L * name.length();
       if (pageBytes > MOST_PAGE_BYTES && !found.isEmpty()) {
         return false;
       }
-      found.add(state.shown(name));
+      found.add(state.with(filter.shown(state.state())).shown(name));
     }
     last = name;
     return true;
-  }
-
-  private boolean matches(StateSet stored) {
-    StateSet state = !hidesNotes ? stored
-        : new StateSet(stored.version(), (DictValue) UnsetNotes.hidden(stored.state(), true));
-    if (query.checks && components.size() < MOST_COMPONENTS) {
-      components.addAll(state.state().entries().keySet());
-    }
-    boolean matches = true;
-    for (int i = 0; i < conditions.size() && (matches || query.checks); i++) {
-      matches &= conditions.get(i).holdsFor(state);
-    }
-    return matches;
   }
 }

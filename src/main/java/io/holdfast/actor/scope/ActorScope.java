@@ -9,6 +9,14 @@ import org.jetbrains.annotations.ApiStatus;
 public interface ActorScope {
   ActorSite home();
 
+  default String key() {
+    return home().key();
+  }
+
+  default long wallMs() {
+    return home().clock().wallMs();
+  }
+
   Strictness strictness();
 
   /** Throws {@code IllegalStateException} unless an operation runs in this instance. */

@@ -28,6 +28,9 @@ public final class ClassView {
   }
 
   final ClassSchema schema; // null without a class
+  final long version; // 0 if any will do
+  private final boolean isStrict;
+  private final boolean convertsAll; // otherwise only the states that it would refuse
   private final String type;
   private final Warnings warnings;
   private final ReadPolicy reader;
@@ -38,6 +41,20 @@ public final class ClassView {
 
   /** Takes the schemas that the type has had, and the warnings of its class. */
   public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
+    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings, false);
+  }
+
+  /** The view of any version. Its schema may be null. */
+  ClassView(ReaderVersions call, ClassSchema schema, long version) {
+    this(call.type, schema, version, call.running, call.known, call.warnings,
+        call.reader != null || version != call.version());
+  }
+
+  private ClassView(String type, ClassSchema schema, long version, ClassSchema running, List<ClassSchema> known,
+      Warnings warnings, boolean isAskedFor) {
+    this.version = version;
+    isStrict = running != null && running.isStrict();
+    convertsAll = isAskedFor || isStrict;
     this.type = type;
     this.schema = schema;
     this.known = known;
@@ -46,12 +63,17 @@ public final class ClassView {
         ReadPolicy.among(known, ClassSchema::state));
   }
 
+  /** Whether a state of another version must be converted before this path is followed in it. */
+  boolean converts(StatePath path, StateSet stored) {
+    return convertsAll || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
+  }
+
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */
   List<StatePart> parts(StatePath path, StateSet stored) {
     List<StatePart> found = path.allIn(stored.state(), schema.state());
-    if (stored.version() != schema.version()) {
+    if (stored.version() != version) {
       refuseOrWarn(path, found, stored.version(),
-          "some states have version " + stored.version() + ", and their class has version " + schema.version());
+          "some states have version " + stored.version() + ", and their class has version " + version);
       return found;
     } else if (found.size() == 1 && isFinal(found.get(0))) {
       return found;
@@ -61,7 +83,7 @@ public final class ClassView {
     }
     List<StatePart> read = path.allIn(lastRead, schema.state());
     for (StatePart part : read) {
-      if (part.missing() != null && (schema.isStrict() || !part.missing().isRequired())) { // else the class reads null
+      if (part.missing() != null && (isStrict || !part.missing().isRequired())) { // else the class reads null
         refuseOrWarn(path, List.of(part), stored.version(),
             "some states lack " + part.missing().name() + ", and no fixed default applies to them");
       }
@@ -76,7 +98,7 @@ public final class ClassView {
   }
 
   boolean isStrict() {
-    return schema != null && schema.isStrict();
+    return isStrict;
   }
 
   void warn(String why, String ifStrict) {
@@ -85,11 +107,15 @@ public final class ClassView {
     }
   }
 
+  private boolean mayHaveMoved(List<StatePart> parts, long stored) {
+    return parts.stream().anyMatch(part -> part.missing() != null && moved.computeIfAbsent(
+        new Gap(part.missing(), stored), gap -> schema.mayHaveMoved(gap.field, stored, known, ClassSchema::state)));
+  }
+
   /** If this returns, the parts are compared as they are stored, and a missing one is null. */
-  private void refuseOrWarn(StatePath path, List<StatePart> parts, long version, String why) {
+  private void refuseOrWarn(StatePath path, List<StatePart> parts, long stored, String why) {
     String advice = why + ". Run 'holdfast migrate " + type + "/'";
-    if (schema.isStrict() || parts.stream().anyMatch(part -> part.missing() != null && moved.computeIfAbsent(
-        new Gap(part.missing(), version), gap -> schema.mayHaveMoved(gap.field, version, known, ClassSchema::state)))) {
+    if (isStrict || mayHaveMoved(parts, stored)) {
       throw new BadArguments("the search cannot tell what '" + path + "' is: " + advice
           + ", or write ? behind the name to compare what is stored");
     }

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
+import io.holdfast.schema.Constants;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
@@ -63,7 +64,8 @@ public final class StateCondition {
 
   private StateCondition(Value where, String operator, Value given, boolean isWritten, ClassView view) {
     mayBeUnknown = where instanceof StringValue name && name.value().endsWith("?");
-    path = StatePath.of(mayBeUnknown ? Value.of(((StringValue) where).value().replaceFirst("\\?$", "")) : where);
+    path = !mayBeUnknown ? StatePath.of(where)
+        : StatePath.of(Value.of(((StringValue) where).value().replaceFirst("\\?$", ""))).withoutFormerNames();
     this.operator = operator;
     this.view = view;
     Type declared = view.schema == null ? null : path.findIn(view.schema.state());
@@ -91,11 +93,31 @@ public final class StateCondition {
    * @throws HoldfastException if one is malformed, or beyond a limit
    */
   public static List<StateCondition> of(List<Value> where, ClassView view) {
+    return of(where, List.of(view));
+  }
+
+  /** Each condition gets the first view that has its path and its constant, or else its path, or else the first. */
+  static List<StateCondition> of(List<Value> where, List<ClassView> views) {
     if (where.size() > MOST) {
       throw new TooLarge("a search has at most " + MOST + " conditions, not " + where.size() + "; check the others "
           + "in your program");
     }
-    return where.stream().map(given -> of(given, view)).toList();
+    return where.stream().map(given -> inBestOf(views, given)).toList();
+  }
+
+  private static StateCondition inBestOf(List<ClassView> views, Value given) {
+    StateCondition best = of(given, views.get(0));
+    for (int i = 1; i < views.size() && !best.mayBeUnknown && !best.fits(); i++) {
+      if (best.isAsStored || views.get(i).version == best.view.version && best.ofPart instanceof Constants) {
+        StateCondition next = of(given, views.get(i));
+        best = next.fits() && next.ofPart instanceof Constants || best.isAsStored && !next.isAsStored ? next : best;
+      }
+    }
+    return best;
+  }
+
+  private boolean fits() {
+    return !isAsStored && value.misfit(ofPart) == null;
   }
 
   private static StateCondition of(Value given, ClassView view) {
@@ -136,11 +158,36 @@ public final class StateCondition {
 
   // ---------------------------------------------------------------- states
 
+  /** The version in which it is written; 0 if it takes any state as it is stored. */
+  long version() {
+    return mayBeUnknown || isAsStored && view.schema != null ? 0 : view.version;
+  }
+
+  boolean needsConversion(StateSet state) {
+    return state.version() != view.version && version() != 0 && view.converts(path, state);
+  }
+
+  /** Returns what it would compare in this state. */
+  List<Value> partsOf(Value state) {
+    return storedParts((DictValue) state).stream().map(StatePart::value).toList();
+  }
+
+  private List<StatePart> storedParts(DictValue state) {
+    return path.allIn(state, view.schema == null ? Type.ANYTHING : view.schema.state());
+  }
+
   /** A part that a state lacks has its default, or is null. Throws as {@link ClassView#parts}. */
   public boolean holdsFor(StateSet state) {
+    return isAsStored ? holdsAsStored(state) : holdsFor(state, view.parts(path, state));
+  }
+
+  boolean holdsAsStored(StateSet state) {
+    return holdsFor(state, storedParts(state.state()));
+  }
+
+  private boolean holdsFor(StateSet state, List<StatePart> parts) {
     boolean holds = false;
-    for (StatePart part : !isAsStored ? view.parts(path, state)
-        : path.allIn(state.state(), view.schema == null ? Type.ANYTHING : view.schema.state())) {
+    for (StatePart part : parts) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
       holds |= holdsFor(part);

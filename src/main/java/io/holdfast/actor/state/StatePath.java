@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -67,6 +68,7 @@ final class StatePath {
   private final String text;
   private final List<Map<Type, List<Value>>> keys = new ArrayList<>(); // of each step, as a type spells them
   private final List<Map<Type, Type>> tags = new ArrayList<>();
+  private boolean followsRenames = true;
 
   private StatePath(List<String> names) {
     text = String.join(".", names);
@@ -92,6 +94,12 @@ final class StatePath {
     }
     throw new BadArguments(HoldfastException.shortened(given.toString()) + " is not a path into a state; write the "
         + "name of a component, or names with dots as in address.city");
+  }
+
+  /** Lets a former name mean only what is stored under it. Call it before the first use. */
+  StatePath withoutFormerNames() {
+    followsRenames = false;
+    return this;
   }
 
   /** Null unless it is a list or a tuple. */
@@ -209,11 +217,14 @@ final class StatePath {
     return null;
   }
 
-  /** The first one is for a new key. */
+  /** The first one is for a new key of a map. */
   private List<Value> keysFor(Type type, int depth) {
     List<Value> all = new ArrayList<>();
     Field field = field(type, depth);
     if (field != null) {
+      if (field(type.fields()::find, depth) == null) { // a former name, under which the value may still be
+        all.addAll(steps.get(depth));
+      }
       all.add(field.name());
       all.addAll(field.otherNames());
     } else if (type instanceof Mapping map) {
@@ -227,8 +238,13 @@ final class StatePath {
   }
 
   private Field field(Type type, int depth) {
-    Field found = type.fields().find(steps.get(depth).get(0));
-    return found != null ? found : type.fields().find(steps.get(depth).get(1));
+    Field found = field(type.fields()::find, depth);
+    return found != null || !followsRenames ? found : field(type.fields()::findEver, depth);
+  }
+
+  private Field field(Function<Value, Field> byName, int depth) {
+    Field found = byName.apply(steps.get(depth).get(0));
+    return found != null ? found : byName.apply(steps.get(depth).get(1));
   }
 
   private static int index(Value parent, List<Value> step) {
@@ -287,6 +303,7 @@ final class StatePath {
       boolean hasNumbers = isIndex(depth) && !entries.isEmpty()
           && entries.keySet().stream().allMatch(IntValue.class::isInstance);
       Value key = child.value != null ? keyIn(dict, type, depth)
+          : field(type, depth) != null ? field(type, depth).name()
           : hasNumbers ? step.get(1) : keysFor(type, depth).get(0);
       entries.compute(key, (same, before) -> next);
       UnsetNotes.forget(entries, key);

@@ -41,6 +41,10 @@ public final class StateNumbers {
       long bytes) {
     public static final NumberedState NONE = new NumberedState(0, 0, null, List.of(), 0);
 
+    public NumberedState with(StateSet other) {
+      return other == state ? this : new NumberedState(incarnation, number, other, entries, bytes);
+    }
+
     public StoredState shown(String actor) {
       return shown(actor, List.of());
     }

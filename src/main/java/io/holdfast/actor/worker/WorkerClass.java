@@ -2,12 +2,15 @@ package io.holdfast.actor.worker;
 
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
 import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.code.ValueBatch;
+import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
@@ -42,6 +45,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +60,8 @@ public final class WorkerClass implements ActorClass {
   private static final long LONGEST_CHECK_MS = 30_000;
   /** A worker answers this method with its version, but declines unless that is above the version of the turn. */
   private static final String VERSION = "$version";
+  /** Takes a {@link ValueBatch}, and gives a list of {@link ConvertedValue}s. */
+  private static final String CONVERT = "$convert";
 
   private final ObjectType type;
   private final ActorRules rules;
@@ -125,6 +131,28 @@ public final class WorkerClass implements ActorClass {
       }
       ClassVersion later = JavaValues.toJava((Value) outcome.result(), ClassVersion.class);
       return later.version() > known.version() ? above(later, router, deadlineMs) : Future.succeededFuture(known);
+    });
+  }
+
+  @Override
+  public Future<List<ConvertedValue>> convert(ValueBatch batch, ActorClasses classes, Consumer<Call> router,
+      Clock clock, boolean waits, long deadlineMs) {
+    ActorTurn turn = new ActorTurn(name(), CONVERT, CONVERT, batch.leastVersionOfClass(), DictValue.of(), Map.of(),
+        clock.wallMs()).with(WorkerTurn.versionsOf(classes, name()));
+    PromisedCall question = WorkerTurn.act(turn, Arguments.positional(JavaValues.toValue(batch)), waits, deadlineMs,
+        null);
+    router.accept(question);
+    return question.answer().map(WorkerTurn::outcomeIn).map(outcome -> {
+      if (outcome.lacks().isPresent()) { // a worker of version 0.5 declines the actor, because it lacks the method
+        return !OlderAnswers.verdictOf(outcome).declines(ActorVerdict.ACTOR) ? null : Collections.nCopies(
+            batch.values().size(), ConvertedValue.failed("the workers need a later version of Holdfast for that"));
+      }
+      List<ConvertedValue> all = List.of(JavaValues.toJava((Value) outcome.result(), ConvertedValue[].class));
+      if (all.size() != batch.values().size() || all.stream().anyMatch(each -> each.error().isEmpty()
+          && each.value().filter(value -> value instanceof DictValue || batch.entries().isPresent()).isEmpty())) {
+        throw new BadArguments("a worker has not returned a state, an entry or an error for each value");
+      }
+      return all;
     });
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host.cluster;
 
 import io.holdfast.host.objects.Partition;
+import io.holdfast.model.binding.ClassRevision;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the classes of the hosts that may lead. A host that came with less than the others is not ready, so a bad
- * deployment stops at its first host. One that a rolling update has not reached yet stays ready. Thread-safe.
+ * deployment stops at its first host. One that a rolling update has not reached yet stays ready, and so does one
+ * that is rolled back on purpose. Thread-safe.
  */
 final class ClassCheck {
   private static final Logger logger = LoggerFactory.getLogger(ClassCheck.class);
@@ -90,13 +92,36 @@ final class ClassCheck {
         + (types.size() > MOST_NAMED ? " and " + (types.size() - MOST_NAMED) + " more" : "");
   }
 
-  /** Empty unless this host has come with less than the others. */
+  /** Empty unless this host has come with less than the others, and that may be a mistake. */
   synchronized Optional<String> whyNotReady() {
+    return lackSinceStart().filter(what -> !isRolledBack()).map(what -> "it " + what + "; deploy the same classes on "
+        + "every host. If you remove or roll back a class on purpose, go on with the next host: this one has its "
+        + "copies");
+  }
+
+  /**
+   * Whether the operator has shown that, by a migration to this host's versions, or by giving most hosts its classes.
+   * Otherwise only the host that stops next would be ready. A host without actors may have yet to deploy them.
+   */
+  private boolean isRolledBack() {
+    Set<String> raised = hosts().flatMap(other -> other.classes().actors().entrySet().stream())
+        .filter(each -> each.getValue().version() > versionOf(each.getKey())).map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+    return !raised.isEmpty() && raised.stream()
+        .allMatch(type -> versionOf(type) > 0 && local.actors().classes().storedVersion(type) == versionOf(type))
+        || !own.actors().isEmpty()
+            && 2 * hosts().filter(other -> other.classes().actors().equals(own.actors())).count() > hosts().count();
+  }
+
+  private long versionOf(String type) {
+    return own.actors().getOrDefault(type, ClassRevision.NONE).version();
+  }
+
+  private Optional<String> lackSinceStart() {
     Optional<String> lack = lackOfActors(peers.self());
     isHeld = lack.isPresent() && (isHeld || earlier != null && peers.those(other -> other.mayLead()
         && !own.actorsBehind(other.classes()).isEmpty()).stream().anyMatch(earlier::contains));
-    return lack.filter(what -> isHeld).map(what -> "it " + what + "; deploy the same classes on every host. If you "
-        + "remove or roll back a class on purpose, go on with the next host: this one has its copies");
+    return lack.filter(what -> isHeld);
   }
 
   /** For the status of the cluster; empty if all hosts have the same classes. */
@@ -131,7 +156,7 @@ final class ClassCheck {
   synchronized boolean shouldLead(Peer other, Partition partition) {
     HostClasses its = other.classes();
     if (own.isOutdoneBy(its)) {
-      return !own.actors().keySet().containsAll(its.actors().keySet()) || whyNotReady().isPresent()
+      return !own.actors().keySet().containsAll(its.actors().keySet()) || lackSinceStart().isPresent()
           || partition.hasUnavailableActors();
     }
     List<String> types = its.actorsBehind(own).isEmpty() && its.objectsBehind(own).isEmpty() // or they would take turns

@@ -2,7 +2,9 @@ package io.holdfast.host.objects;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.code.ValueBatch.BatchConverter;
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
@@ -29,6 +31,7 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.QuotaAccount;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.overview.StateReader;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -62,6 +65,7 @@ public final class HostedActors {
   private final SchemaRegistry schemas;
   private final ClassCatalog catalog;
   private final Migrations migrations;
+  private final BatchConverter converter;
   private final Supplier<Routes> router;
 
   public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
@@ -74,6 +78,7 @@ public final class HostedActors {
     this.directory = directory;
     schemas = new SchemaRegistry(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
+    converter = new ClusterConverter(classes, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
     catalog = new ClassCatalog(classes, offered, directory, clock);
   }
@@ -88,6 +93,12 @@ public final class HostedActors {
 
   public Migrations migrations() {
     return migrations;
+  }
+
+  /** Completes when this host knows the class of the type, if there is one. The reader may be null. */
+  public Future<ReaderVersions> versionsFor(String type, StateReader reader) {
+    return Future.<Void>future(known -> offered.whenKnown(type, known::complete))
+        .map(known -> new ReaderVersions(type, reader, classes, converter));
   }
 
   public OfferedActors offered() {

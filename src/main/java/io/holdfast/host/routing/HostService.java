@@ -75,6 +75,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.pool.SharedPool;
@@ -102,7 +103,6 @@ public final class HostService implements HostOperations {
   private static final String ANONYMOUS_PREFIX = "~";
   private static final int LONGEST_PAGE = 1000;
   private static final int TRIES = 5;
-  private static final List<String> READS_OF_ACTORS = List.of("actor_state", "actor_states", "actor_entries");
   private static final TypeModel MODEL = TypeModel.of(HostOperations.class);
 
   private final HostOptions settings;
@@ -209,7 +209,8 @@ public final class HostService implements HostOperations {
       call.fail(Call.errorOf(e));
       return;
     }
-    boolean hidesNotes = READS_OF_ACTORS.contains(operation.name()) && !call.readsNotes();
+    boolean hidesNotes = (VersionedReads.READS.contains(operation.name()) || operation.name().equals("read_as"))
+        && !call.readsNotes();
     future.onSuccess(result -> call.succeed(!hidesNotes ? operation.resultValue(result)
         : UnsetNotes.hidden(operation.resultValue(result), ShownResults.areWanted(call)))).onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
@@ -565,13 +566,30 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
-    return actorStates(prefix, List.of(Permission.ALL), where, after, limit);
+    return actorStates(prefix, List.of(Permission.ALL), where, after, limit, null);
   }
 
   /** @param patterns of the names that the caller may read */
-  Future<StatePage> actorStates(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
+  Future<StatePage> actorStates(String prefix, List<String> patterns, List<Value> where, String after, int limit,
+      StateReader reader) {
     requireLimit(limit);
-    return states.search(prefix, patterns, where, after, limit);
+    return states.search(prefix, patterns, where, after, limit, reader);
+  }
+
+  @Override
+  public Future<Value> readAs(StateReader reader, String operation, Value arguments) {
+    return readsFor(reader).read(operation, arguments, this, (prefix, where, after, limit, same) ->
+        actorStates(prefix, List.of(Permission.ALL), where, after, limit, reader));
+  }
+
+  @Override
+  public Future<List<Boolean>> matchingStates(StateReader reader, String type, List<Value> where,
+      List<PastValue> upgraded) {
+    return readsFor(reader).matching(type, where, upgraded);
+  }
+
+  VersionedReads readsFor(StateReader reader) {
+    return new VersionedReads(actors, reader);
   }
 
   @Override

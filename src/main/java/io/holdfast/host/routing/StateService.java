@@ -34,6 +34,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
@@ -69,6 +70,11 @@ final class StateService {
   private record SearchStates(Value query) implements Message<Value> {
   }
 
+  /** The same with a {@link StateReader}, which an older leader must not ignore. */
+  @Message.Topic("actors.states-as")
+  private record SearchStatesAs(Value query, Value reader) implements Message<Value> {
+  }
+
   /** Has a {@link CallQuery}, and gives a {@link StoredCallPage}. */
   @Message.Topic("actors.calls")
   private record SearchCalls(Value query) implements Message<Value> {
@@ -85,8 +91,9 @@ final class StateService {
       CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
       return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
     });
-    directory.answerAsLeader(SearchStates.class, partition -> (from, said) ->
-        here(partition, JavaValues.toJava(said.query, StateQuery.class)).map(JavaValues::toValue));
+    directory.answerAsLeader(SearchStates.class, partition -> (from, said) -> here(partition, said.query, null));
+    directory.answerAsLeader(SearchStatesAs.class, partition -> (from, said) ->
+        here(partition, said.query, JavaValues.toJava(said.reader, StateReader.class)));
   }
 
   // ---------------------------------------------------------------- one actor
@@ -187,20 +194,21 @@ final class StateService {
     return ranges;
   }
 
-  /** @param patterns of the names that the caller may read */
-  Future<StatePage> search(String prefix, List<String> patterns, List<Value> where, String after, int limit) {
+  /** Takes the patterns of the names that the caller may read. The reader may be null. */
+  Future<StatePage> search(String prefix, List<String> patterns, List<Value> where, String after, int limit,
+      StateReader reader) {
     String type = typeOf(prefix);
     StateSearch.requireWellFormed(where);
     Matcher cursor = cursor(CURSOR, after);
-    return search(Integer.parseInt(cursor.group(1)),
+    return search(Integer.parseInt(cursor.group(1)), where.isEmpty() ? null : reader,
         new StateQuery(type, ranges(prefix, patterns), where, cursor.group(2), limit, after.isEmpty(), false));
   }
 
-  private Future<StatePage> search(int partition, StateQuery asked) {
+  private Future<StatePage> search(int partition, StateReader reader, StateQuery asked) {
     boolean isLast = partition == directory.partitions() - 1 || !directory.layout().spreadsActor(asked.type() + "/");
     Value query = JavaValues.toValue(new StateQuery(asked.type(), asked.names(), asked.where(), asked.after(),
         asked.limit(), asked.checks(), isLast));
-    return directory.askLeader(partition, new SearchStates(query)).recover(e -> Future.failedFuture(
+    return askLeader(partition, query, reader).recover(e -> Future.failedFuture(
         e instanceof NoSuchOperation ? TOO_OLD : HoldfastException.ofCallNotMade(e))).compose(said -> {
           FoundStates found = JavaValues.toJava(said, FoundStates.class);
           StatePage page = found.page();
@@ -209,9 +217,17 @@ final class StateService {
           }
           return !page.states().isEmpty()
               ? Future.succeededFuture(new StatePage(page.states(), Optional.of(partition + 1 + ":")))
-              : search(partition + 1, new StateQuery(asked.type(), asked.names(), asked.where(), "", asked.limit(),
-                  asked.checks() && !found.hasChecked(), false));
+              : search(partition + 1, reader, new StateQuery(asked.type(), asked.names(), asked.where(), "",
+                  asked.limit(), asked.checks() && !found.hasChecked(), false));
         });
+  }
+
+  /** Typed searches are older than readers' versions, so they go on at a leader of version 0.5. */
+  private Future<Value> askLeader(int partition, Value query, StateReader reader) {
+    return reader == null ? directory.askLeader(partition, new SearchStates(query))
+        : directory.askLeader(partition, new SearchStatesAs(query, JavaValues.toValue(reader))).recover(why ->
+            why instanceof NoSuchOperation && reader.fields().isPresent() ? askLeader(partition, query, null)
+                : Future.failedFuture(why));
   }
 
   /** Returns a page of the calls that actors have stored for these types. */
@@ -240,9 +256,10 @@ final class StateService {
     return cursor;
   }
 
-  private Future<FoundStates> here(int partition, StateQuery query) {
-    return page(partition, table -> Future.<Void>future(known ->
-        actors.offered().whenKnown(query.type(), known::complete)).compose(known -> StateSearch.page(table, query)));
+  private Future<Value> here(int partition, Value asked, StateReader reader) {
+    StateQuery query = JavaValues.toJava(asked, StateQuery.class);
+    return page(partition, table -> actors.versionsFor(query.type(), reader)
+        .compose(versions -> StateSearch.page(table, query, versions))).map(JavaValues::toValue);
   }
 
   private <T> Future<T> page(int partition, Function<ActorTable, Future<T>> search) {

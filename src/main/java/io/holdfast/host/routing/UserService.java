@@ -23,6 +23,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
@@ -217,14 +218,32 @@ final class UserService implements HostOperations {
     return host.actorEntries(watched(actor), name, from, through, before, prefix, after, reverse, limit);
   }
 
-  /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
   @Override
   public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
+    return search(prefix, where, after, limit, null);
+  }
+
+  @Override
+  public Future<Value> readAs(StateReader reader, String operation, Value arguments) {
+    return host.readsFor(reader).read(operation, arguments, this, this::search);
+  }
+
+  @Override
+  public Future<List<Boolean>> matchingStates(StateReader reader, String type, List<Value> where,
+      List<PastValue> states) {
+    if (!mayOnSome(StateService.typeOf(type), WATCH, true)) { // its errors tell of the class
+      throw user.denied(type + "/", WATCH);
+    }
+    return host.matchingStates(reader, type, where, states);
+  }
+
+  /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
+  private Future<StatePage> search(String prefix, List<Value> where, String after, int limit, StateReader reader) {
     List<String> patterns = user.readable(StateService.typeOf(prefix), WATCH);
     if (StateService.ranges(prefix, patterns).isEmpty()) {
       throw user.denied(prefix, WATCH);
     }
-    return host.actorStates(prefix, patterns, where, after, limit);
+    return host.actorStates(prefix, patterns, where, after, limit, reader);
   }
 
   @Override

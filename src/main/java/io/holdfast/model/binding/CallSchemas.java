@@ -35,8 +35,17 @@ public final class CallSchemas extends JavaSchemas {
     DictValue head = DictValue.of("version", state.version(), "strict", state.strictness().isStrict(),
         "state", describeState(state.record()), "operations", calls(type));
     new TreeMap<>(entries).forEach((name, its) -> described.put(Value.of(name), describe(TYPES.constructType(its))));
+    Map<String, Long> claims = ReadersClasses.claimsOf(type.name(),
+        Stream.concat(Stream.of(type.declaration(), state.record()), entries.values().stream()));
+    boolean isImplied = claims.values().stream().allMatch(each -> each == 1 && state.version() == 1);
+    head = with(head, "x-claims", isImplied ? null : claims);
     return ClassSchema.parse(document(with(with(head, "entries", new DictValue(described)), "entries_as_stored",
         asStored)));
+  }
+
+  /** Describes the class as which a client reads states. */
+  Value ofState(Class<?> state) {
+    return document(DictValue.of("state", describe(TYPES.constructType(state))));
   }
 
   public ClassSchema ofTasks(TypeModel type) {

@@ -35,6 +35,18 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
     return own instanceof Fields || own instanceof Constants || own instanceof Union union && !union.isUnchecked();
   }
 
+  /** Returns the reads of values that have this version, as its latest known class would see them. */
+  public TypedReads in(long version) {
+    return running == null || running.version() == version ? this : new TypedReads(known.stream()
+        .filter(each -> each.version() == version).reduce((earlier, later) -> later).orElse(null), known);
+  }
+
+  /** A program may convert the earlier records of a class that is not strict itself, unless it has a mark. */
+  public boolean prefersStored(ReadersClasses reader) {
+    return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked()
+        && !Strictness.around(reader.value()).isStrict();
+  }
+
   public <S> S state(long version, Value stored, Class<S> type) {
     return StateModel.toJava(read(version, stored, type, ClassSchema::state), type);
   }

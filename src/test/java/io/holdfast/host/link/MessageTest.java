@@ -49,6 +49,7 @@ class MessageTest {
         actors.history(query)
         actors.offered(version)
         actors.states(query)
+        actors.states-as(query, reader)
         backup.end(backup, partition)
         backup.forget(archive)
         backup.hold(backup, partition) [(path, bytes)]
@@ -56,6 +57,7 @@ class MessageTest {
         backup.read(backup, partition, offset)
         backup.release(backup, partition)
         backup.report(archive, everyMs, ageMs, copied[], snapshots[], problem)
+        classes.convert(batch)
         classes.describe(types[], known[]) [(type, doc, operations[(name, doc, reads)], schema)]
         erase.copies(id) (state, percent, detail, deleted[])
         erase.mark(isFirst)

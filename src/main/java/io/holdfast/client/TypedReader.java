@@ -1,0 +1,84 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.TypedReads;
+import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StoredState;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.StringValue;
+import io.holdfast.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads states or entries in the version that the program's classes mean. Immutable. */
+final class TypedReader {
+  /** For classes without a version, and for the items of {@code ChangesTo}. */
+  static final TypedReader AS_STORED = new TypedReader(null, TypedReads.WITHOUT_CLASS);
+
+  /** Makes the program's object of a value that has this version. */
+  interface ValueReader<T> {
+    T read(TypedReads reads, long version, Value value);
+  }
+
+  /** What {@code read_as} has added to one state or entry. Each part may be null. */
+  record HostsView(TypedReader reader, Value converted, String error) {
+    static final HostsView NONE = new HostsView(AS_STORED, null, null);
+
+    /** Throws {@link Failed} if the host has refused it, and an {@link IllegalArgumentException} if it is unfit. */
+    <T> T read(long version, Value stored, ValueReader<T> maker) {
+      if (error != null) {
+        throw new Failed("TypeError", error, List.of(stored), "");
+      } else if (converted == null) {
+        return maker.read(version == reader.version ? reader.own : reader.reads, version, stored);
+      } else if (version < reader.version && reader.prefersStored) {
+        try {
+          return maker.read(reader.reads, version, stored);
+        } catch (IllegalArgumentException needsUpgrade) {
+          // the converted value is the only one, then
+        }
+      }
+      return maker.read(reader.own, reader.version, converted);
+    }
+  }
+
+  /** 0 if it takes any. */
+  final long version;
+  private final ReadersClasses classes;
+  private final List<Long> versions;
+  private final boolean prefersStored;
+  private final TypedReads reads;
+  private final TypedReads own;
+
+  TypedReader(ReadersClasses classes, TypedReads reads) {
+    this.classes = classes;
+    this.reads = reads;
+    versions = classes == null ? List.of() : classes.versions(reads);
+    version = classes == null ? 0 : describe(false).versionBeside(reads.running() == null ? 0
+        : reads.running().version());
+    prefersStored = classes != null && reads.prefersStored(classes);
+    own = reads.in(version);
+  }
+
+  /** Whether a value of this version has to be read with {@code read_as}. */
+  boolean needsHost(long stored) {
+    return classes != null && stored != 0 && stored != version;
+  }
+
+  /** Null if it takes what is stored. */
+  StateReader describe(boolean withSchema) {
+    return classes == null ? null : new StateReader(versions, Optional.of(classes.fields()),
+        withSchema ? classes.schema() : Optional.empty(), Optional.empty());
+  }
+
+  <S> ActorState<S> state(Value item, Class<S> type) {
+    return new ActorState<>(JavaValues.toJava(item, StoredState.class), type, viewIn(item));
+  }
+
+  HostsView viewIn(Value item) {
+    DictValue parts = (DictValue) item;
+    return new HostsView(this, parts.get("converted"),
+        parts.get("error") instanceof StringValue why ? why.value() : null);
+  }
+}

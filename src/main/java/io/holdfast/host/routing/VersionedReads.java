@@ -1,0 +1,100 @@
+package io.holdfast.host.routing;
+
+import io.holdfast.actor.state.StateFilter;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.objects.HostedActors;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
+import io.holdfast.overview.PastValue;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StateReader;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/** The host's {@code read_as} and {@code matching_states}, for one call. */
+final class VersionedReads {
+  /** The operations that it runs. */
+  static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries");
+  private static final TypeModel HOST = TypeModel.of(HostOperations.class);
+  private static final int MOST_VERSIONS = 100;
+  private static final int MOST_FIELDS = 10_000;
+  private static final int MOST_STATES = 1_000;
+
+  /** A search among the actors that the caller may read. */
+  interface PermittedSearch {
+    Future<StatePage> run(String prefix, List<Value> where, String after, int limit, StateReader reader);
+  }
+
+  private final HostedActors actors;
+  private final StateReader reader;
+
+  VersionedReads(HostedActors actors, StateReader reader) {
+    if (reader == null || reader.versions() == null || reader.versions().size() > MOST_VERSIONS
+        || reader.versions().stream().anyMatch(each -> each == null || each < 1)) {
+      throw new BadArguments("a reader has at most " + MOST_VERSIONS + " 'versions', each 1 or more; pass the version "
+          + "of the class that your program is written for");
+    } else if (reader.schema().filter(ClassSchema::isTooLarge).isPresent()
+        || reader.fields().orElse(List.of()).size() > MOST_FIELDS) {
+      throw new TooLarge("a reader has at most " + MOST_FIELDS + " 'fields', and a 'schema' of "
+          + ClassSchema.MOST_BYTES + " bytes; leave them out");
+    }
+    this.actors = actors;
+    this.reader = reader;
+  }
+
+  /** The host and the search check the caller's permissions. */
+  @SuppressWarnings("unchecked") // the arguments are bound to the parameters of the operation
+  Future<Value> read(String name, Value arguments, HostOperations host, PermittedSearch search) {
+    if (name == null || !READS.contains(name)) {
+      throw new BadArguments("'operation' is one of " + String.join(", ", READS) + "; call any other directly");
+    }
+    OperationModel operation = HOST.operation(name);
+    Object[] given = operation.bind(Arguments.of(arguments));
+    String actor = (String) given[0];
+    if (name.equals("actor_states")) {
+      return search.run(actor, (List<Value>) given[1], (String) given[2], (int) given[3], reader)
+          .compose(page -> show(operation.resultValue(page), "states", StateService.typeOf(actor), null, null));
+    }
+    Future<Value> stored;
+    try {
+      stored = ((Future<?>) operation.run(host, Arguments.of(arguments))).map(operation::resultValue);
+    } catch (Throwable refused) {
+      return Future.failedFuture(refused);
+    }
+    String type = ActorNames.type(actor);
+    return stored.compose(answer -> name.equals("actor_entries")
+        ? show(answer, "entries", type, (String) given[1], ActorNames.key(actor))
+        : show(List.of(answer), type, null, null).map(one -> one.get(0)));
+  }
+
+  private Future<Value> show(Value page, String part, String type, String entries, String key) {
+    return show(((ListValue) ((DictValue) page).get(part)).items(), type, entries, key)
+        .map(shown -> DictValue.of(part, Value.list(shown), "next", ((DictValue) page).get("next")));
+  }
+
+  private Future<List<Value>> show(List<Value> items, String type, String entries, String key) {
+    return actors.versionsFor(type, reader)
+        .compose(versions -> versions.show(items, Optional.ofNullable(entries), key));
+  }
+
+  Future<List<Boolean>> matching(String type, List<Value> where, List<PastValue> states) {
+    if (states.size() > MOST_STATES
+        || !states.stream().allMatch(each -> each != null && each.value() instanceof DictValue)) {
+      throw new BadArguments("'states' has at most " + MOST_STATES + " items, each with a version and a dict as its "
+          + "value; pass those of one page");
+    }
+    return actors.versionsFor(StateService.typeOf(type), reader).map(versions -> {
+      StateFilter filter = new StateFilter(where, versions, true, false);
+      return states.stream().map(each -> filter.matchesUpgraded(each.version(), (DictValue) each.value())).toList();
+    });
+  }
+}
