@@ -1946,8 +1946,8 @@ export interface Host {
    * search has left open. A user needs the permission to watch an actor of the type.
    */
   matchingStates(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown |
-      null; upgrades: boolean }, type: string, where: readonly unknown[], states: readonly ({ version: Integer; value:
-      unknown; sorted?: readonly (readonly Integer[])[] | null })[]): Promise<boolean[]>;
+      null; upgrades?: boolean | null }, type: string, where: readonly unknown[], states: readonly ({ version: Integer;
+      value: unknown; sorted?: readonly (readonly Integer[])[] | null })[]): Promise<boolean[]>;
 
   /**
    * Changes or removes one entry of an actor, if its state still has this number; else fails with StaleToken.
@@ -2021,7 +2021,7 @@ export interface Host {
    * the permission for that operation.
    */
   readAs(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown | null;
-      upgrades: boolean }, operation: string, arguments: unknown): Promise<any>;
+      upgrades?: boolean | null }, operation: string, arguments: unknown): Promise<any>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

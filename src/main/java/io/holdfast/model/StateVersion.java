@@ -10,6 +10,9 @@ import java.lang.annotation.Target;
 /**
  * The version of the record that a {@link StateForm} returns. Start with 1. You may add components with a {@link
  * Default}, and rename them with {@link Formerly}. For any other change, raise it and implement the upgrade.
+ *
+ * <p>For actors, put it on the class and on its interface. Callers then read and search in the version of their
+ * interface, whichever version runs or has stored a value.
  */
 @Documented
 @Inherited

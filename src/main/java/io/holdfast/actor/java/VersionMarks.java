@@ -61,7 +61,11 @@ final class VersionMarks {
     Stream.concat(Stream.of(declaration, state.record()), entries.stream().map(each -> each.values().type()))
         .filter(each -> each.isAnnotationPresent(StateVersion.class)
             && each.getAnnotation(StateVersion.class).value() != state.version())
-        .forEach(each -> found.add("@StateVersion has no effect on " + each.getName() + "; put it on " + actor));
+        // A test of a migration has the earlier class beside the interface of the later one.
+        .filter(each -> each != declaration || !state.type().isAnnotationPresent(StateVersion.class)
+            || each.getAnnotation(StateVersion.class).value() < state.version())
+        .forEach(each -> found.add("@StateVersion has no effect on " + each.getName() + " alone; give it and " + actor
+            + " the same one. Mark an earlier class that a test keeps with its own version"));
     boolean upgrades = Arrays.stream(state.type().getDeclaredMethods()).anyMatch(each ->
         each.getName().equals("upgrade") && List.of(each.getParameterTypes()).equals(List.of(long.class, Map.class)));
     if (state.version() == 1 && (upgrades || entries.stream().anyMatch(each -> each.upgrade() != null))) {
