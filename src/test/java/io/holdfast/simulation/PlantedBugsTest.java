@@ -102,6 +102,8 @@ class PlantedBugsTest {
         "Stream.of(reminders, outbox, failed)", "Stream.of(outbox, failed)", "reminder has ended"),
     SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "host.routing.StateService",
         "Optional.of(partition + 1 + \":\")))\n", "Optional.empty()))\n", "a search has found"),
+    COMPARES_CENTS_WITH_EUROS(SEARCHES, "actor.state.StateFilter",
+        "condition.version(), sight.converted()", "condition.version(), state.state()", "a search has found"),
     MIGRATES_ENTRIES_WITHOUT_CONVERTING(VERSIONS, "actor.state.ActorMigration",
         "before.key(), all.get(i).value()", "before.key(), before.value()", "$migrate has changed the books wrongly"),
     ENDS_A_ROLLBACK_WITH_THE_FIRST_RESTART(VERSIONS, "host.objects.Migrations",
