@@ -1833,14 +1833,6 @@ export interface Host {
   beginMigration(type: string, to?: Integer | null): Promise<number>;
 
   /**
-   * As migrate_actor to an earlier version, but stores nothing, and needs no begin_migration. Fails with Failed of
-   * the type DriftingConversion if the downgrade does not undo the upgrade, and with BadArguments if no running
-   * class has such a downgrade.
-   */
-  checkDowngrade(actor: string, version: Integer, after?: unknown | null): Promise<{ state_changed: boolean;
-      entries_changed: number; entries_read: number; next: any | null }>;
-
-  /**
    * Lists the clients of the host or its cluster, sorted by name: at most 'limit' (1 to 1000) whose names start
    * with 'prefix', or whose id it is, and that come after 'after'. Clients choose their names themselves.
    */
@@ -2075,6 +2067,13 @@ export interface Host {
   storedCalls(types: readonly string[], after?: string, limit?: Integer): Promise<{ calls: ({ actor: string; id:
       string; kind: string; failed: boolean; call: { object: string; op: string; args: any }; names: string[] | null;
       slot: any | null; result_of: { object: string; op: string; args: any } | null })[]; next: string | null }>;
+
+  /**
+   * As migrate_actor, but stores nothing, needs no begin_migration, and says what would change. The version 0 is
+   * that of the class. Fails with BadArguments if no running class can store the version.
+   */
+  tryMigration(actor: string, version: Integer, after?: unknown | null): Promise<{ reviews: any[]; next: any | null
+      }>;
 
   /**
    * Lists the types of which objects can be made, with their options and operations. These include the classes

@@ -414,7 +414,6 @@ exports.TYPES = {
     backup_report: 'archive every_ms age_ms copied snapshots problem',
     batch: 'calls',
     begin_migration: 'type to',
-    check_downgrade: 'actor version after',
     clients: 'prefix after limit',
     cluster_add: 'host',
     cluster_move: 'host',
@@ -444,6 +443,7 @@ exports.TYPES = {
     stats: '',
     status: '',
     stored_calls: 'types after limit',
+    try_migration: 'actor version after',
     types: '',
   },
 };

@@ -206,10 +206,10 @@ class WorkerTest(unittest.TestCase):
                 pass
             m.run_actors(Mended)
             self.assertEqual([199, 398], [waiting.result(), savings.add(199)])
-            self.assertIsNone(m.host.check_downgrade("savings/1", 1)["next"])
-            self.assertRaises(BadArguments, m.host.check_downgrade, "savings/1", 3)
+            self.assertIsNone(m.host.try_migration("savings/1", 1)["next"])
+            self.assertRaises(BadArguments, m.host.try_migration, "savings/1", 3)
             m.run_actors(Forgetful)
-            self.assertRaisesRegex(TypeError, "does not undo", m.host.check_downgrade, "savings/1", 1)
+            self.assertIn("'drifts'", repr(m.host.try_migration("savings/1", 1)))
             self.assertEqual({"cents": 398}, m.host.actor_state("savings/1")["state"])
 
     def test_a_type_goes_forwards_and_back_while_workers_of_both_versions_run(self) -> None:

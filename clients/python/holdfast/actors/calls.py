@@ -226,7 +226,8 @@ class Method:
         for name, own in zip(list(given)[:len(args)], () if reader.rules.is_strict else self.positional):
             if name not in self.parameters.fields and own not in given and not reader.has_both(name, own, self._place):
                 reader.rules.warn("%s takes the argument '%s' of a waiting call as '%s', by its position. If it was "
-                                  "renamed, mark it with holdfast.Formerly" % (self.name, name, own))
+                                  "renamed, mark it with holdfast.Formerly, unless its unit or meaning changes"
+                                  % (self.name, name, own))
                 given[own] = given.pop(name)
         given, leading = dict(reader.arguments(given, self.parameters, self._place)), []
         for at, name in enumerate(self.positional):

@@ -11,22 +11,21 @@ import sys
 from typing import Any, Dict, List, Type
 
 from ..actor_names import defined_tasks
-from ..errors import Unavailable
 from ..values import PROTOCOL, from_json
-from . import Actor, split, turns
-from .calls import UNKNOWN, Mismatch
+from . import Actor, turns
 from .data.described import is_described
 from .data.reading import Reader
 from .data.rules import rules_of
 from .entries import declared
+from .trials import Data, Trials, objecting, reason_of
 from .worker import classes_of
 from .worker.links import unpickled
 
-Data = Dict[str, Any]
-
 
 class NewCode:
-    def __init__(self, classes: List[Type[Actor]]) -> None:
+    def __init__(self, classes: List[Type[Actor]], gives_trials: bool) -> None:
+        """@param gives_trials: false for the command of version 0.5, which takes only their objections"""
+        self._gives_trials = gives_trials
         self._classes = {kind._type: kind for kind in classes}
         self._tasks = turns.by_any_name(defined_tasks.values())
         self._schemas: Dict[str, List[Data]] = {}
@@ -42,49 +41,27 @@ class NewCode:
         self._schemas[type] = pickle.loads(schemas)
 
     def read(self, samples: List[Data]) -> Data:
-        return {"objections": [self._objections(each) for each in samples]}
+        trials = [self._trial(each) for each in samples]
+        return {"trials": trials} if self._gives_trials else {"objections": [each["objections"] for each in trials]}
 
-    def _objections(self, sample: Data) -> List[Data]:
-        kind, value = self._classes[sample["type"]], None
+    def _trial(self, sample: Data) -> Data:
+        kind = self._classes[sample["type"]]
+        trials = Trials(Reader(kind, lambda: self._schemas[kind._type]))
         try:
             with rules_of(kind).collecting() as risks:
                 value = unpickled(sample["value"], tuple(self._classes.values()))
-                self._read(sample, value, Reader(kind, lambda: self._schemas[kind._type]))
-            found = [{"severity": "loss", "reason": each} for each in risks]
         except Exception as error:  # whatever a class does
-            found = [{"severity": "stuck", "reason": _reason(error)}]
-        if found and _has_unopened(value):
-            return [{"severity": "unchecked", "reason": "they contain proxies, or instances that only the shared key "
-                     "with which they were stored can open"}]
-        return found
-
-    def _read(self, sample: Data, value: Any, reader: Reader) -> None:
-        name = sample["name"]
-        if sample["reader"] == "state":
-            turns.load(object.__new__(reader.kind), sample["version"], value, reader)
-        elif sample["reader"] == "entry":
-            declared(reader.kind)[name].value({"key": "", "version": sample["version"], "value": value}, reader)
+            return objecting("stuck", reason_of(error))
+        if sample["reader"] in ("state", "entry"):
+            trial = trials.of(sample["name"], sample["version"], value)
         else:
-            if sample["reader"] == "task":
-                task = turns.task_for(name, self._tasks, reader)
-                method = None if task is None else task.method
-            else:
-                method = turns.method_for(name, reader)
-            if method is None:
-                raise Mismatch("the %s '%s' is gone; keep it, or mark its successor @holdfast.Formerly(\"%s\")"
-                               % (sample["reader"], name, name))
-            if sample["slot"] is not None:
-                value[sample["slot"]] = UNKNOWN
-            method.received(*split(value or []), reader, sample["names"])
-
-
-def _reason(error: Exception) -> str:
-    """Without what only concerns a call that was really made."""
-    if isinstance(error, Mismatch):
-        return error.why
-    if isinstance(error, turns.Unfit):
-        return "each needs %s" % error
-    return str(error).replace("the entry ''", "an entry", 1) if isinstance(error, Unavailable) else repr(error)
+            trial = trials.of_call(sample["name"], value, sample["names"], sample["slot"],
+                                   self._tasks if sample["reader"] == "task" else None)
+        trial["objections"] += objecting("loss", *risks)["objections"]
+        if trial["objections"] and _has_unopened(value):
+            return objecting("unchecked", "they contain proxies, or instances that only the shared key with which "
+                             "they were stored can open")
+        return trial
 
 
 def _has_unopened(data: Any) -> bool:
@@ -97,7 +74,7 @@ def _has_unopened(data: Any) -> bool:
     return False
 
 
-def main(module: str) -> None:
+def main(module: str, *wanted: str) -> None:
     # The module may print, or read its input.
     with open(os.dup(0), "rb") as requests, open(os.dup(1), "w") as answers, open(os.devnull) as nothing:
         os.dup2(nothing.fileno(), 0)
@@ -105,7 +82,7 @@ def main(module: str) -> None:
         sys.stdout = sys.stderr
         sys.path.insert(0, os.getcwd())
         importlib.import_module(module)
-        code = NewCode(classes_of(module))
+        code = NewCode(classes_of(module), "trials" in wanted)
         for line in requests:
             method, args = from_json(json.loads(line))
             answer = pickle.dumps(getattr(code, method)(*args), PROTOCOL)
@@ -113,4 +90,4 @@ def main(module: str) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

@@ -20,8 +20,20 @@ public class EventActor extends Actor<EventActor.State> implements Event, Downgr
   public record Ticket(String order, boolean scanned) {}
 
   private final Entries<Integer, Ticket> taken = entries("taken", Integer.class, Ticket.class)
-      .upgradeWith((version, order) -> new Ticket((String) order, false))
-      .downgradeWith((version, ticket) -> ticket.order());
+      .upgradeWith((version, order) -> {
+        requireVersion1(version);
+        return new Ticket((String) order, false);
+      }).downgradeWith((version, ticket) -> {
+        requireVersion1(version);
+        return ticket.order();
+      });
+
+  /** A version 3 that kept these conversions would otherwise apply them to values of version 2. */
+  private static void requireVersion1(long version) {
+    if (version != 1) {
+      throw new IllegalStateException("no conversion for version " + version);
+    }
+  }
 
   @Override
   protected State initial() {
@@ -30,12 +42,14 @@ public class EventActor extends Actor<EventActor.State> implements Event, Downgr
 
   @Override
   protected State upgrade(long version, Map<String, Object> parts) {
+    requireVersion1(version);
     return new State(((Number) parts.get("seats")).intValue(),
         ((BigDecimal) parts.get("price")).movePointRight(2).longValueExact());
   }
 
   @Override
   public Object downgrade(long version, State state) {
+    requireVersion1(version);
     return Map.of("seats", state.seats(), "price", BigDecimal.valueOf(state.priceInCents(), 2));
   }
 

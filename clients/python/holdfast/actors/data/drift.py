@@ -17,21 +17,21 @@ def steady(trip: Callable[[Any], Tuple[Any, Any]], data: Any, what: str) -> Any:
     stored, once = trip(data)
     if once != data:
         stored_again, twice = trip(once)
-        if stored_again != stored and (part := _drift(once, twice, trip(data)[1])):
+        if stored_again != stored and (part := drift_in(once, twice, trip(data)[1])):
             raise DriftingConversion("the downgrade does not undo the upgrade: each round trip changes %.100s in %s"
                                      % (part, what))
     return stored
 
 
-def _drift(once: Any, twice: Any, repeated: Any) -> Optional[str]:
+def drift_in(once: Any, twice: Any, repeated: Any) -> Optional[str]:
     """@param repeated: the first trip, made again. Where it differs, a conversion reads a clock or draws a number"""
     values = once, twice, repeated
     if all(isinstance(each, dict) for each in values):
         keys = {**once, **twice} if once.keys() == repeated.keys() else {}
-        return next((repr(key) for key in keys if _drift(*(each.get(key) for each in values))), None)
+        return next((repr(key) for key in keys if drift_in(*(each.get(key) for each in values))), None)
     if all(isinstance(each, (list, tuple)) for each in values) and len(once) == len(repeated):
         is_shuffled = Counter(map(repr, once)) == Counter(map(repr, twice))  # as after a set
-        drifts = len(once) != len(twice) or not is_shuffled and any(map(_drift, *values))
+        drifts = len(once) != len(twice) or not is_shuffled and any(map(drift_in, *values))
     else:
         drifts = once == repeated and once != twice and not _is_same_number(once, twice)
     return "the value" if drifts else None

@@ -42,7 +42,7 @@ def nodes_at(place: Optional[Place], document: Schema) -> List[Schema]:
     around, step, detail = place
     seen: Set[int] = set()
     return [each for node in nodes_at(around, document)
-            for each in _alternatives(_inside(node, step, detail), document, seen)]
+            for each in alternatives(_inside(node, step, detail), document, seen)]
 
 
 def _inside(node: Schema, step: str, detail: Any) -> Any:
@@ -63,15 +63,15 @@ def _named(nodes: Schema, names: Sequence[str]) -> Any:
     return found[0] if found else None
 
 
-def _alternatives(node: Any, document: Schema, seen: Set[int]) -> Iterator[Schema]:
+def alternatives(node: Any, document: Schema, seen: Set[int]) -> Iterator[Schema]:
     if not isinstance(node, dict) or id(node) in seen:
         return
     seen.add(id(node))
     if isinstance(node.get("$ref"), str):
-        yield from _alternatives(document.get("$defs", {}).get(node["$ref"].removeprefix("#/$defs/")), document, seen)
+        yield from alternatives(document.get("$defs", {}).get(node["$ref"].removeprefix("#/$defs/")), document, seen)
     elif isinstance(node.get("anyOf"), list):
         for each in node["anyOf"]:
-            yield from _alternatives(each, document, seen)
+            yield from alternatives(each, document, seen)
     else:
         yield node
 

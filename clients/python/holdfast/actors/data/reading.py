@@ -33,7 +33,7 @@ Evidence = Callable[[Schema], bool]  # whether a version with this node in its s
 _JSON_TYPES: Dict[Any, str] = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string",
                                dict: "object", **dict.fromkeys(COLLECTIONS, "array")}
 _ACCEPTS = operator.attrgetter("accepts")
-_IF_RENAMED = "If it was renamed, mark the new name with holdfast.Formerly"
+_IF_RENAMED = "If it was renamed, mark the new name with holdfast.Formerly, unless its unit or meaning changes"
 
 
 class Misfit(TypeError):

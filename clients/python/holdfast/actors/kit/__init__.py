@@ -7,8 +7,8 @@ from dataclasses import is_dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 from time import monotonic
-from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Set, Tuple, Type, TypeVar, Union,
-                    cast, overload)
+from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Sequence, Set, Tuple, Type,
+                    TypeVar, Union, cast, overload)
 from urllib.parse import unquote
 from uuid import NAMESPACE_OID, UUID, uuid3
 
@@ -36,9 +36,11 @@ from ..tasks import Task
 from . import kit_migration
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
 from .kit_loads import Load, weight
+from .kit_preflight import KitPreflight
 from .kit_schemas import KitSchemas
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
+from .report import PreflightReport, report_of
 
 A = TypeVar("A", bound=Actor)
 B = TypeVar("B", bound=Actor)
@@ -139,6 +141,23 @@ class ActorKit(Generic[A]):
             self._edit(self._name, effects)
             self._deliver()
         return self
+
+    def preflight(self, kind: Type[Actor], *others: Type[Actor], accept: Sequence[str] = ()) -> PreflightReport:
+        """Says what these classes would do to the kit's states, entries and waiting calls, as `holdfast preflight`
+        does, and changes nothing. The result has `is_clean()`, the counts `problems` and `warnings`, and `lines`.
+        `accept` lists the warnings that are meant, as for `--accept`."""
+        letters = [each for each in self.failed if each.reminder is None or not each.waits] + [
+            Letter(actor, Message(actor, each["op"], each["args"]), reminder=name, names=each["names"])
+            for actor, own in sorted(self._reminders.items()) for name, each in own.items()]
+        lines: List[Tuple[int, str]] = []
+        for new in sorted((kind, *others), key=lambda each: each._type):
+            check = KitPreflight(new, self._classes.get(new._type), self._schemas)
+            for name in sorted(self._states):
+                check.check_actor(name, self._states[name], self._entries[name])
+            for number, letter in enumerate(letters, 1):
+                check.check_letter(letter, number)
+            lines += check.findings.lines(accept)
+        return report_of(lines)
 
     def migrate(self, to: Optional[int] = None) -> "ActorKit[A]":
         """Stores all states and entries of the tested type anew, as `holdfast migrate` does. With `to`, the type stores

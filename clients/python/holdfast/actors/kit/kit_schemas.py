@@ -16,6 +16,12 @@ class KitSchemas:
             self._seen.update(dict.fromkeys(classes_and_tasks))
             self._schemas.clear()
 
+    def tasks(self) -> List[Task[Any, Any]]:
+        return [each for each in self._seen if isinstance(each, Task)]
+
+    def classes(self, type: str) -> List[Any]:
+        return [each for each in self._seen if not isinstance(each, Task) and each._type == type]
+
     def of(self, kind: Any) -> List[Schema]:
         if kind not in self._schemas:
             self._schemas[kind] = [schema_of(kind, [each]) if isinstance(each, Task) else schema_of(each)

@@ -2,11 +2,13 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.JavaActorClass;
 import io.holdfast.actor.java.TaskClass;
+import io.holdfast.actor.preflight.Findings;
+import io.holdfast.actor.preflight.Preflight;
+import io.holdfast.actor.preflight.Review;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.scope.Recorder;
@@ -23,7 +25,6 @@ import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.KeyRange;
 import io.holdfast.actor.store.ReplayedActors;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryJournal;
@@ -31,7 +32,6 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
-import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -50,6 +50,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -219,6 +220,19 @@ public final class ActorKit<T> {
   }
 
   /**
+   * Says what these classes would do to the kit's states, entries and waiting calls, as {@code holdfast preflight}
+   * does. It changes nothing, and leaves out what running callers would meet.
+   *
+   * @param accepted the warnings that are meant, as for {@code --accept}
+   */
+  public PreflightReport preflight(Actors next, String... accepted) {
+    Findings found = new Findings(List.of(accepted));
+    new Preflight(new KitData(table, classes), next.dryReader(vertx.proxy, loop::wallMs), Optional.empty(), found,
+        checked -> { }).run();
+    return new PreflightReport(found.problems(), found.warnings(), found.lines());
+  }
+
+  /**
    * Stores all states and entries of the actor's type anew, as {@code holdfast migrate} does.
    *
    * @throws io.holdfast.error.HoldfastException for the first actor that cannot be converted
@@ -240,39 +254,26 @@ public final class ActorKit<T> {
     }
     long stored = ActorMigration.versionToStore(type, version,
         List.of(classes.find(type).latestVersion(table::call, Call.NO_DEADLINE).result()));
-    List<String> actors = new ArrayList<>();
-    table.inHeapFrom(type + "/", true).forEachRemaining(actor -> actors.add(actor.getKey()));
-    actors.removeIf(actor -> !type.equals(ActorNames.type(actor)));
+    List<String> actors = new KitData(table, classes).actorsOf(type);
     if (stored > 0) {
-      actors.forEach(actor -> checkDowngrade(actor, version));
+      inSteps(actors, StateCalls.TRY_MIGRATION, version, MigrationTrial.class, trial -> {
+        trial.reviews().forEach(each -> JavaValues.toJava(each, Review.class).requireSteady());
+        return trial.next();
+      });
     }
     classes.storeVersion(type, stored);
-    actors.forEach(actor -> convert(StateCalls.MIGRATE, actor, version));
+    inSteps(actors, StateCalls.MIGRATE, version, MigrationStep.class, MigrationStep::next);
     return this;
   }
 
-  private void checkDowngrade(String actor, long version) {
-    try {
-      convert(StateCalls.CHECK_DOWNGRADE, actor, version);
-    } catch (Failed unfit) {
-      if (unfit.type().equals(ActorCode.DRIFTS)) { // the migration itself reports the others
-        throw unfit;
-      }
+  private <S> void inSteps(List<String> actors, String operation, long version, Class<S> step,
+      Function<S, Optional<Value>> next) {
+    for (String actor : actors) {
+      Optional<Value> after = Optional.empty();
+      do {
+        after = next.apply(new KitData(table, classes).call(actor, operation, new Migrate(version, after), step));
+      } while (after.isPresent());
     }
-  }
-
-  private void convert(String operation, String actor, long version) {
-    Optional<Value> after = Optional.empty();
-    do {
-      PromisedCall step = new PromisedCall(CallTarget.of(actor), operation,
-          Arguments.positional(JavaValues.toValue(new Migrate(version, after))), Caller.anonymous());
-      table.call(step);
-      if (!step.answer().isComplete()) {
-        throw new IllegalStateException("'" + actor + "' still runs an operation; await that before you migrate");
-      }
-      done(step.answer());
-      after = JavaValues.toJava(step.answer().result(), MigrationStep.class).next();
-    } while (after.isPresent());
   }
 
   /** Sends the {@link #failed} message again, or tries it now if it waits, as {@code holdfast failed --retry} does. */

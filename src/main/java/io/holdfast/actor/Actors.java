@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -113,9 +114,9 @@ public final class Actors implements Deployable {
    * @hidden
    */
   @ApiStatus.Internal
-  public DryReader dryReader(Vertx vertx) {
+  public DryReader dryReader(Vertx vertx, LongSupplier wallMs) {
     ActorDeployment deployment = new ActorDeployment(vertx);
-    return new DryReader(read(deployment), readTasks(deployment));
+    return new DryReader(read(deployment), readTasks(deployment), wallMs);
   }
 
   /** For no host: their actors have no {@code vertx}. */

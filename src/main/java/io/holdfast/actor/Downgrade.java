@@ -7,6 +7,9 @@ package io.holdfast.actor;
  *
  * <pre>{@code
  * public Object downgrade(long version, State state) {
+ *   if (version != 1) {
+ *     throw new IllegalStateException("no downgrade to version " + version);
+ *   }
  *   return new StateOfVersion1(state.funds());
  * }
  * }</pre>

@@ -15,6 +15,7 @@ import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
@@ -377,10 +378,9 @@ public interface HostOperations {
       + "with Unavailable if it stores another version. A user needs the permissions of begin_migration.")
   Future<MigrationStep> migrateActor(String actor, long version, @Default("null") Optional<Value> after);
 
-  @Operation("As migrate_actor to an earlier version, but stores nothing, and needs no begin_migration. Fails with "
-      + "Failed of the type DriftingConversion if the downgrade does not undo the upgrade, and with BadArguments if no "
-      + "running class has such a downgrade.")
-  Future<MigrationStep> checkDowngrade(String actor, long version, @Default("null") Optional<Value> after);
+  @Operation("As migrate_actor, but stores nothing, needs no begin_migration, and says what would change. The version "
+      + "0 is that of the class. Fails with BadArguments if no running class can store the version.")
+  Future<MigrationTrial> tryMigration(String actor, long version, @Default("null") Optional<Value> after);
 
   @Operation(value = "Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that "
       + "of the class at this host, and 'remembered' has the last 16 that the cluster has run, the oldest first. "

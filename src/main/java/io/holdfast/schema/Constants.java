@@ -46,6 +46,11 @@ public final class Constants implements Type.Single {
     return has(value) || byFormer.containsKey(value);
   }
 
+  /** Returns the constant that has this former value, or null. */
+  public Value successorOf(Value former) {
+    return byFormer.get(former);
+  }
+
   public boolean areText() {
     return values.stream().allMatch(StringValue.class::isInstance);
   }

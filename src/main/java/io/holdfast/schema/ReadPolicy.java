@@ -26,7 +26,8 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<Type>> versions) {
-  private static final String IF_RENAMED = "If it was renamed, mark its successor @Formerly";
+  private static final String IF_RENAMED = "If it was renamed, mark its successor @Formerly, unless its unit or "
+      + "meaning changes";
   private static final BinaryOperator<Value> THE_COPY = (original, copy) -> copy;
 
   /** For a purpose that refuses nothing. */

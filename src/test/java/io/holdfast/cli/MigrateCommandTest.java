@@ -60,6 +60,8 @@ class MigrateCommandTest {
     } while (!top.contains("Versions of savings"));
     assertThat(top).contains("States of another version: 1010; actors with such entries: 1.");
 
+    assertThat(said(1, host.run("migrate savings/ --dry-run"))).contains("1,010 states and 600 entries fit",
+        "1 entry would be declined (savings/1 lines[600])");
     assertThat(said(1, host.run("migrate savings/"))).contains("savings/1: the entry 600", "1009 of 1010 actors");
     assertThat(said(0, host.run("state savings/1 --entries lines --key 600 --set euros=7")))
         .isEqualTo("{\"key\":600,\"version\":2,\"value\":{\"cents\":700}}");
@@ -82,6 +84,8 @@ class MigrateCommandTest {
     savings(1).book(0, 600, 0).compose(booked -> savings(2).book(0, 0, 3)).await();
 
     assertThat(said(1, host.run("migrate savings/ --to 1"))).contains("savings/2", "'cents'", "has not begun");
+    assertThat(said(1, host.run("migrate savings/ --to 1 --dry-run --json"))).contains(
+        "\"back_to\":1,\"field\":\"cents\",\"effect\":\"drifts\",\"count\":1");
     assertThat(versionOf(1)).isEqualTo(2);
     assertThat(savings(2).book(0, 0, 1).await()).isEqualTo(4);
     assertThat(said(1, host.run("migrate savings/ --to 3"))).contains("deploy that version first");
@@ -98,6 +102,16 @@ class MigrateCommandTest {
     host.vertx().deployVerticle(Actors.of(Savings.ThirdSavings.class)).await();
     savings(1).book(0, 1, 1).await();
     assertThat(versionOf(1)).isEqualTo(3);
+  }
+
+  @Test
+  void aWarningFailsOnlyIfAskedAndNotAccepted() throws Exception {
+    savings(2).book(0, 0, Savings.NO_DOWNGRADE).compose(booked -> savings(1).book(0, 0, 3)).await();
+    String preflight = "preflight --actors " + SecondSavings.class.getName();
+
+    assertThat(said(0, host.run(preflight))).contains("savings/2").endsWith("Found no problems and 2 warnings.");
+    said(1, host.run(preflight + " --fail-on-warnings"));
+    said(0, host.run(preflight + " --fail-on-warnings --accept savings.state@2 --accept savings.euros@2"));
   }
 
   @Test
@@ -119,6 +133,10 @@ class MigrateCommandTest {
     assertThat(said(1, host.runAsAna("call", "", "mend_entry", "savings/2", "1", "lines", "1"))).contains("Denied");
     assertThat(said(0, host.runAsAna("call", "", "actor_schemas", "savings"))).contains("euros");
     assertThat(said(1, host.runAsAna("call", "", "actor_schemas", "cart"))).contains("Denied");
+    savings(1).book(0, 0, 3).await();
+    assertThat(said(1, host.runAsAna("migrate savings/ --dry-run"))).contains("may not call 'begin_migration'");
+    assertThat(said(2, host.run("migrate savings/ --fail-on-warnings"))).contains("--dry-run");
+    assertThat(said(2, host.run("migrate savings/ --dry-run --accept lines"))).contains("order.total@2");
     assertThat(said(2, host.run("migrate savings/1"))).contains("all actors of a type");
   }
 }

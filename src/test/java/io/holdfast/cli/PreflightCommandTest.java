@@ -98,7 +98,8 @@ class PreflightCommandTest {
   @Test
   void aMarkedRenameConcernsOnlyThoseWhoCannotLearnTheNewName() throws Exception {
     assertThat(succeeded(host.preflight(directory, "--actors", CLASSES + "$RenamingActor")).out())
-        .noneMatch(line -> line.contains("'total'"));
+        .filteredOn(line -> line.contains("'total'"))
+        .containsExactly("  sum  is renamed in 2,100  {'total': 1} -> {'sum': 1}  (order/1)");
     assertThat(host.preflight(directory, "--actors", CLASSES + "$FeedingRenamingActor").out())
         .anyMatch(line -> line.contains("running consumers") && line.contains("'total' has a new name"));
   }
@@ -107,7 +108,7 @@ class PreflightCommandTest {
   void anUpgradeIsTriedAndTheReportStaysShort() throws Exception {
     List<String> lines = host.preflight(directory, "--actors", CLASSES + "$UpgradingActor").out();
 
-    assertThat(lines).hasSize(24).endsWith("Found 21 problems, but not everything was checked.");
+    assertThat(lines).hasSize(32).endsWith("Found 21 problems and 3 warnings, but not everything was checked.");
     assertThat(String.join("\n", lines)).contains("order: 1 state, ", "no rate for x10.",
         "2,079 states would be declined", "bank: 1 task could not be checked");
   }

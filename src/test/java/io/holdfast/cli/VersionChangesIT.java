@@ -203,6 +203,7 @@ class VersionChangesIT {
     assertThat(preflight.out()).as("%s", preflight).hasSize(1);
     assertThat(preflight.code()).isEqualTo(1);
     return new JsonObject(preflight.out().get(0)).getJsonArray("findings").stream().map(JsonObject.class::cast)
+        .filter(each -> !each.getString("reason").contains("if its unit has changed")) // a warning of a renamed number
         .collect(Collectors.toMap(each -> each.getString("type").replaceFirst("_(state|tasks)$", "") + " "
             + each.getString("place"), each -> each.getString("reason"), (one, other) -> one));
   }

@@ -1,5 +1,6 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.preflight.Review;
 import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
@@ -16,7 +17,7 @@ public interface ActorCode {
   /** The type of the error, which has no stack, of an operation that has killed too many processes. */
   String KILLS_PROCESSES = "RuntimeError";
   /** The type of the error of a conversion whose downgrade does not undo its upgrade. */
-  String DRIFTS = "DriftingConversion";
+  String DRIFTS = Review.DRIFTS;
 
   /** Throws if the code cannot run at all, because the class cannot be made or cannot take the state. */
   CodeTurn prepare(Activation activation);
@@ -28,9 +29,6 @@ public interface ActorCode {
    * @param version the one that the class must store, or the call is {@code Unavailable}; 0 for any
    */
   Future<StoredValues> convert(StoredValues given, long version, long deadlineMs);
-
-  /** As {@link #convert}, as if the type stored this earlier version. */
-  Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs);
 
   /**
    * Tries what a migration to this version would do, and the way back. Gives a trial for the state, and then one for

@@ -6,83 +6,126 @@ import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.code.TaskCode;
+import io.holdfast.actor.preflight.NewCode;
+import io.holdfast.actor.preflight.NewCode.Declared;
+import io.holdfast.actor.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.ParameterNames;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
+import io.holdfast.value.IntValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Reads stored values as some deployed classes would, but without a host, and without running an operation. Each method
- * that reads throws if the class would decline the value. One thread uses it at a time.
+ * Reads stored values as some deployed classes would, but without a host, and without running an operation. One thread
+ * uses it at a time.
  */
 @ApiStatus.Internal
-public final class DryReader {
+public final class DryReader implements NewCode {
   /** Stands for an outcome that has not come yet. Readers know it by its identity. */
-  public static final Value UNKNOWN = new ForeignValue("java", "outcome", Value.none());
+  private static final Value UNKNOWN = new ForeignValue("java", "outcome", Value.none());
 
   private final Map<String, JavaActorClass> classes = new LinkedHashMap<>();
   private final Map<String, TaskClass> tasks = new LinkedHashMap<>();
-  private final Map<String, Actor<?>> instances = new HashMap<>(); // they have the upgrades, and declare the entries
+  private final Map<String, DetachedInstance> instances = new HashMap<>();
   private final KnownSchemas known = new KnownSchemas();
+  private final List<Declared> declared = new ArrayList<>();
 
   /** Makes one instance of each class of actors. Throws what a factory throws. */
-  public DryReader(List<ActorClass> ofActors, List<TaskCode> ofTasks) {
+  public DryReader(List<ActorClass> ofActors, List<TaskCode> ofTasks, LongSupplier wallMs) {
     ofActors.forEach(each -> classes.put(each.name(), (JavaActorClass) each));
     ofTasks.forEach(each -> tasks.put(each.name, (TaskClass) each));
-    classes.forEach((name, each) -> instances.put(name, each.newInstance()));
+    classes.forEach((name, each) -> {
+      instances.put(name, new DetachedInstance(each, wallMs));
+      Actor<?> actor = instances.get(name).forKey(""); // only an instance declares the entries
+      declared.add(new Declared(name, true, true, each.state.version(), each.schema().map(ClassSchema::toValue),
+          ActorAccess.entriesOf(actor).values().stream()
+              .collect(Collectors.toMap(EntryForm::name, EntryForm::hasTextKeys)),
+          each.rules().changesTo().isPresent()));
+    });
+    tasks.forEach((name, each) ->
+        declared.add(new Declared(name, true, false, 1, each.schema().map(ClassSchema::toValue), Map.of(), false)));
   }
 
-  public Collection<JavaActorClass> classes() {
-    return classes.values();
+  @Override
+  public List<Declared> declared() {
+    return declared;
   }
 
-  public Collection<TaskClass> tasks() {
-    return tasks.values();
+  @Override
+  public void remember(String type, List<Value> schemas) {
+    schemas.forEach(each -> known.note(type, ClassSchema.parse(each)));
   }
 
-  public KnownSchemas schemas() {
-    return known;
+  @Override
+  public List<Trial> read(List<Sample> samples) {
+    return samples.stream().map(this::read).toList();
   }
 
-  public Map<String, EntryForm> entriesOf(String type) {
-    return ActorAccess.entriesOf(instances.get(type));
+  private Trial read(Sample one) {
+    return switch (one.reader()) {
+      case "state" -> trials(one).ofState(new StateSet(one.version(), (DictValue) one.value()), SortedParts.NONE);
+      case "entry" -> trials(one).ofEntry(one.name(), one.version(), one.value());
+      case "task" -> Trial.of(Trials.objectionsTo(() ->
+          readTask(one.type(), one.name(), argumentsOf(one), ActorNames.type(one.actor()))));
+      default -> Trial.of(Trials.objectionsTo(() -> readCall(one.type(), one.name(), argumentsOf(one))));
+    };
   }
 
-  public void readState(String type, long version, DictValue state) {
-    classes.get(type).read(instances.get(type), new StateSet(version, state), SortedParts.NONE, known.of(type));
+  private Trials trials(Sample one) {
+    JavaActorClass code = classes.get(one.type());
+    return new Trials(code, instances.get(one.type()).forKey(ActorNames.key(one.actor())), known.of(one.type()),
+        code.state.version());
   }
 
-  public void readEntry(String type, String name, long version, Value value) {
+  private static Value argumentsOf(Sample call) {
+    Value args = call.value();
+    if (call.slot().orElse(null) instanceof IntValue slot && args instanceof ListValue list) {
+      List<Value> all = new ArrayList<>(list.items());
+      all.set((int) slot.value(), UNKNOWN);
+      args = Value.list(all);
+    }
+    return ParameterNames.attach(args, call.names().orElse(List.of()));
+  }
+
+  private void readCall(String type, String operation, Value args) {
     JavaActorClass code = classes.get(type);
-    entriesOf(type).get(name).read(version, value, code.state.version(), code.strictness(), known.of(type));
-  }
-
-  public void readCall(String type, String operation, Value args) {
-    JavaActorClass code = classes.get(type);
-    OperationModel found = find(code.type().model(), operation);
+    OperationModel found = find(code.type().model(), "operation", operation);
     found.checkForActor(arguments(code.type().model(), found, args, code.strictness()), UNKNOWN);
   }
 
   /** @param sender the type of the actor that has made the task */
-  public void readTask(String name, String method, Value args, String sender) {
+  private void readTask(String name, String method, Value args, String sender) {
     TaskClass code = tasks.get(name);
-    OperationModel found = find(code.model, method);
+    OperationModel found = find(code.model, "task", method);
     found.check(arguments(code.model, found, args, code.strictnessFor(classes.get(sender))));
   }
 
-  private OperationModel find(TypeModel model, String operation) {
-    return model.among(() -> known.of(model.name())).operation(operation);
+  private OperationModel find(TypeModel model, String what, String operation) {
+    try {
+      return model.among(() -> known.of(model.name())).operation(operation);
+    } catch (NoSuchOperation gone) {
+      throw new NoSuchOperation("the " + what + " '" + operation + "' is gone; keep it, or mark its "
+          + "successor @Formerly(\"" + operation + "\")");
+    }
   }
 
   private Arguments arguments(TypeModel model, OperationModel operation, Value args, Strictness strictness) {

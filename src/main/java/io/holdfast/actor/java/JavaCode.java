@@ -123,12 +123,6 @@ final class JavaCode implements ActorCode, ActorScope {
   }
 
   @Override
-  public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
-    Actor<?> actor = instance(StateCalls.MEND);
-    return convert(actor, Downgrader.to(version, actor, form, home), given, version);
-  }
-
-  @Override
   public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
     if (version != form.version() && Downgrader.to(version, actor, form, home) == null) {

@@ -5,6 +5,9 @@ import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.ClassVersion;
 import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.StoredValues;
+import io.holdfast.actor.preflight.Review;
+import io.holdfast.actor.preflight.Reviewer;
+import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
@@ -20,6 +23,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -109,51 +113,73 @@ public final class ActorMigration {
 
   Future<StateEdit> step() {
     ActorData data = home.data();
-    if (asked.version() < 1) {
+    if (asked.version() < (isTrial() ? 0 : 1)) {
       throw new BadArguments("'version' is 1 or more; pass what begin_migration has returned");
-    } else if (code == null && isCheck()) {
+    } else if (code == null && isTrial()) {
       throw nothingToCheck();
     } else if (code == null) {
       throw new Unavailable("'" + home.name() + "' was not migrated: "
           + home.classes().missing(ActorNames.type(home.name())));
     } else if (data.state() == null) {
-      return Future.succeededFuture(edit(List.of(), false));
+      return Future.succeededFuture(isTrial() ? reviewed(List.of()) : edit(List.of(), false));
     }
     return readPage(data.entries().values().stream().filter(one -> one.name().compareTo(from.name) >= 0).iterator())
-        .compose(all -> StateEdit.onLoop(home, convert(new StoredValues(data.state(), data.sorted(), page))))
-        .compose(converted -> {
-          if (isCheck()) {
-            return Future.succeededFuture(edit(List.of(), false));
-          } else if (from.stores || asked.after().isEmpty() && next == null) {
-            return store(converted);
+        .map(all -> new StoredValues(data.state(), data.sorted(), page))
+        .compose(given -> isTrial() ? tryOut(given) : convert(given));
+  }
+
+  private boolean isTrial() {
+    return call.operation().equals(StateCalls.TRY_MIGRATION);
+  }
+
+  private Future<StateEdit> convert(StoredValues given) {
+    return StateEdit.onLoop(home, code.convert(given, asked.version(), call.deadlineMs())).compose(converted -> {
+      if (from.stores || asked.after().isEmpty() && next == null) {
+        return store(converted);
+      }
+      changesOf(converted); // which refuses values that cannot be stored
+      changed = 0;
+      next = next == null ? new EntryCursor("", Optional.empty(), true) : next;
+      return Future.succeededFuture(edit(List.of(), false));
+    });
+  }
+
+  private Future<StateEdit> tryOut(StoredValues given) {
+    long version = asked.version() > 0 ? asked.version() : home.classes().versionOf(home.actorClass().name());
+    return StateEdit.onLoop(home, Future.succeededFuture()
+        .compose(now -> code.tryMigration(given, version, call.deadlineMs()))
+        .recover(why -> why instanceof Unavailable ? unlessNoClassStores(why) : Future.failedFuture(why))).map(all -> {
+          Reviewer reviewer = new Reviewer(home.actorClass().schema(), home.knownSchemas());
+          List<Review> reviews = new ArrayList<>();
+          if (asked.after().isEmpty()) {
+            reviews.add(reviewer.ofState(home.name(), given.state().version(), given.state().state(), all.get(0)));
           }
-          changesOf(converted); // which refuses values that cannot be stored
-          changed = 0;
-          next = next == null ? new EntryCursor("", Optional.empty(), true) : next;
-          return Future.succeededFuture(edit(List.of(), false));
+          Iterator<Trial> trials = all.listIterator(1);
+          page.forEach((name, own) ->
+              own.forEach(entry -> reviews.add(reviewer.ofEntry(home.name(), name, entry, trials.next()))));
+          return reviewed(reviews);
         });
   }
 
-  private boolean isCheck() {
-    return call.operation().equals(StateCalls.CHECK_DOWNGRADE);
-  }
-
-  private Future<StoredValues> convert(StoredValues given) {
-    return !isCheck() ? code.convert(given, asked.version(), call.deadlineMs())
-        : Future.succeededFuture().compose(now -> code.tryDowngrade(given, asked.version(), call.deadlineMs()))
-            .recover(why -> why instanceof Unavailable ? unlessNoClassDowngrades(why) : Future.failedFuture(why));
+  private StateEdit reviewed(List<Review> reviews) {
+    return new StateEdit(List.of(), JavaValues.toValue(new MigrationTrial(
+        reviews.stream().map(JavaValues::toValue).toList(), Optional.ofNullable(next).map(JavaValues::toValue))));
   }
 
   /** The caller repeats what is unavailable, which would not help then. */
-  private Future<StoredValues> unlessNoClassDowngrades(Throwable why) {
+  private Future<List<Trial>> unlessNoClassStores(Throwable why) {
     return home.actorClass().latestVersion(question -> home.host().deliver(question, false),
-        home.clock().nowMs() + LONGEST_QUESTION_MS).compose(latest -> Future.failedFuture(
-            latest != null && latest.downgrades() && latest.version() > asked.version() ? why : nothingToCheck()));
+        home.clock().nowMs() + LONGEST_QUESTION_MS).compose(latest -> {
+          if (latest == null) {
+            throw nothingToCheck();
+          }
+          versionToStore(home.actorClass().name(), asked.version(), List.of(latest));
+          return Future.failedFuture(why);
+        });
   }
 
   private BadArguments nothingToCheck() {
-    return new BadArguments("no running class of '" + home.name() + "' has a downgrade to version " + asked.version()
-        + "; deploy one that has");
+    return new BadArguments("no class of '" + home.name() + "' runs, so nothing can be tried; deploy one");
   }
 
   private Future<Void> readPage(Iterator<EntriesCounted> names) {

@@ -26,8 +26,8 @@ public final class StateCalls {
   public static final String MEND_ENTRY = "$mend_entry";
   /** Takes a {@link Migrate}, and gives a {@code MigrationStep}. */
   public static final String MIGRATE = "$migrate";
-  /** As {@link #MIGRATE}, but it only tries the conversion. */
-  public static final String CHECK_DOWNGRADE = "$check_downgrade";
+  /** As {@link #MIGRATE}, but only tries it, and gives a {@code MigrationTrial}. Version 0 is the class's. */
+  public static final String TRY_MIGRATION = "$try_migration";
   /** Takes a {@link Revert}, and gives the new number of the state. */
   public static final String REVERT = "$revert";
   /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */

@@ -28,7 +28,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record StateEdit(List<ActorFact> facts, Value result) {
   private static final Map<String, OperationModel> OPERATIONS =
-      Stream.of(StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.MIGRATE, StateCalls.CHECK_DOWNGRADE,
+      Stream.of(StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.MIGRATE, StateCalls.TRY_MIGRATION,
               StateCalls.REVERT)
           .collect(Collectors.toMap(name -> name, name -> OperationModel.passedOn("actor", name, "", false)));
 
@@ -45,7 +45,7 @@ public record StateEdit(List<ActorFact> facts, Value result) {
    */
   public static Future<StateEdit> of(Call call, ActorSite home, ActorCode code, long number) {
     return Future.succeededFuture().compose(now -> call.operation().equals(StateCalls.MIGRATE)
-        || call.operation().equals(StateCalls.CHECK_DOWNGRADE)
+        || call.operation().equals(StateCalls.TRY_MIGRATION)
         ? new ActorMigration(home, call, code).step()
         : new StateMending(home, call, code, number).facts().map(facts -> new StateEdit(facts, Value.none())));
   }

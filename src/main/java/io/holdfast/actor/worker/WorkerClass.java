@@ -191,12 +191,6 @@ public final class WorkerClass implements ActorClass {
           home.classes().storedVersion(home.actorClass().name()), deadlineMs).map(said -> checked(said, given));
     }
 
-    @Override
-    public Future<StoredValues> tryDowngrade(StoredValues given, long version, long deadlineMs) {
-      return ask(StateCalls.MIGRATE, given.state(), Arguments.positional(Value.of(version),
-          JavaValues.toValue(given.entries())), version, deadlineMs).map(said -> checked(said, given));
-    }
-
     /** A worker of version 0.5 ignores the third argument, and returns no result. */
     @Override
     public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {

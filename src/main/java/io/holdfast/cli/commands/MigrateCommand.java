@@ -1,9 +1,11 @@
 package io.holdfast.cli.commands;
 
+import io.holdfast.actor.preflight.Findings;
 import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.ReadingProgress;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
@@ -30,6 +32,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {
+      "  holdfast migrate order/ --dry-run",
       "  holdfast migrate order/",
       "  holdfast migrate order/ --to 1",
       "",
@@ -52,6 +55,13 @@ public final class MigrateCommand implements CliCommand {
       + "without --to.")
   private Long to;
 
+  @Option(names = "--dry-run", description = "Store nothing, and print which fields would change, as preflight does. "
+      + "Exits with 1 if it finds a problem.")
+  private boolean dryRun;
+
+  @Mixin
+  private ReportOptions reporting;
+
   @Override
   public Future<Integer> run(Terminal terminal) {
     String type = actors.endsWith("/") ? actors.substring(0, actors.length() - 1) : actors;
@@ -59,6 +69,10 @@ public final class MigrateCommand implements CliCommand {
       throw UsageException.of("TYPE/", actors, "a migration converts all actors of a type; give one such as order/");
     } else if (to != null && to < 1) {
       throw UsageException.of("--to", to, "give a version of 1 or more");
+    } else if (dryRun) {
+      return tryOut(terminal, type, reporting.newReport());
+    } else if (reporting.areGiven()) {
+      throw new UsageException("migrate: --fail-on-warnings and --accept are for the report of --dry-run; add that");
     }
     return client.converse(terminal, (vertx, objects) -> check(terminal, vertx, objects.host(), type)
         .compose(checked -> objects.host().beginMigration(type, Optional.ofNullable(to))).compose(version -> {
@@ -73,6 +87,17 @@ public final class MigrateCommand implements CliCommand {
             }
           }).map(counts -> report(terminal, counts));
         }));
+  }
+
+  private Future<Integer> tryOut(Terminal terminal, String type, Findings report) {
+    report.expect(type);
+    return client.converse(terminal, (vertx, objects) -> {
+      TypeMigration trial = new TypeMigration(vertx, objects.host(), type, to == null ? 0 : to);
+      return withProgress(terminal, vertx, objects.host(), trial, trial.tryOut(review -> report.add(type, review)))
+          .recover(why -> Future.failedFuture(why instanceof NoSuchOperation
+              ? new NoSuchOperation("a host is too old for --dry-run; upgrade it, or run 'holdfast preflight'") : why))
+          .map(done -> reporting.print(report, client.json(), terminal));
+    });
   }
 
   private Future<?> check(Terminal terminal, Vertx vertx, HostOperations host, String type) {

@@ -1,15 +1,17 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.actor.Actors;
-import io.holdfast.cli.preflight.Findings;
-import io.holdfast.cli.preflight.JavaDeployment;
-import io.holdfast.cli.preflight.NewCode;
-import io.holdfast.cli.preflight.Preflight;
+import io.holdfast.actor.preflight.Findings;
+import io.holdfast.actor.preflight.NewCode;
+import io.holdfast.actor.preflight.Preflight;
+import io.holdfast.actor.preflight.Severity;
+import io.holdfast.actor.preflight.Trial.Objection;
+import io.holdfast.cli.preflight.HostData;
 import io.holdfast.cli.preflight.PythonModule;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.server.settings.DeployedClasses;
-import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
@@ -17,6 +19,8 @@ import io.holdfast.server.settings.UsageException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +31,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Check new code against the states, entries and waiting calls of a running host.",
       "Reads each stored value with the new classes, on this machine, and compares their schemas with the running "
-          + "ones. Says what would be lost or stuck. Changes nothing, and runs no operation."
+          + "ones. Says which fields would change, and what would be lost or stuck, and tries the downgrade. Changes "
+          + "nothing, and runs no operation."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -40,6 +45,8 @@ import picocli.CommandLine.Parameters;
     })
 @ApiStatus.Internal
 public final class PreflightCommand implements CliCommand {
+  private static final long PROGRESS_NANOS = 5_000_000_000L;
+
   @Mixin
   private ClientOptions client;
 
@@ -67,6 +74,11 @@ public final class PreflightCommand implements CliCommand {
       + "would meet is then a note.")
   private boolean storedOnly;
 
+  @Mixin
+  private ReportOptions reporting;
+
+  private long toldNanos = System.nanoTime();
+
   @Override
   public Future<Integer> run(Terminal terminal) {
     Settings settings = config == null ? Settings.defaults() : Settings.ofFile(terminal.resolve(config), config);
@@ -82,8 +94,9 @@ public final class PreflightCommand implements CliCommand {
       throw new UsageException("preflight: give either a Python MODULE, or Java classes with --actors, --tasks or "
           + "--factory");
     }
+    Findings report = reporting.newReport();
     return client.converse(terminal, (vertx, objects) -> Future.future(done -> new Thread(() -> {
-      try (NewCode code = hasJava ? new JavaDeployment(load(settings, terminal, vertx), vertx)
+      try (NewCode code = hasJava ? instantiate(load(settings, terminal, vertx), vertx)
           : new PythonModule(terminal, module.split(":", 2)[0], client.sharedKey(terminal))) {
         if (code.declared().isEmpty()) {
           throw UsageException.unusable("preflight", hasJava ? factory : module, "it has no class of actors; give "
@@ -91,7 +104,9 @@ public final class PreflightCommand implements CliCommand {
         } else if (client.isUser()) {
           terminal.say("states and entries are checked only for the actors that this user may read");
         }
-        done.complete(print(new Preflight(objects.host(), code, storedOnly, terminal).run(), terminal));
+        new Preflight(new HostData(objects.host()), code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK),
+            report, checked -> show(checked, terminal)).run();
+        done.complete(reporting.print(report, client.json(), terminal));
       } catch (RuntimeException | Error e) {
         done.fail(e);
       }
@@ -111,8 +126,20 @@ public final class PreflightCommand implements CliCommand {
     return all;
   }
 
-  private int print(Findings report, Terminal terminal) {
-    (client.json() ? List.of(report.json().encode()) : report.lines()).forEach(terminal.out()::println);
-    return report.problems() == 0 ? ExitCode.OK : ExitCode.FAILED;
+  private static NewCode instantiate(Actors classes, Vertx vertx) {
+    try {
+      RecordForm.configured();
+      return classes.dryReader(vertx, System::currentTimeMillis);
+    } catch (RuntimeException | LinkageError e) {
+      throw new UsageException("preflight: a class cannot be deployed or instantiated: "
+          + Terminal.oneLine(Objection.toFailure(e).reason()));
+    }
+  }
+
+  private void show(long checked, Terminal terminal) {
+    if (System.nanoTime() - toldNanos > PROGRESS_NANOS) {
+      toldNanos = System.nanoTime();
+      terminal.say(String.format(Locale.ROOT, "checked %,d values so far", checked));
+    }
   }
 }

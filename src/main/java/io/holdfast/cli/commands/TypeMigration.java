@@ -1,6 +1,7 @@
 package io.holdfast.cli.commands;
 
-import io.holdfast.actor.code.ActorCode;
+import io.holdfast.actor.preflight.Review;
+import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
@@ -10,7 +11,9 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations;
+import io.holdfast.model.JavaValues;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.system.Backoff;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -58,7 +62,7 @@ public final class TypeMigration {
   private final HostOperations host;
   private final String type;
   private final long version;
-  private boolean onlyChecks; // set before it runs
+  private Consumer<Review> reviews; // null unless it only tries; set before it runs
   private final Promise<MigrationCounts> end = Promise.promise();
   private final Queue<StoredState> waiting = new ArrayDeque<>(); // this and the rest: guarded by this
   private final Map<String, String> failures = new TreeMap<>();
@@ -90,13 +94,18 @@ public final class TypeMigration {
    * What else is wrong, the migration itself reports.
    */
   Future<?> check() {
-    onlyChecks = true;
-    return run().recover(why -> why instanceof BadArguments || why instanceof NoSuchObject
+    return tryOut(Review::requireSteady).recover(why -> why instanceof BadArguments || why instanceof NoSuchObject
         || why instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(why));
   }
 
+  /** Stores nothing, and gives the review of each value to the taker, one at a time. Fails with what that throws. */
+  Future<MigrationCounts> tryOut(Consumer<Review> taker) {
+    reviews = taker;
+    return run();
+  }
+
   boolean onlyChecks() {
-    return onlyChecks;
+    return reviews != null;
   }
 
   synchronized MigrationCounts counts() {
@@ -128,8 +137,18 @@ public final class TypeMigration {
   }
 
   private void step(String actor, int weight, Optional<Value> after) {
-    insist(() -> onlyChecks ? host.checkDowngrade(actor, version, after) : host.migrateActor(actor, version, after), 0)
-        .onComplete(done -> stepped(actor, weight, done));
+    insist(() -> onlyChecks() ? host.tryMigration(actor, version, after).map(this::reviewed)
+        : host.migrateActor(actor, version, after), 0).onComplete(done -> stepped(actor, weight, done));
+  }
+
+  private synchronized MigrationStep reviewed(MigrationTrial trial) {
+    List<Review> all = trial.reviews().stream().map(each -> JavaValues.toJava(each, Review.class)).toList();
+    try {
+      all.forEach(reviews);
+    } catch (Failed refusal) {
+      end.tryFail(refusal);
+    }
+    return new MigrationStep(false, 0, (int) all.stream().filter(each -> !each.name().isEmpty()).count(), trial.next());
   }
 
   private synchronized void stepped(String actor, int weight, AsyncResult<MigrationStep> done) {
@@ -142,10 +161,10 @@ public final class TypeMigration {
         step(actor, weight, done.result().next());
         return;
       }
-    } else if (onlyChecks && why instanceof Failed error && error.type().equals(ActorCode.DRIFTS)) {
-      end.tryFail(new Failed(error.type(), actor + ": " + error.getMessage()));
-    } else if (!(why instanceof Failed || why instanceof TooLarge || why instanceof BadArguments && !onlyChecks)) {
+    } else if (!(why instanceof Failed || why instanceof TooLarge || why instanceof BadArguments && !onlyChecks())) {
       end.tryFail(why);
+    } else if (onlyChecks()) {
+      reviews.accept(new Review("actor", "", actor, 0, 0, List.of(Objection.toFailure(why)), List.of()));
     } else if (failed++ < MOST_NAMED) {
       failures.put(actor, why.getMessage());
     }

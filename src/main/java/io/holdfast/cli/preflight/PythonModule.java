@@ -1,8 +1,10 @@
 package io.holdfast.cli.preflight;
 
-import io.holdfast.cli.preflight.NewCode.Declared;
-import io.holdfast.cli.preflight.NewCode.Objection;
-import io.holdfast.cli.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.NewCode;
+import io.holdfast.actor.preflight.NewCode.Declared;
+import io.holdfast.actor.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.Trial;
+import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.model.JavaValues;
 import io.holdfast.pickle.PickleLimits;
 import io.holdfast.pickle.PickleWriter;
@@ -21,6 +23,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,7 +35,8 @@ public final class PythonModule implements NewCode {
   private record Hello(List<Declared> declared) {
   }
 
-  private record Verdicts(List<List<Objection>> objections) {
+  /** The package of version 0.5 has only the objections. */
+  private record Verdicts(Optional<List<Trial>> trials, Optional<List<List<Objection>>> objections) {
   }
 
   private final String module;
@@ -53,7 +57,7 @@ public final class PythonModule implements NewCode {
     seal = sharedKey == null ? Seal.ofThisProcess() : Seal.of(sharedKey);
     String python = terminal.program("python3").orElseThrow(() ->
         new UsageException("preflight: python3 is not on the PATH; activate the environment of your workers"));
-    ProcessBuilder command = new ProcessBuilder(python, "-m", "holdfast.actors.preflight", module)
+    ProcessBuilder command = new ProcessBuilder(python, "-m", "holdfast.actors.preflight", module, "trials")
         .directory(terminal.directory().toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
     command.environment().putAll(terminal.environment());
     try {
@@ -77,10 +81,11 @@ public final class PythonModule implements NewCode {
   }
 
   @Override
-  public List<List<Objection>> read(List<Sample> samples) {
+  public List<Trial> read(List<Sample> samples) {
     Value all = JavaValues.toValue(samples.stream().map(one -> new Sample(one.type(), one.reader(), one.name(),
-        one.version(), pickled(one.value()), one.names(), one.slot(), one.sender())).toList());
-    return JavaValues.toJava(ask("read", all), Verdicts.class).objections;
+        one.version(), pickled(one.value()), one.names(), one.slot(), one.actor())).toList());
+    Verdicts said = JavaValues.toJava(ask("read", all), Verdicts.class);
+    return said.trials.orElseGet(() -> said.objections.orElseThrow().stream().map(Trial::of).toList());
   }
 
   private Value pickled(Value value) {

@@ -1,2 +1,2 @@
-/** The work of the command {@code preflight}: it holds new code against what a running host has stored. */
+/** Connects {@code holdfast preflight} to a host's data, and to a Python module. */
 package io.holdfast.cli.preflight;

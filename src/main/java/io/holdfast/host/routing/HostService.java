@@ -72,6 +72,7 @@ import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
@@ -634,8 +635,8 @@ public final class HostService implements HostOperations {
   }
 
   @Override
-  public Future<MigrationStep> checkDowngrade(String actor, long version, Optional<Value> after) {
-    return states.checkDowngrade(running, actor, new Migrate(version, after));
+  public Future<MigrationTrial> tryMigration(String actor, long version, Optional<Value> after) {
+    return states.tryMigration(running, actor, new Migrate(version, after));
   }
 
   @Override

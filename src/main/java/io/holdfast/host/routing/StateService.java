@@ -33,6 +33,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
@@ -135,10 +136,10 @@ final class StateService {
   }
 
   /** A leader of version 0.5 gives the error that its own clients get, so that a rollback need not wait for it. */
-  Future<MigrationStep> checkDowngrade(Call asked, String actor, Migrate step) {
-    return call(asked, Caller.anonymous(), actor, StateCalls.CHECK_DOWNGRADE, step)
+  Future<MigrationTrial> tryMigration(Call asked, String actor, Migrate step) {
+    return call(asked, Caller.anonymous(), actor, StateCalls.TRY_MIGRATION, step)
         .recover(why -> Future.failedFuture(why == TOO_OLD ? new NoSuchOperation(why.getMessage()) : why))
-        .map(done -> JavaValues.toJava(done, MigrationStep.class));
+        .map(done -> JavaValues.toJava(done, MigrationTrial.class));
   }
 
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {

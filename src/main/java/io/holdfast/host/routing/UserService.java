@@ -20,6 +20,7 @@ import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
+import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
@@ -292,9 +293,9 @@ final class UserService implements HostOperations {
   }
 
   @Override
-  public Future<MigrationStep> checkDowngrade(String actor, long version, Optional<Value> after) {
+  public Future<MigrationTrial> tryMigration(String actor, long version, Optional<Value> after) {
     requireMayMigrate(HostService.typeOfActor(actor));
-    return host.checkDowngrade(actor, version, after);
+    return host.tryMigration(actor, version, after);
   }
 
   /** No name has a star, so only a pattern for all actors of the type covers this one. */

@@ -1,8 +1,7 @@
-package io.holdfast.cli.preflight;
+package io.holdfast.actor.preflight;
 
-import io.holdfast.cli.preflight.Findings.Severity;
-import io.holdfast.cli.preflight.NewCode.Declared;
-import io.holdfast.cli.preflight.NewCode.Objection;
+import io.holdfast.actor.preflight.NewCode.Declared;
+import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ClassSchema.CallSchema;
 import io.holdfast.schema.Fields;
@@ -34,7 +33,7 @@ final class SchemaChanges {
   }
 
   /** @param ofPrograms the severity of what running callers and consumers would meet */
-  void addTo(Findings report, Severity ofPrograms) {
+  void addOfPrograms(Findings report, Severity ofPrograms) {
     running.operations().forEach((name, old) -> {
       Consumer<String> ofCall = why -> report.add(type.name(), "arguments", ofPrograms,
           "running callers of '" + name + "' would fail: " + why);
@@ -55,6 +54,9 @@ final class SchemaChanges {
     unreadable(next.state(), running.state(), !type.sendsChanges()).forEach(why -> report.add(type.name(),
         "changes", type.sendsChanges() ? ofPrograms : Severity.NOTE, (type.sendsChanges() ? "running consumers"
             : "programs with the running class") + " may not be able to read new states: " + why));
+  }
+
+  void addOfStored(Findings report) {
     if (running.version() == next.version()) { // else an upgrade gets the tuples as they are
       addMovedKeys(report, "state", "states", running.state(), next.state());
       running.entries().forEach((name, old) ->
@@ -150,8 +152,9 @@ final class SchemaChanges {
   private String ofArgument(Difference one) {
     return subject(one) + switch (one.kind()) {
       case MISSING_FIELD -> " is new, and has no default; give it one";
-      case UNKNOWN_FIELD -> " is gone, so a call that sets it does not fit; keep it, or mark its successor "
-          + mark(one.path().substring(one.path().lastIndexOf('.') + 1));
+      case UNKNOWN_FIELD -> " is gone, so a call that sets it does not fit; keep it. If only its name changes, mark "
+          + "its successor " + mark(one.path().substring(one.path().lastIndexOf('.') + 1)) + ". That converts nothing, "
+          + "so add a new operation for another unit or meaning";
       case UNKNOWN_CHOICE -> " no longer takes " + one.detail().get(0) + "; keep that, or mark its successor with "
           + "its former name";
       case OTHER_TYPE -> " would get " + one.detail().get(0) + ", and takes " + one.detail().get(1)

@@ -1,4 +1,4 @@
-package io.holdfast.cli.preflight;
+package io.holdfast.actor.preflight;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -25,7 +25,8 @@ final class HostPages {
     return () -> {
       for (int attempt = 1;; attempt++) {
         try {
-          return (attempt == 1 ? first : read.get()).await();
+          Future<T> answer = attempt == 1 ? first : read.get();
+          return answer.succeeded() ? answer.result() : answer.await(); // a kit may run on an event loop
         } catch (Unavailable | Unknown passing) {
           if (attempt == ATTEMPTS) {
             throw passing;

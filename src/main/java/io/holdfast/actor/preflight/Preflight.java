@@ -1,19 +1,14 @@
-package io.holdfast.cli.preflight;
+package io.holdfast.actor.preflight;
 
-import io.holdfast.actor.code.Refusal;
-import io.holdfast.cli.preflight.Findings.Severity;
-import io.holdfast.cli.preflight.NewCode.Declared;
-import io.holdfast.cli.preflight.NewCode.Objection;
-import io.holdfast.cli.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.NewCode.Declared;
+import io.holdfast.actor.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
-import io.holdfast.host.HostOperations;
 import io.holdfast.model.ObjectCall;
-import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
-import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
@@ -21,10 +16,7 @@ import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Type;
-import io.holdfast.server.settings.Terminal;
-import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.ArrayDeque;
@@ -35,24 +27,20 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** One run: it gives all that a host has stored for some types to their new code, a page at a time. Blocks. */
 @ApiStatus.Internal
 public final class Preflight {
-  private static final int PAGE = 1_000;
   /** Most actors have few entries, so one read at a time would mostly wait for the network. */
   private static final int READS_OF_ENTRIES = 16;
-  private static final long PROGRESS_NANOS = 5_000_000_000L;
-  /** Under this name, a Python call with arguments by name has those by position. */
-  private static final String POSITIONAL = "*args";
 
-  /** @param ofSchemas what the schemas have against the value, even if it can be read */
-  private record Check(Sample sample, String place, Supplier<String> example, List<Objection> ofSchemas) {
+  /** @param review makes the verdict of what the code has said */
+  private record Check(Sample sample, Function<Trial, Review> review) {
   }
 
   /** The operation or task that a call names. */
@@ -70,42 +58,49 @@ public final class Preflight {
     }
   }
 
-  private final HostOperations host;
+  private final StoredData host;
   private final NewCode code;
-  private final boolean storedOnly;
-  private final Terminal terminal;
+  private final Optional<Severity> ofPrograms;
+  private final LongConsumer progress;
   private final List<String> names;
   private final Findings report;
   private final Map<String, Declared> actors = new LinkedHashMap<>();
   private final Map<String, Declared> tasks = new HashMap<>();
   private final Map<Declared, SchemaChanges> changes = new IdentityHashMap<>();
   private final Map<String, ActorSchemas> schemas = new HashMap<>();
+  private final Map<Declared, Reviewer> reviewers = new IdentityHashMap<>();
   private long checked;
-  private long toldNanos = System.nanoTime();
 
-  public Preflight(HostOperations host, NewCode code, boolean storedOnly, Terminal terminal) {
+  /**
+   * Prepares a run that adds to this report.
+   *
+   * @param ofPrograms the severity of what running callers and consumers would meet; empty to leave that out
+   * @param progress gets the number of values so far, after each page
+   */
+  public Preflight(StoredData host, NewCode code, Optional<Severity> ofPrograms, Findings report,
+      LongConsumer progress) {
     this.host = host;
     this.code = code;
-    this.storedOnly = storedOnly;
-    this.terminal = terminal;
+    this.ofPrograms = ofPrograms;
+    this.report = report;
+    this.progress = progress;
     names = code.declared().stream().map(Declared::name).distinct().toList();
-    report = new Findings(names);
+    names.forEach(report::expect);
     code.declared().stream().filter(Declared::hasActors).forEach(type -> actors.put(type.name(), type));
     code.declared().stream().filter(type -> !type.isJava() || !type.hasActors())
         .forEach(type -> tasks.put(type.name(), type));
   }
 
   /** @throws HoldfastException if the host denies a read, or stays unavailable */
-  public Findings run() {
+  public void run() {
     code.declared().forEach(this::compare);
     actors.values().forEach(this::checkStates);
-    try {
-      HostPages.begin(after -> host.storedCalls(names, after.orElse(""), PAGE), StoredCallPage::next,
-          page -> checkCalls(page.calls())).run();
-    } catch (NoSuchOperation tooOld) {
-      checkFailedCalls();
+    HostPages.begin(after -> host.calls(names, after.orElse("")), StoredCallPage::next,
+        page -> checkCalls(page.calls())).run();
+    if (!host.hasAllCalls()) {
+      report.add("", "calls", Severity.UNCHECKED, "reminders that are not due, continuations, and calls that have only "
+          + "just been made. A host of version 0.4 lists only what 'holdfast failed' shows");
     }
-    return report;
   }
 
   // ---------------------------------------------------------------- schemas
@@ -113,7 +108,7 @@ public final class Preflight {
   /** Null if the host is too old. */
   private ActorSchemas schemasOf(String type) {
     try {
-      return schemas.computeIfAbsent(type, first -> HostPages.begin(() -> host.actorSchemas(type)).get());
+      return schemas.computeIfAbsent(type, first -> HostPages.begin(() -> host.schemas(type)).get());
     } catch (NoSuchOperation tooOld) {
       report.add("", "schema", Severity.UNCHECKED, "what running callers and consumers would meet, and changed "
           + "positions. A host of version 0.4 has no schemas; upgrade the hosts first, with the old classes");
@@ -128,12 +123,15 @@ public final class Preflight {
     running.filter(each -> !ClassSchema.parse(each).operations().isEmpty() || !type.hasActors()) // else an outline
         .ifPresent(all::add);
     // While no worker runs, its callers most likely have the latest class. Tasks may share their name with a type.
-    Optional<ClassSchema> old = all.stream().map(ClassSchema::parse)
-        .filter(each -> each.operations().isEmpty() != type.hasActors()).reduce((earlier, later) -> later);
+    List<ClassSchema> own = all.stream().map(ClassSchema::parse)
+        .filter(each -> each.operations().isEmpty() != type.hasActors()).toList();
+    Optional<ClassSchema> old = own.stream().reduce((earlier, later) -> later);
+    reviewers.put(type, new Reviewer(type.schema().map(ClassSchema::parse), own));
     if (old.isPresent() && type.schema().isPresent()) {
       changes.put(type, new SchemaChanges(type, old.get(), ClassSchema.parse(type.schema().get())));
-      changes.get(type).addTo(report, storedOnly ? Severity.NOTE : Severity.BREAK);
-    } else if (known != null) {
+      ofPrograms.ifPresent(severity -> changes.get(type).addOfPrograms(report, severity));
+      changes.get(type).addOfStored(report);
+    } else if (known != null && ofPrograms.isPresent()) {
       report.add(type.name(), "schema", Severity.UNCHECKED, "what running programs would meet. There are no two "
           + "schemas to compare: the name is new, its workers have version 0.4, or a schema is too large");
     }
@@ -162,7 +160,7 @@ public final class Preflight {
 
   private void checkStates(Declared type) {
     try {
-      HostPages.begin(after -> host.actorStates(type.name() + "/", List.of(), after.orElse(""), PAGE), StatePage::next,
+      HostPages.begin(after -> host.states(type.name(), after.orElse("")), StatePage::next,
           page -> checkStates(type, page.states())).run();
     } catch (NoSuchObject unknown) {
       report.add(type.name(), "state", Severity.NOTE, "the host does not have this type. If you have renamed it, "
@@ -171,13 +169,13 @@ public final class Preflight {
   }
 
   private void checkStates(Declared type, List<StoredState> states) {
-    read(states.stream().map(state -> new Check(new Sample(type.name(), "state", "", state.version(),
-        state.state().orElseThrow()), "state", state::actor, List.of())).toList());
+    read(states.stream().map(state -> new Sample(state.actor(), "state", "", state.version(),
+        state.state().orElseThrow())).map(state -> new Check(state,
+            trial -> reviewers.get(type).ofState(state.actor(), state.version(), state.value(), trial))).toList());
     Deque<Runnable> begun = new ArrayDeque<>();
     for (StoredState state : states) {
       for (String name : state.entries().orElse(Map.of()).keySet()) {
-        begun.add(HostPages.begin(after -> host.actorEntries(state.actor(), name, Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty(), after, false, PAGE), EntryPage::next,
+        begun.add(HostPages.begin(after -> host.entries(state.actor(), name, after), EntryPage::next,
             page -> checkEntries(type, state.actor(), name, page.entries())));
         if (begun.size() == READS_OF_ENTRIES) {
           begun.remove().run();
@@ -191,35 +189,20 @@ public final class Preflight {
     Boolean hasTextKeys = type.textKeys().get(name);
     List<Check> checks = new ArrayList<>();
     for (StoredEntry entry : entries) {
-      Supplier<String> example = () -> actor + " " + name + "[" + HoldfastException.shortened(entry.key().toString())
-          + "]";
-      if (hasTextKeys == null) {
-        boolean isMeant = entry.version() < type.version();
-        report.add(type.name(), "entry", isMeant ? Severity.NOTE : Severity.STUCK, "the class does not declare the "
-            + "entries '" + name + "'" + (isMeant ? "" : "; declare them, or raise its version to do without them"),
-            example.get());
-      } else if (hasTextKeys != entry.key() instanceof StringValue) {
-        report.add(type.name(), "entry", Severity.STUCK, "the keys of the entries '" + name + "' are stored as "
-            + (hasTextKeys ? "numbers" : "text") + "; keep the type of the keys", example.get());
+      Function<Trial, Review> review = trial -> reviewers.get(type).ofEntry(actor, name, entry, trial);
+      if (hasTextKeys != null && hasTextKeys == entry.key() instanceof StringValue) {
+        checks.add(new Check(new Sample(actor, "entry", name, entry.version(), entry.value()), review));
       } else {
-        checks.add(new Check(new Sample(type.name(), "entry", name, entry.version(), entry.value()), "entry", example,
-            List.of()));
+        report.add(type.name(), review.apply(Trial.of(List.of(hasTextKeys == null
+            ? Objection.toUndeclared(name, entry.version() < type.version())
+            : new Objection(Severity.STUCK, "the keys of the entries '" + name + "' are stored as "
+                + (hasTextKeys ? "numbers" : "text") + "; keep the type of the keys")))));
       }
     }
     read(checks);
   }
 
   // ---------------------------------------------------------------- calls
-
-  private void checkFailedCalls() {
-    report.add("", "calls", Severity.UNCHECKED, "reminders that are not due, continuations, and calls that have only "
-        + "just been made. A host of version 0.4 lists only what 'holdfast failed' shows");
-    HostPages.begin(after -> host.failedMessages("", after.orElse(""), PAGE), MessagePage::next, page ->
-        checkCalls(page.messages().stream().filter(one -> declaring(Callee.of(one.call())) != null
-            && !one.call().op().equals(Refusal.NOTICE)).map(one -> new StoredCall(one.actor(), one.id(),
-                one.reminder().isPresent() ? "reminder" : Callee.of(one.call()).isTask ? "task" : "message",
-                !one.waits(), one.call(), Optional.empty(), Optional.empty(), Optional.empty())).toList())).run();
-  }
 
   /** Null if the new code has nothing of that name. */
   private Declared declaring(Callee callee) {
@@ -231,14 +214,17 @@ public final class Preflight {
     for (StoredCall call : calls) {
       Callee callee = Callee.of(call.call());
       String place = (call.failed() ? "failed " : "") + call.kind();
-      Supplier<String> example = () -> call.actor() + " id " + call.id();
-      if (declaring(callee) != null) {
+      String example = call.actor() + " id " + call.id();
+      Declared type = declaring(callee);
+      if (type != null) {
         checks.add(new Check(new Sample(callee.type, callee.isTask ? "task" : "operation", callee.name, 0,
-            call.call().args(), call.names(), call.slot(), ActorNames.type(call.actor())), place, example,
-            objectionsOfSchemas(call, callee)));
+            call.call().args(), call.names(), call.slot(), call.actor()), trial -> trial.objections().isEmpty()
+                ? new Review(place, "", example, 0, type.version(), objectionsOfSchemas(call, callee),
+                    reviewers.get(type).ofCall(callee.name, call.call().args(), call.names()))
+                : new Review(place, "", example, 0, 0, trial.objections(), List.of())));
       } else if (callee.isTask) {
         report.add(callee.type, place, Severity.UNCHECKED, "no code for them was given; add it with --tasks. If you "
-            + "have renamed their interface, they will be stuck", example.get());
+            + "have renamed their interface, they will be stuck", example);
       }
     }
     read(checks);
@@ -249,9 +235,7 @@ public final class Preflight {
     if (own == null) {
       return List.of();
     }
-    Value args = call.call().args();
-    int positional = (args instanceof DictValue named ? named.get(POSITIONAL) : args) instanceof ListValue list
-        ? list.items().size() : 0;
+    int positional = Reviewer.positional(call.call().args()).size();
     List<Objection> all = new ArrayList<>(own.ofCall(callee.name, callee.isTask,
         call.names().isPresent() ? 0 : positional));
     if (call.slot().isPresent() && call.resultOf().isPresent()) {
@@ -274,20 +258,16 @@ public final class Preflight {
   }
 
   private void read(List<Check> checks) {
-    Iterator<List<Objection>> answers = code.read(checks.stream().map(Check::sample).toList()).iterator();
+    Iterator<Trial> trials = code.read(checks.stream().map(Check::sample).toList()).iterator();
     for (Check check : checks) {
-      List<Objection> ofCode = answers.next();
-      List<Objection> all = ofCode.isEmpty() ? check.ofSchemas : ofRollback(check.sample).orElse(ofCode);
-      if (all.isEmpty()) {
-        report.fits(check.sample.type(), check.place);
+      Trial trial = ofRollback(check.sample).map(Trial::of).orElse(trials.next());
+      report.add(check.sample.type(), check.review.apply(trial));
+      if (check.sample.version() > 0 && trial.objections().isEmpty() && trial.read().isEmpty()) {
+        report.add("", "changes", Severity.UNCHECKED, "what changes, and the downgrade. Python has an earlier version "
+            + "of the package holdfast; upgrade it");
       }
-      all.forEach(one -> report.add(check.sample.type(), check.place, one.severity(), one.reason(),
-          check.example.get()));
     }
     checked += checks.size();
-    if (System.nanoTime() - toldNanos > PROGRESS_NANOS) {
-      toldNanos = System.nanoTime();
-      terminal.say(String.format(Locale.ROOT, "checked %,d values so far", checked));
-    }
+    progress.accept(checked);
   }
 }

@@ -1,6 +1,6 @@
-package io.holdfast.cli.preflight;
+package io.holdfast.actor.preflight;
 
-import io.holdfast.cli.preflight.Findings.Severity;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +28,15 @@ public interface NewCode extends AutoCloseable {
    * @param name of the entries, the operation or the task
    * @param names of the parameters, if the arguments were stored with them
    * @param slot the position or name of an argument that is not known yet
-   * @param sender the type of the actor that has stored it
+   * @param actor the name of the actor that has stored it
    */
   record Sample(String type, String reader, String name, long version, Value value, Optional<List<String>> names,
-      Optional<Value> slot, String sender) {
+      Optional<Value> slot, String actor) {
 
     /** Of a state or an entry. */
-    Sample(String type, String reader, String name, long version, Value value) {
-      this(type, reader, name, version, value, Optional.empty(), Optional.empty(), type);
+    Sample(String actor, String reader, String name, long version, Value value) {
+      this(ActorNames.type(actor), reader, name, version, value, Optional.empty(), Optional.empty(), actor);
     }
-  }
-
-  /** Why a value does not simply fit. */
-  record Objection(Severity severity, String reason) {
   }
 
   List<Declared> declared();
@@ -48,8 +44,8 @@ public interface NewCode extends AutoCloseable {
   /** Gives the readers of this type the schemas that a host would give them. */
   void remember(String type, List<Value> schemas);
 
-  /** Returns the objections to each sample, in their order. */
-  List<List<Objection>> read(List<Sample> samples);
+  /** Returns the trial of each sample, in their order. */
+  List<Trial> read(List<Sample> samples);
 
   @Override
   default void close() {

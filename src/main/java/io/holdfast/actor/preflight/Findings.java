@@ -1,10 +1,10 @@
-package io.holdfast.cli.preflight;
+package io.holdfast.actor.preflight;
 
-import io.holdfast.server.settings.Terminal;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,28 +24,7 @@ public final class Findings {
   private static final int EXAMPLES = 3;
   private static final int LONGEST_REASON = 1_000;
   private static final Pattern NUMBER = Pattern.compile("\\b\\d+\\b");
-
-  /** What a finding means for the deployment. */
-  enum Severity {
-    /** The new code would decline the value. */
-    STUCK("would be declined"),
-    /** The new code would take the value with a warning, because its class is not strict. */
-    LOSS("would be read with a loss"),
-    /** Programs that still run the old code would fail. */
-    BREAK("would break"),
-    NOTE("would be ignored"),
-    UNCHECKED("could not be checked");
-
-    private final String verb;
-
-    Severity(String verb) {
-      this.verb = verb;
-    }
-
-    boolean fails() {
-      return this != NOTE && this != UNCHECKED;
-    }
-  }
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
   private record Group(String type, String place, Severity severity) {
   }
@@ -62,13 +41,30 @@ public final class Findings {
 
   private final Map<String, Map<String, Long>> fitting = new TreeMap<>();
   private final Map<Group, Map<String, Finding>> findings = new LinkedHashMap<>();
+  private final Map<ChangeTable.Heading, ChangeTable> tables = new TreeMap<>(ChangeTable.Heading.ORDER);
+  private final Set<String> accepted;
 
-  Findings(Collection<String> types) {
-    types.forEach(type -> fitting.put(type, new LinkedHashMap<>()));
+  /** Takes the subjects of the warnings that are meant. */
+  public Findings(Collection<String> accepted) {
+    this.accepted = Set.copyOf(accepted);
   }
 
-  void fits(String type, String place) {
-    fitting.get(type).merge(place, 1L, Long::sum);
+  /** Names a type in the report, even if it has no values. */
+  public void expect(String type) {
+    fitting.put(type, new TreeMap<>(Comparator.comparing((String place) -> !place.equals("state"))
+        .thenComparing(place -> !place.equals("entry")).thenComparing(Comparator.naturalOrder())));
+  }
+
+  /** Counts one stored value of an expected type. */
+  public void add(String type, Review review) {
+    if (review.objections().isEmpty()) {
+      fitting.get(type).merge(review.place(), 1L, Long::sum);
+    }
+    review.objections().forEach(one -> add(type, review.place(), one.severity(), one.reason(), review.where()));
+    if (review.to() > 0) {
+      tables.computeIfAbsent(new ChangeTable.Heading(type, review.place(), review.name(), review.from(), review.to()),
+          ChangeTable::new).add(review);
+    }
   }
 
   /** Adds a finding about one stored value. Reasons that differ only in numbers count as one. */
@@ -94,10 +90,32 @@ public final class Findings {
     return findings.computeIfAbsent(new Group(type, place, severity), first -> new LinkedHashMap<>());
   }
 
+  /** The findings, and then the complaints about the tables, which only all values together decide. */
+  private List<Map.Entry<Group, Finding>> all() {
+    List<Map.Entry<Group, Finding>> all = new ArrayList<>();
+    findings.forEach((group, own) -> own.values().forEach(one -> all.add(Map.entry(group, one))));
+    Set<String> told = new HashSet<>();
+    tables.values().stream().flatMap(ChangeTable::rows).filter(row -> row.severity() != Severity.NOTE)
+        .sorted(Comparator.comparing(ChangeTable.ChangeRow::severity)).forEach(row -> {
+          boolean isWarning = row.severity() == Severity.WARNING;
+          boolean follows = !told.add(row.subject()) && isWarning && row.isOfDowngrade(); // from what is told already
+          if (!follows && !(isWarning && accepted.contains(row.subject()))
+              && told.add(row.subject() + row.complaint())) {
+            all.add(Map.entry(new Group(row.heading().type(), row.heading().place(), row.severity()),
+                new Finding(row.complaint() + (isWarning ? ". If it is meant: --accept " + row.subject() : ""))));
+          }
+        });
+    return all;
+  }
+
   /** Returns the number of findings that speak against the deployment. */
   public int problems() {
-    return findings.entrySet().stream().filter(group -> group.getKey().severity.fails())
-        .mapToInt(group -> group.getValue().size()).sum();
+    return (int) all().stream().filter(one -> one.getKey().severity.fails()).count();
+  }
+
+  /** Returns the number of findings that may be meant, and were not accepted. */
+  public int warnings() {
+    return (int) all().stream().filter(one -> one.getKey().severity == Severity.WARNING).count();
   }
 
   private boolean isComplete() {
@@ -116,34 +134,41 @@ public final class Findings {
       } else if (findings.keySet().stream().noneMatch(group -> group.type.equals(type))) {
         lines.add(type + ": no stored values were found");
       }
+      tables.entrySet().stream().filter(each -> each.getKey().type().equals(type))
+          .flatMap(each -> each.getValue().lines()).forEach(lines::add);
       addLines(type::equals, lines);
     });
     addLines(type -> !fitting.containsKey(type), lines);
     lines.add((problems() == 0 ? "Found no problems" : "Found " + counted(problems(), "problem"))
+        + (warnings() == 0 ? "" : " and " + counted(warnings(), "warning"))
         + (isComplete() ? "." : ", but not everything was checked."));
-    return lines;
+    return lines.stream().map(line -> UNPRINTABLE.matcher(line).replaceAll(" ")).toList();
   }
 
   private void addLines(Predicate<String> types, List<String> lines) {
-    findings.forEach((group, all) -> all.values().stream().filter(one -> types.test(group.type)).forEach(one -> {
+    all().stream().filter(each -> types.test(each.getKey().type)).forEach(each -> {
+      Group group = each.getKey();
+      Finding one = each.getValue();
       String head = one.count > 0 ? counted(one.count, group.place) + " " + group.severity.verb + " ("
-          + String.join(", ", one.examples) + (one.count > EXAMPLES ? ", ..." : "") + "): "
-          : group.severity.fails() ? "" : group.severity == Severity.NOTE ? "note: " : "not checked: ";
-      lines.add(Terminal.oneLine((group.type.isEmpty() ? "" : group.type + ": ") + head + one.reason));
-    }));
+          + String.join(", ", one.examples) + (one.count > EXAMPLES ? ", ..." : "") + "): " : group.severity.label;
+      lines.add((group.type.isEmpty() ? "" : group.type + ": ") + head + one.reason);
+    });
   }
 
-  private static String counted(long count, String noun) {
+  static String counted(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? noun : noun.replaceFirst("y$", "ie") + "s");
   }
 
   /** Returns the report for programs. */
   public JsonObject json() {
-    JsonArray all = new JsonArray();
-    findings.forEach((group, own) -> own.values().forEach(one -> all.add(new JsonObject().put("type", group.type)
-        .put("place", group.place).put("severity", group.severity.name().toLowerCase(Locale.ROOT))
-        .put("count", one.count).put("examples", List.copyOf(one.examples)).put("reason", one.reason))));
-    return new JsonObject().put("problems", problems()).put("complete", isComplete()).put("fit", fitting)
-        .put("findings", all);
+    return new JsonObject().put("problems", problems()).put("warnings", warnings()).put("complete", isComplete())
+        .put("fit", fitting).put("findings", all().stream().map(each -> json(each.getKey(), each.getValue())).toList())
+        .put("changes", tables.values().stream().flatMap(ChangeTable::rows).map(ChangeTable.ChangeRow::json).toList());
+  }
+
+  private static JsonObject json(Group group, Finding one) {
+    return new JsonObject().put("type", group.type).put("place", group.place)
+        .put("severity", group.severity.name().toLowerCase(Locale.ROOT)).put("count", one.count)
+        .put("examples", List.copyOf(one.examples)).put("reason", one.reason);
   }
 }

@@ -1,0 +1,33 @@
+package io.holdfast.actor.preflight;
+
+import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.StatePage;
+import io.holdfast.overview.StoredCallPage;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a host or a test kit has stored. Each method reads one page, and takes the cursor of the page before. */
+@ApiStatus.Internal
+public interface StoredData {
+  int PAGE = 1_000;
+
+  /** Fails with {@code NoSuchOperation} at a host of version 0.4. */
+  Future<ActorSchemas> schemas(String type);
+
+  /** Fails with {@code NoSuchObject} if the type is unknown. */
+  Future<StatePage> states(String type, String after);
+
+  Future<EntryPage> entries(String actor, String name, Optional<Value> after);
+
+  /** The calls that the code of these types will read. A host of version 0.4 gives only those that have been tried. */
+  Future<StoredCallPage> calls(List<String> types, String after);
+
+  /** False once {@link #calls} has met such a host. */
+  default boolean hasAllCalls() {
+    return true;
+  }
+}
