@@ -7,7 +7,7 @@ from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple
 from .actor_names import actor_at
 from .backoff import backoff_pause
 from .calls import within
-from .errors import BadArguments, HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
+from .errors import HoldfastError, NoSuchObject, Timeout, Unavailable, Unknown
 from .notes import like_stored, without_notes
 from .readers import in_own_version, reader_of
 from .remembered_schemas import OtherSchemas
@@ -148,28 +148,19 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
         raise NoSuchObject("'%s' has no state, and mending makes none; check the key" % stored["actor"])
     asked = {"actor": stored["actor"], "number": stored["number"]}
     if isinstance(change, Mapping):
-        changes = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
+        changes: List[Any] = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
         if not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
             from .actors.data.reading import Reader
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
-        elif "converted" in stored:
-            _require_same_form(stored, change)
+        elif changes and "wanted" in stored:  # a later version may store them in another unit
+            asked.update(state=stored.get("converted", stored["state"]), version=stored["wanted"])
+            changes.append({"as_seen": True})
         return like_stored(dict(asked, changes=changes), stored) if changes else None
     from .actors import states
     mended = states.changed(None if isinstance(kind, str) else kind, stored, change, schemas)
     return mended and like_stored(dict(asked, **mended), stored)
-
-
-def _require_same_form(stored: Data, paths: Iterable[Any]) -> None:
-    """A later version may store the field in another unit."""
-    for path in paths:
-        name = path.split(".")[0] if isinstance(path, str) else path[0]
-        if name in stored["state"] and stored["converted"].get(name, stored["state"][name]) != stored["state"][name]:
-            raise BadArguments("'%s' was not changed: its state has version %d, in which '%s' has another form; mend "
-                               "it with the class of that version, or pass the name of the type"
-                               % (stored["actor"], stored["version"], name))
 
 
 class Reading:

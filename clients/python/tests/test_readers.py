@@ -83,6 +83,9 @@ class ReadersTest(unittest.TestCase):
             self.assertRaisesRegex(TypeError, "has no downgrade", caller.state, Percent, "new")
             self.assertRaisesRegex(BadArguments, "has no downgrade", list, caller.states(Percent, "battery<20"))
             self.assertEqual(4, len(list(caller.states(Percent, "city=Ulm"))))
+            for percent in 0, 15:
+                caller.mend(Percent, "new", {"battery": percent})
+                self.assertEqual(10 * percent, caller.state("meter", "new")["battery"])
 
             m.run_actors(Reversible)
             self.assert_sees(caller, Percent, 1, ["new", "old"])
@@ -91,6 +94,5 @@ class ReadersTest(unittest.TestCase):
                              dict(caller.states("meter", "battery=150")))
             self.assertEqual({"battery": 15, "city": "Ulm"}, caller.state("meter", "old"))
 
-            self.assertRaisesRegex(BadArguments, "another form", caller.mend, Percent, "new", {"battery": 20})
-            caller.mend(Percent, "new", {"city": "Bonn"})
-            self.assertEqual({"battery": 150, "town": "Bonn"}, caller.state("meter", "new"))
+            caller.mend(Percent, "new", {"battery": 20, "city": "Bonn"})
+            self.assertEqual({"battery": 200, "town": "Bonn"}, caller.state("meter", "new"))

@@ -59,9 +59,12 @@ public final class ActorEntry<K, V> {
     }
   }
 
-  /** All of this as data, with the version of the class that has stored it. */
+  /**
+   * All of this as data, with the version that the data has. That is the stored one, unless a value without fields was
+   * converted for a reader without {@code @StateVersion}.
+   */
   public StoredEntry stored() {
-    return stored;
+    return view.shown(stored);
   }
 
   /** All of this as one line of JSON. */

@@ -10,7 +10,6 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.ReadersClasses;
-import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -18,10 +17,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -121,7 +119,7 @@ final class StateClient {
     return CallFutures.of(host(actor).actorState(nameOf(actor), Optional.empty(), Wait.none())
         .compose(stored -> known.compose(reader -> {
           Future<ActorState<S>> asStored = Future.succeededFuture(new ActorState<>(stored, type,
-              new HostsView(reader, null, null)));
+              new HostsView(reader, 0, null, null)));
           return !reader.needsHost(stored.version()) ? asStored : host(actor).readAs(reader.describe(false),
               "actor_state", Value.list(Value.of(stored.actor()))).map(item -> reader.state(item, type))
               .recover(why -> why instanceof NoSuchOperation ? asStored : Future.failedFuture(why));
@@ -188,34 +186,36 @@ final class StateClient {
     boolean isTyped = type.isRecord() && !Value.class.isAssignableFrom(type);
     return CallFutures.of(read(actor, type).compose(now -> {
       DictValue converted = (DictValue) now.view().converted();
-      long own = now.view().reader().version;
-      boolean isUpgraded = converted != null && now.version() < own;
+      long own = now.view().wanted();
+      DictValue seen = converted != null ? converted : now.stored().state().orElse(null);
       if (now.exists() && isTyped) {
-        requireWhole(now.stored().actor(), converted != null ? converted : now.stored().state().orElseThrow(), type);
+        requireWhole(now.stored().actor(), seen, type);
       }
       // The host has the error for an actor without a state.
       Value mended = !now.exists() ? DictValue.of()
-          : StateModel.toValue(change.apply(isUpgraded ? StateModel.toJava(converted, type) : now.state()));
+          : StateModel.toValue(change.apply(converted != null ? StateModel.toJava(converted, type) : now.state()));
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
+      } else if (own > 0 && own < now.version()) {
+        return mendLater(actor, now, seen, next);
       }
-      return host(actor).mendState(now.stored().actor(), now.number(), List.of(),
-          Optional.of(converted == null || isUpgraded ? next : inStoredVersion(now.stored(), converted, next)),
-          Optional.of(isUpgraded ? own : now.version()).filter(version -> !isTyped || converted != null), false);
+      return host(actor).mendState(now.stored().actor(), now.number(), List.of(), Optional.of(next),
+          converted != null ? Optional.of(own) : Optional.of(now.version()).filter(version -> !isTyped), false);
     }));
   }
 
-  /** A downgrade may lose detail, so only the changes are taken over, and only where both versions agree. */
-  private static DictValue inStoredVersion(StoredState stored, DictValue shown, DictValue mended) {
-    Map<Value, Value> parts = new LinkedHashMap<>(stored.state().orElseThrow().entries());
+  /** The state has a later version than the program, so the host carries only the changes over. */
+  private Future<Void> mendLater(Object actor, ActorState<?> now, DictValue seen, DictValue mended) {
+    List<Value> changes = new ArrayList<>(List.of(DictValue.of("as_seen", true)));
     mended.entries().forEach((name, value) -> {
-      if (!value.equals(shown.entries().get(name))
-          && !Objects.equals(parts.put(name, value), shown.entries().get(name))) {
-        throw new BadArguments("'" + stored.actor() + "' was not changed: its state has version " + stored.version()
-            + ", in which " + name + " has another form; mend it with the record of that version, or as a Map");
+      if (!value.equals(seen.entries().get(name))) {
+        changes.add(Value.list(Value.list(name), value));
       }
     });
-    return new DictValue(parts);
+    seen.entries().keySet().stream().filter(name -> !mended.entries().containsKey(name))
+        .forEach(name -> changes.add(Value.list(Value.list(name))));
+    return changes.size() == 1 ? Future.succeededFuture() : host(actor).mendState(now.stored().actor(), now.number(),
+        changes, Optional.of(seen), Optional.of(now.view().wanted()), false);
   }
 
   /** A record that is older than the host's class would lose the components that it lacks. */

@@ -5,8 +5,10 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.model.binding.TypedReads;
 import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -22,9 +24,9 @@ final class TypedReader {
     T read(TypedReads reads, long version, Value value);
   }
 
-  /** What {@code read_as} has added to one state or entry. Each part may be null. */
-  record HostsView(TypedReader reader, Value converted, String error) {
-    static final HostsView NONE = new HostsView(AS_STORED, null, null);
+  /** What {@code read_as} has added to one state or entry. Each part may be null, or 0. */
+  record HostsView(TypedReader reader, long wanted, Value converted, String error) {
+    static final HostsView NONE = new HostsView(AS_STORED, 0, null, null);
 
     /** Throws {@link Failed} if the host has refused it, and an {@link IllegalArgumentException} if it is unfit. */
     <T> T read(long version, Value stored, ValueReader<T> maker) {
@@ -32,14 +34,20 @@ final class TypedReader {
         throw new Failed("TypeError", error, List.of(stored), "");
       } else if (converted == null) {
         return maker.read(version == reader.version ? reader.own : reader.reads, version, stored);
-      } else if (version < reader.version && reader.prefersStored) {
+      } else if (version < wanted && reader.prefersStored) {
         try {
           return maker.read(reader.reads, version, stored);
         } catch (IllegalArgumentException needsUpgrade) {
           // the converted value is the only one, then
         }
       }
-      return maker.read(reader.own, reader.version, converted);
+      return maker.read(wanted == reader.version ? reader.own : reader.reads.in(wanted), wanted, converted);
+    }
+
+    /** A program without a mark may convert a plain value by its version, and must not convert it a second time. */
+    StoredEntry shown(StoredEntry stored) {
+      return converted == null || converted.equals(stored.value()) || reader.classes.isMarked()
+          || TypedReads.hasFields(reader.classes.value()) ? stored : new StoredEntry(stored.key(), wanted, converted);
     }
   }
 
@@ -69,7 +77,7 @@ final class TypedReader {
   /** Null if it takes what is stored. */
   StateReader describe(boolean withSchema) {
     return classes == null ? null : new StateReader(versions, Optional.of(classes.fields()),
-        withSchema ? classes.schema() : Optional.empty(), Optional.empty());
+        withSchema ? classes.schema() : Optional.empty(), Optional.empty(), Optional.of(!classes.isMarked()));
   }
 
   <S> ActorState<S> state(Value item, Class<S> type) {
@@ -78,7 +86,7 @@ final class TypedReader {
 
   HostsView viewIn(Value item) {
     DictValue parts = (DictValue) item;
-    return new HostsView(this, parts.get("converted"),
-        parts.get("error") instanceof StringValue why ? why.value() : null);
+    return new HostsView(this, parts.get("wanted") instanceof IntValue wanted ? wanted.value() : 0,
+        parts.get("converted"), parts.get("error") instanceof StringValue why ? why.value() : null);
   }
 }

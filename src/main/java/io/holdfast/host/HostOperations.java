@@ -327,8 +327,8 @@ public interface HostOperations {
 
   @Operation(value = "Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a "
       + "reader such as {versions: [1]}. The class converts what other versions have stored, in memory, also for the "
-      + "conditions. If the reader has 'fields', each result stays as it is stored, and may gain 'converted' or "
-      + "'error'. A user needs the permission for that operation.", reads = true)
+      + "conditions. If the reader has 'fields', each result stays as it is stored, and may gain the version "
+      + "'wanted', and 'converted' or 'error'. A user needs the permission for that operation.", reads = true)
   Future<Value> readAs(StateReader reader, String operation, Value arguments);
 
   @Operation(value = "Says for each of at most 1000 states, which a reader has upgraded itself, whether the conditions "
@@ -339,7 +339,9 @@ public interface HostOperations {
       + "'changes' is text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' "
       + "replaces the whole, and 'version' says which version of the class that is for. 'delete' removes the state, "
       + "the entries and the reminders. Fails with BadArguments if the result does not fit the class, and with "
-      + "NoSuchObject if the actor has no state. A user needs the permission for it on the actor's name.")
+      + "NoSuchObject if the actor has no state. With the change {as_seen: true}, 'state' is what a reader of an "
+      + "earlier version has seen, and the upgrade carries only the other changes over. A user needs the permission "
+      + "for it on the actor's name.")
   Future<Void> mendState(String actor, long number, @Default("[]") List<Value> changes,
       @Default("null") Optional<DictValue> state, @Default("null") Optional<Long> version,
       @Default("false") boolean delete);

@@ -15,13 +15,21 @@ import java.util.Optional;
  *     cannot be converted comes as it is stored, and does not fail the call
  * @param schema of the client's class, for conditions on fields that no host knows yet
  * @param upgrades whether the client upgrades earlier versions itself, and checks them with {@code matching_states}
+ * @param inferred whether the program has not named its version, and so may count on values as they are stored
  */
 public record StateReader(List<Long> versions, @AbsentIfEmpty Optional<List<Value>> fields,
-    @AbsentIfEmpty Optional<Value> schema, @AbsentIfEmpty Optional<Boolean> upgrades) {
+    @AbsentIfEmpty Optional<Value> schema, @AbsentIfEmpty Optional<Boolean> upgrades,
+    @AbsentIfEmpty Optional<Boolean> inferred) {
 
   /** A client without a class of its own, which gets this version or an error. */
   public static StateReader of(long version) {
-    return new StateReader(List.of(version), Optional.empty(), Optional.empty(), Optional.empty());
+    return new StateReader(List.of(version), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** The same reader, with the one version that it gets beside a class of that version. */
+  public StateReader beside(long running) {
+    long version = versionBeside(running);
+    return version == 0 ? this : new StateReader(List.of(version), fields, schema, upgrades, inferred);
   }
 
   /** Returns the version that it gets beside a class of that version. Each is 0 if it is not known. */

@@ -189,6 +189,10 @@ class ReadersVersionsTest {
         .hasMessageContaining("no component 'tarif'");
     assertThatThrownBy(await(objects.state(objects.actor(NewMeter.class, "old"), Charge.class))::state)
         .hasMessageContaining("start a host or a worker whose class has version 2");
+    Future<Charge> awaited = objects.until(objects.actor(NewMeter.class, "old"), Charge.class, any -> true);
+    await(old("full").report(91));
+    deploy(Reversible.class);
+    assertThat(await(awaited).battery).isEqualTo(150);
   }
 
   @Test
@@ -197,6 +201,7 @@ class ReadersVersionsTest {
     assertThat(await(objects.state(old("new"), Town.class)).state().city).isEqualTo("Ulm");
     assertThat(keys(objects.states(OldMeter.class, Town.class).where("city", "Ulm"))).hasSize(4);
     assertThat(List.<Runnable>of(() -> reading(old("new")), await(objects.state(old("new"), Charge.class))::state,
+        await(objects.state("meter/new", InPercent.State.class))::state,
         () -> keys(objects.states(OldMeter.class, Town.class).where("battery<20"))))
         .allSatisfy(read -> assertThatThrownBy(read::run).hasMessageContainingAll("meter/new", "has no downgrade"));
   }
@@ -205,6 +210,9 @@ class ReadersVersionsTest {
   void aProgramWithoutAMarkMayStillConvertTheStatesOfALenientClassItself() {
     deploy(InTenths.class);
     assertThat(await(objects.state("meter/old", Charge.class)).state().battery).isEqualTo(15);
+    assertThat(keys(objects.states("meter/", Charge.class).where("battery", 15))).containsExactly("old");
+    assertThat(await(objects.entries("meter/old", "readings", Integer.class, Long.class).collect(Collectors.toList())))
+        .extracting(each -> each.stored().version() == 1 ? 10 * each.value() : each.value()).containsExactly(150L);
     assertThat(await(objects.state(objects.actor(NewMeter.class, "old"), Charge.class)).state().battery).isEqualTo(150);
   }
 
@@ -222,11 +230,13 @@ class ReadersVersionsTest {
   void anEditNeverStoresTheUnitOfAnotherVersion() {
     deploy(Reversible.class);
     await(objects.mend("meter/old", InTenths.State.class, was -> new InTenths.State(was.battery + 5, was.city, "")));
-    assertThatThrownBy(() -> await(objects.mend("meter/old", InPercent.State.class,
-        was -> new InPercent.State(20, was.city)))).hasMessageContaining("'battery' has another form");
     await(objects.mend("meter/old", InPercent.State.class, was -> new InPercent.State(was.battery, "Bonn")));
     assertThat(await(objects.state("meter/old", InTenths.State.class)).state())
         .isEqualTo(new InTenths.State(155, "Bonn", ""));
+    for (long percent : List.of(0L, 20L)) {
+      await(objects.mend("meter/old", InPercent.State.class, was -> new InPercent.State(percent, was.city)));
+      assertThat(await(objects.state("meter/old", InTenths.State.class)).state().battery).isEqualTo(10 * percent);
+    }
   }
 
   @Test
@@ -254,10 +264,10 @@ class ReadersVersionsTest {
   void aWrongReaderIsRefused() {
     Value search = Value.from(List.of("meter/", List.of("battery>0")));
     Function<Value, StateReader> withSchema = its -> new StateReader(List.of(), Optional.empty(), Optional.of(its),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
     Map.of(StateReader.of(0), "1 or more", StateReader.of(9), "no running class of meter has version 9",
-        new StateReader(Collections.nCopies(101, 1L), Optional.empty(), Optional.empty(), Optional.empty()),
-        "at most 100",
+        new StateReader(Collections.nCopies(101, 1L), Optional.empty(), Optional.empty(), Optional.empty(),
+            Optional.empty()), "at most 100",
         withSchema.apply(Value.of(7)), "malformed", withSchema.apply(Value.of("x".repeat(300_000))), "262144 bytes")
         .forEach((reader, error) -> assertThatThrownBy(() -> await(objects.host().readAs(reader, "actor_states",
             search))).hasMessageContaining(error));

@@ -31,6 +31,7 @@ public final class ClassView {
   final long version; // 0 if any will do
   private final boolean isStrict;
   private final boolean convertsAll; // otherwise only the states that it would refuse
+  private final boolean convertsLater;
   private final String type;
   private final Warnings warnings;
   private final ReadPolicy reader;
@@ -41,17 +42,18 @@ public final class ClassView {
 
   /** Takes the schemas that the type has had, and the warnings of its class. */
   public ClassView(String type, ClassSchema schema, List<ClassSchema> known, Warnings warnings) {
-    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings, false);
+    this(type, schema, schema == null ? 0 : schema.version(), schema, known, warnings, false, false);
   }
 
   /** The view of any version. Its schema may be null. */
   ClassView(ReaderVersions call, ClassSchema schema, long version) {
     this(call.type, schema, version, call.running, call.known, call.warnings,
-        call.reader != null || version != call.version());
+        call.reader != null && !call.isInferred() || version != call.version(), call.reader != null);
   }
 
   private ClassView(String type, ClassSchema schema, long version, ClassSchema running, List<ClassSchema> known,
-      Warnings warnings, boolean isAskedFor) {
+      Warnings warnings, boolean isAskedFor, boolean convertsLater) {
+    this.convertsLater = convertsLater;
     this.version = version;
     isStrict = running != null && running.isStrict();
     convertsAll = isAskedFor || isStrict;
@@ -65,7 +67,8 @@ public final class ClassView {
 
   /** Whether a state of another version must be converted before this path is followed in it. */
   boolean converts(StatePath path, StateSet stored) {
-    return convertsAll || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
+    return convertsAll || convertsLater && stored.version() > version || schema == null
+        || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
   }
 
   /** Returns the parts that the path leads to. Throws {@link BadArguments} if only the class itself could tell. */

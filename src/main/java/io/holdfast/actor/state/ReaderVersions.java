@@ -34,7 +34,8 @@ import org.jetbrains.annotations.ApiStatus;
  * error, or with a warning the values as they are stored.
  *
  * <p>A program may rightly read the unchanged fields of a later version that has no downgrade. Then the upgrade tells
- * which fields have another meaning: those that it changes each time it is applied, as it does for a new unit.
+ * which fields have another meaning: those that it changes. A program that has not named its version is refused only
+ * if a second upgrade changes the field again, as with a new unit, because the first may merely reset it.
  */
 @ApiStatus.Internal
 public final class ReaderVersions {
@@ -74,18 +75,23 @@ public final class ReaderVersions {
 
     /** Throws unless the reader may take this part of the {@link #unconverted} value. */
     void requireReadable(Function<Value, Object> part) {
-      boolean isStrict = running != null && running.isStrict();
-      if (reader != null && reader.fields().isEmpty() || (trials.isEmpty() ? isStrict
-          : trials.size() == 3 ? !Objects.equals(part.apply(trials.get(1)), part.apply(trials.get(2)))
-          : isStrict && lacksFields())) {
+      if (reader != null && reader.fields().isEmpty() || !mayMeanTheSame(part)) {
         throw refusal();
       }
       warnings.add("A reader of version " + batch.version() + " has got values of version " + stored.version()
           + " as they are stored, because no class could convert them. To avoid that, " + cure() + ".");
     }
 
+    private boolean mayMeanTheSame(Function<Value, Object> part) {
+      int compared = isInferred() ? 2 : 1;
+      if (trials.size() > compared) {
+        return Objects.equals(part.apply(trials.get(compared - 1)), part.apply(trials.get(compared)));
+      }
+      return running == null || !running.isStrict() || isInferred() && !trials.isEmpty() && !lacksFields();
+    }
+
     private boolean lacksFields() {
-      return reader == null || unconverted() instanceof DictValue dict
+      return unconverted() instanceof DictValue dict
           && !dict.entries().keySet().containsAll(reader.fields().orElseThrow());
     }
 
@@ -117,6 +123,10 @@ public final class ReaderVersions {
   long version() {
     long ofClass = running == null ? 0 : running.version();
     return reader == null ? ofClass : reader.versionBeside(ofClass);
+  }
+
+  boolean isInferred() {
+    return reader != null && reader.inferred().orElse(false);
   }
 
   /** Whether the reader itself converts a value of this version. */
@@ -175,8 +185,9 @@ public final class ReaderVersions {
    * Converts {@code StoredState}s, or the {@code StoredEntry}s of the actor with this key, as {@code read_as} says.
    *
    * @param entries their name; empty for states
+   * @param follows whether the reader asks again after {@code Unavailable}
    */
-  public Future<List<Value>> show(List<Value> items, Optional<String> entries, String key) {
+  public Future<List<Value>> show(List<Value> items, Optional<String> entries, String key, boolean follows) {
     String part = entries.isEmpty() ? "state" : "value";
     List<Integer> positions = new ArrayList<>();
     List<VersionedValue> values = new ArrayList<>();
@@ -193,14 +204,15 @@ public final class ReaderVersions {
     return look(new ValueBatch(type, entries, version, values)).map(sights -> {
       List<Value> shown = new ArrayList<>(items);
       for (int i = 0; i < sights.size(); i++) {
-        shown.set(positions.get(i), shown((DictValue) items.get(positions.get(i)), part, sights.get(i)));
+        shown.set(positions.get(i), shown((DictValue) items.get(positions.get(i)), part, sights.get(i), follows));
       }
       return shown;
     });
   }
 
-  private Value shown(DictValue item, String part, Sight sight) {
+  private Value shown(DictValue item, String part, Sight sight, boolean follows) {
     Map<Value, Value> shown = new LinkedHashMap<>(item.entries());
+    reader.fields().ifPresent(typed -> shown.put(Value.of("wanted"), Value.of(sight.batch.version())));
     if (sight.converted != null && reader.fields().isPresent()) {
       shown.put(Value.of("converted"), sight.converted);
     } else if (sight.converted != null) {
@@ -211,7 +223,7 @@ public final class ReaderVersions {
         sight.requireReadable(value -> value instanceof DictValue dict && !reader.fields().get().isEmpty()
             ? reader.fields().get().stream().map(dict.entries()::get).toList() : value);
       } catch (HoldfastException refusal) {
-        if (reader.fields().isEmpty()) {
+        if (reader.fields().isEmpty() || follows && !sight.hasCode) {
           throw refusal;
         }
         shown.put(Value.of("error"), Value.of(refusal.getMessage()));

@@ -53,7 +53,7 @@ public final class StateFilter {
   private List<ClassView> views() {
     List<ClassSchema> all = new ArrayList<>(versions.known);
     Collections.reverse(all);
-    // Without a version, a condition on a field that the running class has removed means what is stored.
+    // Without a version, a condition on a field that was removed within this version means what is stored.
     Stream<ClassSchema> others = all.stream().takeWhile(each -> versions.reader != null
         || !each.equals(versions.running));
     List<ClassView> views = Stream.concat(Stream.ofNullable(versions.running), others)
@@ -155,9 +155,13 @@ public final class StateFilter {
 
   /** A reader without a version gets a state as the conditions have seen it. Others get theirs from their own host. */
   public StateSet shown(StateSet stored) {
-    Sight sight = versions.reader != null || sights.isEmpty() ? null
-        : sights.getOrDefault(version, Map.of()).get(stored);
-    return sight == null || sight.converted() == null ? stored : new StateSet(version, (DictValue) sight.converted());
+    if (versions.reader != null || sights.isEmpty()) {
+      return stored;
+    }
+    long asked = conditions.stream().mapToLong(StateCondition::version).filter(each -> each != 0 && each != version)
+        .findFirst().orElse(version);
+    Sight sight = sights.getOrDefault(asked, Map.of()).get(stored);
+    return sight == null || sight.converted() == null ? stored : new StateSet(asked, (DictValue) sight.converted());
   }
 
   public boolean hasSeenStates() {

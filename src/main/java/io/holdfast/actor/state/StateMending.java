@@ -50,6 +50,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StateMending {
   public static final int MOST_CHANGES = 100;
+  /** Among the changes, it says that the given state is only what a reader of an earlier version has seen. */
+  private static final Value AS_SEEN = DictValue.of("as_seen", true);
 
   private final ActorSite home;
   private final Call call;
@@ -84,6 +86,10 @@ public final class StateMending {
     if (asked.delete()) {
       return Future.succeededFuture(List.of(new Deleted()));
     }
+    if (asked.state().isPresent() && asked.version().isPresent() && asked.changes().contains(AS_SEEN)) {
+      return inEarlierVersion(new StateSet(asked.version().get(), asked.state().get()),
+          asked.changes().stream().filter(each -> !each.equals(AS_SEEN)).toList());
+    }
     long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
     StateSet mended = requireStorable(home, new StateSet(version, edited(asked.state().orElse(data.state().state()),
         asked.changes(), version, ClassSchema::state)));
@@ -91,6 +97,33 @@ public final class StateMending {
     return checked("state", mended.state(), state -> new StoredValues(new StateSet(version, (DictValue) state), sorted,
         Map.of()), values -> values.state().state())
         .map(values -> StateEdit.factsOfState(home, values));
+  }
+
+  /** If the upgrade cannot carry the changes over, they apply to the fields that are stored under the same names. */
+  private Future<List<ActorFact>> inEarlierVersion(StateSet seen, List<Value> changes) {
+    Function<StateSet, Future<DictValue>> convert = state -> checked("state",
+        new StoredValues(requireStorable(home, state), SortedParts.NONE, Map.of())).map(all -> all.state().state());
+    DictValue edited = edited(seen.state(), changes, seen.version(), ClassSchema::state);
+    added.clear();
+    return checked("state", new StoredValues(data.state(), data.sorted(), Map.of())).map(StoredValues::state)
+        .compose(stored -> convert.apply(seen).compose(before -> convert.apply(new StateSet(seen.version(), edited))
+            .compose(after -> convert.apply(seen).map(again -> before.equals(after) ? null
+                : new StateSet(stored.version(), (DictValue) EditMerge.of(stored.state(), before, again, after)))),
+            StateMending::noneIfUnfit), StateMending::noneIfUnfit)
+        .compose(merged -> {
+          if (merged == null && edited.entries().entrySet().stream().anyMatch(part -> !data.state().state().entries()
+              .containsKey(part.getKey()) && !part.getValue().equals(seen.state().entries().get(part.getKey())))) {
+            throw new BadArguments(refused(home, "its state has version " + data.state().version() + ", which lacks a "
+                + "field of the edit; mend it with the class of that version"));
+          }
+          Optional<StateSet> whole = Optional.ofNullable(merged);
+          return ofState(new StateMend(number, merged == null ? changes : List.of(), whole.map(StateSet::state),
+              whole.map(StateSet::version), false));
+        });
+  }
+
+  private static Future<StateSet> noneIfUnfit(Throwable why) {
+    return why instanceof BadArguments ? Future.succeededFuture() : Future.failedFuture(why);
   }
 
   private Future<List<ActorFact>> ofEntry(EntryMend asked) {

@@ -105,10 +105,10 @@ final class ClassCheck {
    */
   private boolean isRolledBack() {
     Set<String> raised = hosts().flatMap(other -> other.classes().actors().entrySet().stream())
-        .filter(each -> each.getValue().version() > versionOf(each.getKey())).map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
+        .filter(each -> versionOf(each.getKey()) > 0 && each.getValue().version() > versionOf(each.getKey()))
+        .map(Map.Entry::getKey).collect(Collectors.toSet());
     return !raised.isEmpty() && raised.stream()
-        .allMatch(type -> versionOf(type) > 0 && local.actors().classes().storedVersion(type) == versionOf(type))
+        .allMatch(type -> local.actors().classes().storedVersion(type) == versionOf(type))
         || !own.actors().isEmpty()
             && 2 * hosts().filter(other -> other.classes().actors().equals(own.actors())).count() > hosts().count();
   }

@@ -579,8 +579,8 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<Value> readAs(StateReader reader, String operation, Value arguments) {
-    return readsFor(reader).read(operation, arguments, this, (prefix, where, after, limit, same) ->
-        actorStates(prefix, List.of(Permission.ALL), where, after, limit, reader));
+    return readsFor(reader).read(operation, arguments, this, (prefix, where, after, limit, fixed) ->
+        actorStates(prefix, List.of(Permission.ALL), where, after, limit, fixed));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
@@ -61,8 +62,10 @@ final class VersionedReads {
     Object[] given = operation.bind(Arguments.of(arguments));
     String actor = (String) given[0];
     if (name.equals("actor_states")) {
-      return search.run(actor, (List<Value>) given[1], (String) given[2], (int) given[3], reader)
-          .compose(page -> show(operation.resultValue(page), "states", StateService.typeOf(actor), null, null));
+      String type = StateService.typeOf(actor);
+      StateReader fixed = reader.beside(actors.classes().versionOf(type)); // the leaders may run other versions
+      return search.run(actor, (List<Value>) given[1], (String) given[2], (int) given[3], fixed).compose(page ->
+          new VersionedReads(actors, fixed).show(operation.resultValue(page), "states", type, null, null));
     }
     Future<Value> stored;
     try {
@@ -73,17 +76,17 @@ final class VersionedReads {
     String type = ActorNames.type(actor);
     return stored.compose(answer -> name.equals("actor_entries")
         ? show(answer, "entries", type, (String) given[1], ActorNames.key(actor))
-        : show(List.of(answer), type, null, null).map(one -> one.get(0)));
+        : show(List.of(answer), type, null, null, ((Wait) given[2]).millis() > 0).map(one -> one.get(0)));
   }
 
   private Future<Value> show(Value page, String part, String type, String entries, String key) {
-    return show(((ListValue) ((DictValue) page).get(part)).items(), type, entries, key)
+    return show(((ListValue) ((DictValue) page).get(part)).items(), type, entries, key, false)
         .map(shown -> DictValue.of(part, Value.list(shown), "next", ((DictValue) page).get("next")));
   }
 
-  private Future<List<Value>> show(List<Value> items, String type, String entries, String key) {
+  private Future<List<Value>> show(List<Value> items, String type, String entries, String key, boolean follows) {
     return actors.versionsFor(type, reader)
-        .compose(versions -> versions.show(items, Optional.ofNullable(entries), key));
+        .compose(versions -> versions.show(items, Optional.ofNullable(entries), key, follows));
   }
 
   Future<List<Boolean>> matching(String type, List<Value> where, List<PastValue> states) {

@@ -76,7 +76,7 @@ public record ReadersClasses(String type, Class<?> declaration, Class<?> value, 
   }
 
   /** Whether the interface or the record has a mark, which only readers need. */
-  boolean isMarked() {
+  public boolean isMarked() {
     return Stream.of(declaration, value, value.getEnclosingClass())
         .anyMatch(each -> each != null && each.isAnnotationPresent(StateVersion.class) && !isActor(each));
   }

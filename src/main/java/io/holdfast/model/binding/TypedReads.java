@@ -43,8 +43,7 @@ public record TypedReads(ClassSchema running, List<ClassSchema> known) {
 
   /** A program may convert the earlier records of a class that is not strict itself, unless it has a mark. */
   public boolean prefersStored(ReadersClasses reader) {
-    return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked()
-        && !Strictness.around(reader.value()).isStrict();
+    return running != null && !running.isStrict() && hasFields(reader.value()) && !reader.isMarked();
   }
 
   public <S> S state(long version, Value stored, Class<S> type) {
