@@ -1938,8 +1938,9 @@ export interface Host {
    * search has left open. A user needs the permission to watch an actor of the type.
    */
   matchingStates(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown |
-      null; upgrades?: boolean | null }, type: string, where: readonly unknown[], states: readonly ({ version: Integer;
-      value: unknown; sorted?: readonly (readonly Integer[])[] | null })[]): Promise<boolean[]>;
+      null; upgrades?: boolean | null; inferred?: boolean | null }, type: string, where: readonly unknown[], states:
+      readonly ({ version: Integer; value: unknown; sorted?: readonly (readonly Integer[])[] | null })[]):
+      Promise<boolean[]>;
 
   /**
    * Changes or removes one entry of an actor, if its state still has this number; else fails with StaleToken.
@@ -1955,7 +1956,8 @@ export interface Host {
    * text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole,
    * and 'version' says which version of the class that is for. 'delete' removes the state, the entries and the
    * reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the actor
-   * has no state. A user needs the permission for it on the actor's name.
+   * has no state. With the change {as_seen: true}, 'state' is what a reader of an earlier version has seen, and
+   * the upgrade carries only the other changes over. A user needs the permission for it on the actor's name.
    */
   mendState(actor: string, number: Integer, changes?: readonly unknown[], state?: object | null, version?: Integer |
       null, delete_?: boolean): Promise<void>;
@@ -2009,11 +2011,11 @@ export interface Host {
   /**
    * Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
    * {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If
-   * the reader has 'fields', each result stays as it is stored, and may gain 'converted' or 'error'. A user needs
-   * the permission for that operation.
+   * the reader has 'fields', each result stays as it is stored, and may gain the version 'wanted', and 'converted'
+   * or 'error'. A user needs the permission for that operation.
    */
   readAs(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown | null;
-      upgrades?: boolean | null }, operation: string, arguments: unknown): Promise<any>;
+      upgrades?: boolean | null; inferred?: boolean | null }, operation: string, arguments: unknown): Promise<any>;
 
   /**
    * Has this host read its settings again, and apply those that need no restart. Returns the keys of the changed

@@ -286,7 +286,8 @@ class HostOperations(Proxy):
         text such as status=CANCELLED, a list [path, value], or [path] to remove a part. 'state' replaces the whole, and
         'version' says which version of the class that is for. 'delete' removes the state, the entries and the
         reminders. Fails with BadArguments if the result does not fit the class, and with NoSuchObject if the actor has
-        no state. A user needs the permission for it on the actor's name."""
+        no state. With the change {as_seen: true}, 'state' is what a reader of an earlier version has seen, and the
+        upgrade carries only the other changes over. A user needs the permission for it on the actor's name."""
         return self._call("mend_state", actor, number, [] if changes is None else changes, state, version, delete)
 
     def migrate_actor(self, actor: str, version: int, after: Optional[Any] = None) -> Answer[Dict[str, Any]]:
@@ -309,8 +310,8 @@ class HostOperations(Proxy):
     def read_as(self, reader: Dict[str, Any], operation: str, arguments: Any) -> Answer[Any]:
         """Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
         {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If the
-        reader has 'fields', each result stays as it is stored, and may gain 'converted' or 'error'. A user needs the
-        permission for that operation."""
+        reader has 'fields', each result stays as it is stored, and may gain the version 'wanted', and 'converted' or
+        'error'. A user needs the permission for that operation."""
         return self._call("read_as", reader, operation, arguments)
 
     def reload(self) -> Answer[List[str]]:

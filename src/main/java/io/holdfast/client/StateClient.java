@@ -10,6 +10,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.ReadersClasses;
+import io.holdfast.model.binding.TypedReads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -193,7 +194,8 @@ final class StateClient {
       }
       // The host has the error for an actor without a state.
       Value mended = !now.exists() ? DictValue.of()
-          : StateModel.toValue(change.apply(converted != null ? StateModel.toJava(converted, type) : now.state()));
+          : StateModel.toValue(change.apply(converted == null ? now.state()
+              : TypedReads.WITHOUT_CLASS.state(own, converted, type)));
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
       } else if (own > 0 && own < now.version()) {

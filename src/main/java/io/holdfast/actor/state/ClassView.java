@@ -66,8 +66,8 @@ public final class ClassView {
   }
 
   /** Whether a state of another version must be converted before this path is followed in it. */
-  boolean converts(StatePath path, StateSet stored) {
-    return convertsAll || convertsLater && stored.version() > version || schema == null
+  boolean converts(StatePath path, StateSet stored, boolean findsGaps) {
+    return convertsAll && !findsGaps || convertsLater && stored.version() > version || schema == null
         || mayHaveMoved(path.allIn(stored.state(), schema.state()), stored.version());
   }
 

@@ -164,7 +164,12 @@ public final class StateCondition {
   }
 
   boolean needsConversion(StateSet state) {
-    return state.version() != view.version && version() != 0 && view.converts(path, state);
+    return state.version() != view.version && version() != 0 && view.converts(path, state, findsGaps());
+  }
+
+  /** With a class that is not strict, programs search for null to find the states that lack a new field. */
+  boolean findsGaps() {
+    return value.value == Value.none() && !view.isStrict();
   }
 
   /** Returns what it would compare in this state. */

@@ -8,7 +8,6 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
@@ -74,9 +73,10 @@ final class VersionedReads {
       return Future.failedFuture(refused);
     }
     String type = ActorNames.type(actor);
+    boolean follows = Arguments.of(arguments).size() == given.length; // it has given a wait
     return stored.compose(answer -> name.equals("actor_entries")
         ? show(answer, "entries", type, (String) given[1], ActorNames.key(actor))
-        : show(List.of(answer), type, null, null, ((Wait) given[2]).millis() > 0).map(one -> one.get(0)));
+        : show(List.of(answer), type, null, null, follows).map(one -> one.get(0)));
   }
 
   private Future<Value> show(Value page, String part, String type, String entries, String key) {
