@@ -230,7 +230,8 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
       } else if (!hasEnded && described != null && done.cause() instanceof NoSuchOperation) {
         ask(arguments, reader, null); // a host of version 0.5 gives only what is stored
       } else if (!hasEnded) {
-        failed(done.cause(), answer.future().succeeded() || client.calls.mayReconnect());
+        failed(done.cause(), answer.future().succeeded() || client.calls.mayReconnect()
+            || done.cause() instanceof Unavailable lack && lack.about() != null); // the host only lacks a class
       }
     }));
     client.calls.send(call);

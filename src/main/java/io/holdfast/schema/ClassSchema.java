@@ -132,6 +132,10 @@ public final class ClassSchema {
         ? version.value() : 0;
   }
 
+  public boolean hasClaims() {
+    return document.get("x-claims") instanceof DictValue;
+  }
+
   public boolean isStrict() {
     return TypeParser.isSet(document, "strict");
   }

@@ -15,11 +15,13 @@ class DeployPageTest {
   @Test
   void theAccountGoesToItsSecondVersionAndBack(@TempDir Path classes) throws Exception {
     ShopExample.compile(classes, "Guide", String.join("\n", ShopExample.blocks("docs/deploy.md")) + """
+        @StateVersion(1)
+        @Strict
         class First extends Actor<First.State> implements Account {
-          record State(long balance) {}
-          protected State initial() { return new State(0); }
+          record State(String owner, long balance) {}
+          protected State initial() { return new State("Ann", 0); }
           public Future<Long> deposit(long euros) {
-            setState(new State(state().balance() + euros));
+            setState(new State(state().owner(), state().balance() + euros));
             return Future.succeededFuture(state().balance());
           }
         }

@@ -108,8 +108,8 @@ class PreflightCommandTest {
   void anUpgradeIsTriedAndTheReportStaysShort() throws Exception {
     List<String> lines = host.preflight(directory, "--actors", CLASSES + "$UpgradingActor").out();
 
-    assertThat(lines).hasSize(32).endsWith("Found 21 problems and 3 warnings, but not everything was checked.");
-    assertThat(String.join("\n", lines)).contains("order: 1 state, ", "no rate for x10.",
+    assertThat(lines).hasSize(33).endsWith("Found 21 problems and 4 warnings, but not everything was checked.");
+    assertThat(String.join("\n", lines)).contains("order: 1 state, ", "no rate for x10.", "on the interface, too",
         "2,079 states would be declined", "bank: 1 task could not be checked");
   }
 

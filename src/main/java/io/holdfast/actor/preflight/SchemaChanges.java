@@ -50,10 +50,18 @@ final class SchemaChanges {
             ofPrograms, "running callers could not read the result of '" + name + "': " + why));
       }
     });
+    boolean isRaised = next.version() > running.version();
     // A program that reads a state learns its new names from the host. A consumer of the changes does not.
     unreadable(next.state(), running.state(), !type.sendsChanges()).forEach(why -> report.add(type.name(),
         "changes", type.sendsChanges() ? ofPrograms : Severity.NOTE, (type.sendsChanges() ? "running consumers"
-            : "programs with the running class") + " may not be able to read new states: " + why));
+            : "programs with the running class") + " may not be able to read new states"
+            + (isRaised && !type.sendsChanges() ? " without a downgrade: " : ": ") + why));
+    if (isRaised && type.isJava() && !next.hasClaims()
+        && SchemaComparison.forClient(next.state(), running.state(), true).isEmpty()) {
+      report.add(type.name(), "changes", ofPrograms == Severity.NOTE ? ofPrograms : Severity.WARNING, "Java programs "
+          + "cannot tell the two versions apart, so old ones would read the new values; put @StateVersion("
+          + next.version() + ") on the interface, too");
+    }
   }
 
   void addOfStored(Findings report) {

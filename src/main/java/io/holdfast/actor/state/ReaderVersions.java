@@ -99,7 +99,7 @@ public final class ReaderVersions {
       String text = batch.entries().map(name -> "an entry in '" + name + "'").orElse("the state") + " of '"
           + ActorNames.of(type, stored.key()) + "' has version " + stored.version() + ", and cannot be read as version "
           + batch.version() + " (" + why + "); " + cure();
-      return hasCode ? new BadArguments(text) : new Unavailable(text);
+      return hasCode ? new BadArguments(text) : HoldfastException.about(type, false, new Unavailable(text));
     }
 
     private String cure() {
