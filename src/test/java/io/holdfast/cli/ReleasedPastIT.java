@@ -88,7 +88,8 @@ class ReleasedPastIT {
     recorded.forEach((cell, old) -> {
       Optional<Difference> listed = differences.stream().filter(each -> each.appliesTo(cell, old)).findFirst();
       listed.ifPresent(unused::remove);
-      String expected = listed.map(each -> old.replaceFirst(each.was, each.is)).orElse(old);
+      String expected = listed.map(each -> old.replaceFirst(each.was, each.is))
+          .orElseGet(() -> old.equals(FAILS) ? converted(cell, recorded, answers) : old);
       String answer = answers.getOrDefault(cell, "no answer");
       boolean mayWorkNow = old.equals(FAILS) && listed.isEmpty() && !cell.startsWith("strict_");
       if (!mayWorkNow && !expected.equals(answer.startsWith(FAILS) ? FAILS : answer)) {
@@ -97,6 +98,15 @@ class ReleasedPastIT {
     });
     unused.forEach(each -> faults.add("no answer has this difference: " + each));
     assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+  }
+
+  /** These were refused until a migration. A read now shows what the actor sees, and both kinds of search agree. */
+  private static String converted(String cell, Map<String, String> recorded, Map<String, String> answers) {
+    if (cell.matches("strict_\\w+_raised (typed|stream)")) {
+      return recorded.get(cell.split(" ")[0] + " state");
+    }
+    return !cell.matches("strict_\\w+_raised (find|raw)\\W.*") ? FAILS
+        : answers.get(cell.replace(" raw", " find")).replaceFirst("(?s)^" + FAILS + ".*", "some actors");
   }
 
   private PastProgram program(String language, String setting) throws IOException {
