@@ -57,8 +57,8 @@ final class BackupChoice {
 
   /** Whether the clock may have shown the time between this backup, whose date is later, and the one before. */
   private boolean mayHaveShownTimeBefore(int place) throws IOException {
-    long aheadMs = dateOf(place) - timeMs;
-    if (place > 0 && timeMs < dateOf(place - 1) && dateOf(place - 1) <= dateOf(place)) {
+    if (place > 0 && timeMs < dateOf(place - 1) && dateOf(place - 1) <= dateOf(place)
+        && dateOf(place) <= dateOf(place + 1)) {
       return false; // the clock has stayed ahead
     }
     Optional<Round> round = archive.intact(backups.get(place));
@@ -68,7 +68,10 @@ final class BackupChoice {
     long passedMs = hasAges ? age.ms() - before.ms() : 0;
     long jumpMs = hasAges && ClusterClock.isOfOneRun(before.host(), age.host()) ? SHORTEST_JUMP_MS
         : SHORTEST_UNMEASURED_JUMP_MS;
-    return aheadMs <= passedMs + jumpMs
+    // the date may be that of a change from before the clock was set back
+    long shownMs = age != null && age.host() != null && age.host().timeMs() > timeMs ? age.host().timeMs()
+        : dateOf(place);
+    return shownMs - timeMs <= passedMs + jumpMs
         || hasAges && dateOf(place - 1) <= timeMs && timeMs <= dateOf(place - 1) + passedMs
         || round.isPresent() && latestChangeIn(round.get(), timeMs + SHORTEST_JUMP_MS) > timeMs;
   }

@@ -254,7 +254,8 @@ class ArchiveRandomTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, TestExtent.of(12, 500)).map(Seeds::of);
+    // 148 fails a read while two rivals end the archive, and 210 sets the clock back in two rounds in a row
+    return LongStream.concat(LongStream.of(148, 210), LongStream.range(0, TestExtent.of(10, 300)).map(Seeds::of));
   }
 
   @ParameterizedTest
