@@ -15,6 +15,9 @@ final class BackupChoice {
   private static final long SHORTEST_JUMP_MS = 3_600_000;
   /** The same across a restart or a failover, when no clock has measured how much time has really passed. */
   private static final long SHORTEST_UNMEASURED_JUMP_MS = 24 * SHORTEST_JUMP_MS;
+  /** Ages and dates differ by less than this without a jump. */
+  private static final long DRIFT_MS = 5_000;
+  private static final int NEAREST = 32;
 
   private final Archive archive;
   private final List<RoundName> backups;
@@ -45,7 +48,9 @@ final class BackupChoice {
     int best = -1;
     int last = IntStream.range(0, backups.size()).filter(place -> dateOf(place) <= timeMs).max().orElse(-1);
     for (int place = 0; place <= last; place++) {
-      if (dateOf(place) <= timeMs) {
+      if (dateOf(place) <= timeMs && wasSetBackOverTime(place, last)) {
+        break;
+      } else if (dateOf(place) <= timeMs) {
         best = best < 0 || dateOf(place) > dateOf(best) ? place : best;
       } else if (mayHaveShownTimeBefore(place)) {
         break;
@@ -53,6 +58,20 @@ final class BackupChoice {
     }
     // If the oldest backup is later, either its date is false or that of the best. The nearer one is believed.
     return best > 0 && dateOf(0) > timeMs && dateOf(0) - timeMs < timeMs - dateOf(best) ? -1 : best;
+  }
+
+  /**
+   * Whether the clock would have reached the time before this backup, had it not been set back. Only manifests tell, so
+   * it reads those of the last candidates, and those whose dates have not advanced.
+   */
+  private boolean wasSetBackOverTime(int place, int last) throws IOException {
+    if (place == 0 || dateOf(place - 1) > timeMs || last - place >= NEAREST && dateOf(place) > dateOf(place - 1) + 1) {
+      return false;
+    }
+    Round.Age age = archive.intact(backups.get(place)).map(Round::age).orElse(null);
+    Round.Age before = archive.intact(backups.get(place - 1)).map(Round::age).orElse(null);
+    long dueMs = age == null || before == null ? 0 : dateOf(place - 1) + age.ms() - before.ms();
+    return timeMs <= dueMs && dueMs - dateOf(place) > DRIFT_MS;
   }
 
   /** Whether the clock may have shown the time between this backup, whose date is later, and the one before. */

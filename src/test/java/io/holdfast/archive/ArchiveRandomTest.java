@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Draws rounds, kills, jumps of both clocks, second writers, changes of the time to keep, and faults of the store. The
@@ -234,23 +235,35 @@ class ArchiveRandomTest {
     }
     Moment before = null;
     long latestDateMs = 0;
+    long latestDueMs = 0; // how far the clock may have come before it was set back
     for (RoundName backup : archive.backups()) {
       Moment moment = moments.get(backup.file());
       assertThat(LogInMemory.restore(archive, backup)).as("%s", backup).isEqualTo(moment.changes);
+      long passedMs = before == null ? 0 : ageOf(archive, backup.number()) - ageOf(archive, backup.number() - 1);
       for (int damage = before == null ? moment.changes : before.changes; damage < moment.changes; damage++) {
         Change change = changes.get(damage);
         int restored = archive.backupAt(change.shownMs - 1).map(name -> moments.get(name.file()).changes).orElse(-1);
         boolean isDatedByItsBackup = change.jumps == moment.jumps && moment.shownMs - change.shownMs < DAY;
-        if (change.hasTime || isDatedByItsBackup) {
+        // Otherwise no reading of any clock has a trace of the time that was shown at the change.
+        boolean isDatedByTheOneBefore = change.jumps == before.jumps && latestDateMs == before.shownMs
+            && change.shownMs - before.shownMs <= passedMs;
+        if (change.hasTime || isDatedByItsBackup || isDatedByTheOneBefore) {
           assertThat(restored).as("a restore to just before %s in%n%s", change, list).isLessThanOrEqualTo(damage);
         }
-        if (before.jumps == moment.jumps && latestDateMs == before.shownMs) {
+        if (before.jumps == moment.jumps && latestDateMs == before.shownMs && latestDueMs < change.shownMs - 1) {
           assertThat(restored).as("it loses no more than it must").isEqualTo(before.changes);
         }
       }
       latestDateMs = Math.max(latestDateMs, backup.timeMs());
+      if (before != null) {
+        latestDueMs = Math.max(latestDueMs, archive.rounds().get(backup.number() - 1).timeMs() + passedMs);
+      }
       before = moment;
     }
+  }
+
+  private static long ageOf(Archive archive, long round) throws IOException {
+    return Optional.ofNullable(archive.read(round).age()).map(Round.Age::ms).orElse(0L);
   }
 
   static LongStream seeds() {
@@ -327,6 +340,22 @@ class ArchiveRandomTest {
     onceOfVersion05();
     change(false);
     onceOfVersion05();
+    assertThat(restoredAt(beforeDamage)).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2 * MINUTE, 3 * HOUR})
+  void aClockThatIsSetBackBetweenAChangeWithoutATimeAndItsBackupDoesNotBringItBack(long backMs) throws IOException {
+    change(false);
+    once();
+    cluster.realMs += HOUR;
+    long beforeDamage = change(false);
+    cluster.aheadMs = -backMs;
+    for (int round = 0; round < 20; round++) {
+      once();
+      cluster.realMs += backMs / 15;
+      change(false);
+    }
     assertThat(restoredAt(beforeDamage)).isOne();
   }
 
