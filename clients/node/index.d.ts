@@ -100,11 +100,11 @@ export interface Holdfast extends Types {
    */
   mend<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
     changes: StateChanges<StateOf<T>> | ((state: StateOf<T>) => StateChanges<any> | Promise<StateChanges<any>>),
-    options?: Abortable): Promise<void>;
+    options?: ReadOptions): Promise<void>;
   /** The same for a type that `Actors` lacks, and for values that the host converts, such as the text of a decimal. */
   mend<S = any>(type: string, key: string | Integer,
     changes: StateChanges<S> | ((state: S) => StateChanges<S> | Promise<StateChanges<S>>),
-    options?: Abortable): Promise<void>;
+    options?: ReadOptions): Promise<void>;
   /**
    * The answer of a reading operation now, and each new answer after a change of the actor's state or entries:
    * `follow(auction, (a) => a.highest())`. An operation that is not marked as reading is refused with BadArguments.

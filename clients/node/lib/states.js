@@ -122,8 +122,11 @@ class States {
   }
 
   /** Sends only the changes: JavaScript would make an int of each float without a fraction in the rest. */
-  async mend(type, key, changes, { signal } = {}) {
-    const { actor, number, state } = await this.state(type, key, { signal });
+  async mend(type, key, changes, { version, signal } = {}) {
+    const stored = await this.state(type, key, { signal });
+    const isOther = version !== undefined && version !== stored.version;
+    const read = () => this.state(type, key, { version, signal });
+    const { actor, number, state } = isOther ? await read() : stored;
     if (state === null) {
       throw new errors.NoSuchObject(`'${actor}' has no state, and mending makes none; check the key`);
     }
@@ -134,7 +137,10 @@ class States {
     }
     const all = Object.entries(wanted).filter(([path, value]) => before.get(path) !== whole(value))
       .map(([path, value]) => (value === undefined ? [path] : [path, value]));
-    if (all.length > 0) await this.#host.with({ signal }).mendState(actor, number, all);
+    if (all.length === 0) return;
+    // The function may have changed its copy. If the actor has changed instead, the number refuses the edit.
+    const edit = isOther ? [[...all, { as_seen: true }], (await read()).state, version] : [all];
+    await this.#host.with({ signal }).mendState(actor, number, ...edit);
   }
 
   async* follow(type, key, { version, signal } = {}) {

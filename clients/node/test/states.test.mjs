@@ -14,7 +14,7 @@ function scripted(answers, patience = 60_000, requireReading = () => {}) {
     if (next instanceof Error) throw next;
     return next;
   };
-  const host = { actorState: answer, actorStates: answer, readAs: answer, requireReading };
+  const host = { actorState: answer, actorStates: answer, readAs: answer, mendState: answer, requireReading };
   return [new States({ with: () => host }, { patience }), calls];
 }
 
@@ -72,6 +72,13 @@ test('each read can name its version', async () => {
   await states.entries('cart', 1, 'lines', { version: 2 }).next();
   assert.deepEqual(calls.map(([{ versions }, operation, [name]]) => `${versions} ${operation} ${name}`),
     ['2 actor_state cart/1', '2 actor_state cart/1', '2 actor_states cart/', '2 actor_entries cart/1']);
+});
+
+test('an edit in another version says what it has seen', async () => {
+  const seen = { actor: 'cart/1', number: 5, version: 1, state: { euros: 3 } };
+  const [states, calls] = scripted([{ version: 2 }, seen, seen, null]);
+  await states.mend('cart', 1, { euros: 7 }, { version: 1 });
+  assert.deepEqual(calls.at(-1), ['cart/1', 5, [['euros', 7], { as_seen: true }], { euros: 3 }, 1]);
 });
 
 test('a read gives up after the reconnect timeout', async () => {

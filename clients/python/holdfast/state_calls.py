@@ -20,6 +20,7 @@ Bound = Union[None, str, int]
 Where = Union[None, str, Mapping[str, Any], Iterable[Union[str, Tuple[str, str, Any]]]]
 Change = Union[Mapping[str, Any], Callable[[T], object]]
 
+AS_SEEN = {"as_seen": True}  # among changes: the state is only what this version has seen of a later one
 PAGE = 1_000
 WAIT_S = 20.0
 ANSWER_S = 1.0  # for the answer of a wait that ends with the time of until()
@@ -156,10 +157,14 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
         elif changes and "wanted" in stored:  # a later version may store them in another unit
             asked.update(state=stored.get("converted", stored["state"]), version=stored["wanted"])
-            changes.append({"as_seen": True})
+            changes.append(AS_SEEN)
         return like_stored(dict(asked, changes=changes), stored) if changes else None
     from .actors import states
-    mended = states.changed(None if isinstance(kind, str) else kind, stored, change, schemas)
+    seen = stored if isinstance(kind, str) else in_own_version(kind, stored, "state")
+    mended = states.changed(None if isinstance(kind, str) else kind, seen, change, schemas)
+    if mended and seen["version"] < stored["version"]:
+        mended.update(state=seen["state"], changes=[AS_SEEN, *(
+            [[name], part] for name, part in mended["state"].items() if part != seen["state"].get(name))])
     return mended and like_stored(dict(asked, **mended), stored)
 
 

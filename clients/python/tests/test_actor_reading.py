@@ -347,7 +347,7 @@ class OnAHostTest(DeployingCase):
         self.assertRaisesRegex(holdfast.BadArguments, "reserves", actor.run,
                                "self.send(TYPE, 2).fail(5, {'$parameters': ['n']})")
 
-    def test_a_search_agrees_with_the_class_or_names_migrate(self) -> None:
+    def test_a_search_agrees_with_the_class(self) -> None:
         for strict in True, False:
             self.strict, self.type = strict, self.type + "x"
             self.deploy(shop("balance: int = 0"))
@@ -358,7 +358,7 @@ class OnAHostTest(DeployingCase):
             upgraded, _ = self.deploy(shop("cents: int = 0", "@classmethod", "def upgrade(cls, version, state): "
                                            "return {'cents': 100 * state['balance']}", options=", version=2"))
             self.assertEqual(500, self.m.state(upgraded, 1).cents)
-            self.assertRaisesRegex(holdfast.HoldfastError, "migrate", list, self.m.states(upgraded, "cents>0"))
+            self.assertEqual([500], [each.cents for _, each in self.m.states(upgraded, "cents>100")])
 
     def test_an_old_front_end_reads_and_edits_newer_states(self) -> None:
         line = "@dataclass\nclass Line:\n    %s: %s = ''"

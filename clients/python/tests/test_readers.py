@@ -94,5 +94,8 @@ class ReadersTest(unittest.TestCase):
                              dict(caller.states("meter", "battery=150")))
             self.assertEqual({"battery": 15, "city": "Ulm"}, caller.state("meter", "old"))
 
-            caller.mend(Percent, "new", {"battery": 20, "city": "Bonn"})
+            caller.mend(Percent, "new", lambda meter: setattr(meter, "battery", meter.battery + 1))
+            self.assertEqual(160, caller.state("meter", "new")["battery"])
+            for _ in range(2):
+                caller.mend(Percent, "new", {"battery": 20, "city": "Bonn"})
             self.assertEqual({"battery": 200, "town": "Bonn"}, caller.state("meter", "new"))

@@ -202,7 +202,8 @@ final class StateClient {
         return mendLater(actor, now, seen, next);
       }
       return host(actor).mendState(now.stored().actor(), now.number(), List.of(), Optional.of(next),
-          converted != null ? Optional.of(own) : Optional.of(now.version()).filter(version -> !isTyped), false);
+          converted != null ? Optional.of(own) : Optional.of(now.version())
+              .filter(version -> !isTyped || version == now.view().reader().version), false);
     }));
   }
 

@@ -105,8 +105,12 @@ class ReleasedPastIT {
     if (cell.matches("strict_\\w+_raised (typed|stream)")) {
       return recorded.get(cell.split(" ")[0] + " state");
     }
-    return !cell.matches("strict_\\w+_raised (find|raw)\\W.*") ? FAILS
-        : answers.get(cell.replace(" raw", " find")).replaceFirst("(?s)^" + FAILS + ".*", "some actors");
+    if (!cell.matches("strict_\\w+_raised (find|raw)\\W.*")) {
+      return FAILS;
+    }
+    String found = answers.get(cell.replace(" raw", " find"));
+    boolean hasNoOrder = found.contains("cannot be compared") || found.contains("neither less nor greater");
+    return !found.startsWith(FAILS) ? found : hasNoOrder ? FAILS : "some actors";
   }
 
   private PastProgram program(String language, String setting) throws IOException {

@@ -233,6 +233,8 @@ class ReadersVersionsTest {
     await(objects.mend("meter/old", InPercent.State.class, was -> new InPercent.State(was.battery, "Bonn")));
     assertThat(await(objects.state("meter/old", InTenths.State.class)).state())
         .isEqualTo(new InTenths.State(155, "Bonn", ""));
+    await(objects.mend("meter/full", InPercent.State.class, was -> new InPercent.State(was.battery + 1, was.city)));
+    assertThat(await(objects.state("meter/full", InTenths.State.class)).state().battery).isEqualTo(910);
     for (long percent : List.of(0L, 20L)) {
       await(objects.mend("meter/old", InPercent.State.class, was -> new InPercent.State(percent, was.city)));
       assertThat(await(objects.state("meter/old", InTenths.State.class)).state().battery).isEqualTo(10 * percent);

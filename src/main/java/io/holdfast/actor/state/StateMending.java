@@ -19,9 +19,11 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadPolicy;
@@ -50,7 +52,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StateMending {
   public static final int MOST_CHANGES = 100;
-  /** Among the changes, it says that the given state is only what a reader of an earlier version has seen. */
+  /** Among the changes, it says that the given state is only what a reader of another version has seen. */
   private static final Value AS_SEEN = DictValue.of("as_seen", true);
 
   private final ActorSite home;
@@ -87,7 +89,7 @@ public final class StateMending {
       return Future.succeededFuture(List.of(new Deleted()));
     }
     if (asked.state().isPresent() && asked.version().isPresent() && asked.changes().contains(AS_SEEN)) {
-      return inEarlierVersion(new StateSet(asked.version().get(), asked.state().get()),
+      return asSeen(new StateSet(asked.version().get(), asked.state().get()),
           asked.changes().stream().filter(each -> !each.equals(AS_SEEN)).toList());
     }
     long version = versionOf("state", data.state().version(), asked.version(), asked.state().isPresent());
@@ -99,31 +101,32 @@ public final class StateMending {
         .map(values -> StateEdit.factsOfState(home, values));
   }
 
-  /** If the upgrade cannot carry the changes over, they apply to the fields that are stored under the same names. */
-  private Future<List<ActorFact>> inEarlierVersion(StateSet seen, List<Value> changes) {
-    Function<StateSet, Future<DictValue>> convert = state -> checked("state",
-        new StoredValues(requireStorable(home, state), SortedParts.NONE, Map.of())).map(all -> all.state().state());
-    DictValue edited = edited(seen.state(), changes, seen.version(), ClassSchema::state);
+  private Future<List<ActorFact>> asSeen(StateSet seen, List<Value> changes) {
+    if (schema == null && !seen.state().equals(data.state().state())) {
+      throw new Unavailable(refused(home, home.classes().missing(ActorNames.type(home.name()))));
+    }
+    StateSet edited = new StateSet(seen.version(), edited(seen.state(), changes, seen.version(), ClassSchema::state));
     added.clear();
-    return checked("state", new StoredValues(data.state(), data.sorted(), Map.of())).map(StoredValues::state)
-        .compose(stored -> convert.apply(seen).compose(before -> convert.apply(new StateSet(seen.version(), edited))
-            .compose(after -> convert.apply(seen).map(again -> before.equals(after) ? null
-                : new StateSet(stored.version(), (DictValue) EditMerge.of(stored.state(), before, again, after)))),
-            StateMending::noneIfUnfit), StateMending::noneIfUnfit)
-        .compose(merged -> {
-          if (merged == null && edited.entries().entrySet().stream().anyMatch(part -> !data.state().state().entries()
-              .containsKey(part.getKey()) && !part.getValue().equals(seen.state().entries().get(part.getKey())))) {
-            throw new BadArguments(refused(home, "its state has version " + data.state().version() + ", which lacks a "
-                + "field of the edit; mend it with the class of that version"));
+    // Without a downgrade, the reader has seen the stored state, which the upgrade may not take.
+    boolean isAsStored = seen.state().equals(data.state().state())
+        && seen.state().entries().keySet().containsAll(edited.state().entries().keySet());
+    return edited.equals(seen) ? Future.succeededFuture(List.of()) : converted(seen).compose(before ->
+        converted(edited).compose(after -> converted(seen).compose(again -> converted(data.state()).map(stored -> {
+          if (before.equals(after)) {
+            throw new BadArguments(refused(home, "its upgrade would ignore the edit; mend it in version "
+                + stored.version()));
           }
-          Optional<StateSet> whole = Optional.ofNullable(merged);
-          return ofState(new StateMend(number, merged == null ? changes : List.of(), whole.map(StateSet::state),
-              whole.map(StateSet::version), false));
-        });
+          Value merged = EditMerge.of(stored.state(), before.state(), again.state(), after.state());
+          return new StateMend(number, List.of(), Optional.of((DictValue) merged), Optional.of(stored.version()),
+              false);
+        }))), why -> isAsStored && why instanceof BadArguments
+            ? Future.succeededFuture(new StateMend(number, changes, Optional.empty(), Optional.empty(), false))
+            : Future.failedFuture(why)).compose(this::ofState);
   }
 
-  private static Future<StateSet> noneIfUnfit(Throwable why) {
-    return why instanceof BadArguments ? Future.succeededFuture() : Future.failedFuture(why);
+  private Future<StateSet> converted(StateSet state) {
+    return checked("state", new StoredValues(requireStorable(home, state), SortedParts.NONE, Map.of()))
+        .map(StoredValues::state);
   }
 
   private Future<List<ActorFact>> ofEntry(EntryMend asked) {

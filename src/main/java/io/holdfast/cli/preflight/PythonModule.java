@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -32,6 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class PythonModule implements NewCode {
+  private static final long LAST_WORDS_S = 5;
   private record Hello(List<Declared> declared) {
   }
 
@@ -103,9 +105,11 @@ public final class PythonModule implements NewCode {
       byte[] pickle = Base64.getDecoder().decode(answer);
       return Pickled.read(pickle, 0, pickle.length, ProxyTable.NONE, PickleLimits.DEFAULT, seal).value();
     } catch (IOException | IllegalArgumentException ended) {
+      // Python closes its answers before it prints the error.
+      process.onExit().completeOnTimeout(process, LAST_WORDS_S, TimeUnit.SECONDS).join();
       close();
-      throw UsageException.unusable("preflight", module, "Python has ended with the error above; run this where "
-          + "python3 can import the module, and this version of the package holdfast");
+      throw UsageException.unusable("preflight", module, "Python has ended with the error above; correct that, or "
+          + "run this where python3 can import the module, and this version of the package holdfast");
     }
   }
 

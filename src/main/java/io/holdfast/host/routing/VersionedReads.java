@@ -40,7 +40,7 @@ final class VersionedReads {
   VersionedReads(HostedActors actors, StateReader reader) {
     if (reader == null || reader.versions() == null || reader.versions().size() > MOST_VERSIONS
         || reader.versions().stream().anyMatch(each -> each == null || each < 1)) {
-      throw new BadArguments("a reader has at most " + MOST_VERSIONS + " 'versions', each 1 or more; pass the version "
+      throw new BadArguments("a version is 1 or more, and a reader names at most " + MOST_VERSIONS + "; pass that "
           + "of the class that your program is written for");
     } else if (reader.schema().filter(ClassSchema::isTooLarge).isPresent()
         || reader.fields().orElse(List.of()).size() > MOST_FIELDS) {
