@@ -76,6 +76,7 @@ class EventLoopsIT {
     }
   }
 
+  @ReleaseTest
   @BeforeEach
   void keepQueuesAndActorsOnDisk() throws Exception {
     Files.writeString(directory.resolve("small.json"), "{\"journal\": {\"snapshotBytes\": 100000, \"spillBytes\": 1}}");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,6 +105,7 @@ class NodeClientIT {
     assertThat(NodeProgram.start(directory, "old.cjs").ended().out()).containsExactly("function");
   }
 
+  @ReleaseTest
   @Test
   void typeScriptAcceptsWhatIsRightAndNothingElse() throws Exception {
     List<String> install = new ArrayList<>(List.of("install", "--no-save"));

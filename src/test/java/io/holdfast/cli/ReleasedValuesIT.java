@@ -25,6 +25,7 @@ class ReleasedValuesIT {
   @TempDir
   Path directory;
 
+  @ReleaseTest
   @LongTest
   @Test
   void dataOfVersion03StaysWholeAndIsFoundByComparisons() throws Exception {

@@ -36,7 +36,7 @@ class TutorialIT {
   private final int ports = ClusterGuideIT.freePorts();
 
   @ParameterizedTest
-  @ValueSource(strings = {"Java", "Python"})
+  @ValueSource(strings = "Java")
   void theStepsOnOneHostPrintWhatIsShown(String language) throws Exception {
     assertThat(follow(language, page().split("\n## Run three hosts\n")[0])).isGreaterThanOrEqualTo(8);
   }

@@ -98,6 +98,7 @@ class VersionChangesIT {
     }
   }
 
+  @ReleaseTest
   @Test
   void pythonReadsTheRightValueOrDeclinesAndPreflightHasSaidWhich() throws Exception {
     inPython(0);

@@ -8,6 +8,7 @@ import io.holdfast.contract.TaskModel.Job;
 import io.holdfast.contract.TaskModel.Stage;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ class TasksRandomTest {
     play(() -> new JavaKitTarget(ACTOR));
   }
 
+  @ReleaseTest
   @Test
   void thePythonKitFollowsTheModel() {
     Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));

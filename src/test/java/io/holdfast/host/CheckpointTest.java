@@ -17,6 +17,7 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -341,6 +342,7 @@ class CheckpointTest {
     return IntStream.range(0, TestExtent.of(1, 2, 20));
   }
 
+  @ReleaseTest
   @ParameterizedTest
   @MethodSource("seeds")
   void checkpointsThatAreWrittenAmidCallsGiveWhatAWholeReplayGives(int seed) throws IOException {

@@ -18,7 +18,7 @@ import io.holdfast.host.Quota;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What an operator sees of a cluster with partitions, and quotas that span them. */
-@LongTest
+@ReleaseTest
 class OperatorScriptsTest {
   private static final int PARTITIONS = 6;
   private static final List<Integer> THREE = List.of(0, 1, 2);

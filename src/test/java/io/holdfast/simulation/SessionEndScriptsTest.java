@@ -3,6 +3,7 @@ package io.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.value.IntValue;
@@ -82,6 +83,7 @@ class SessionEndScriptsTest {
     return steps[0];
   }
 
+  @ReleaseTest
   @ParameterizedTest
   @CsvSource({"true, 0", "true, 1", "true, 2", "false, 0", "false, 1", "false, 2"})
   void anItemComesBackOnlyIfItWasNotConfirmedWheneverALeaderDies(boolean confirms, int ofVictim) {
