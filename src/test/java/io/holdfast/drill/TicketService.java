@@ -32,6 +32,7 @@ public final class TicketService {
   }
 
   public static void main(String[] arguments) throws Exception {
+    System.setProperty("logback.configurationFile", "holdfast-logback.xml"); // which has the audit log
     Vertx vertx = Vertx.vertx();
     JsonObject config = new JsonObject(Files.readString(Path.of(arguments[0])));
     ClassLoader jar = new URLClassLoader(new URL[] {Path.of((String) config.remove("jar")).toUri().toURL()});
