@@ -20,7 +20,7 @@ Bound = Union[None, str, int]
 Where = Union[None, str, Mapping[str, Any], Iterable[Union[str, Tuple[str, str, Any]]]]
 Change = Union[Mapping[str, Any], Callable[[T], object]]
 
-AS_SEEN = {"as_seen": True}  # among changes: the state is only what this version has seen of a later one
+AS_SEEN = {"as_seen": True}  # among changes: the state is only what this version has seen of another
 PAGE = 1_000
 WAIT_S = 20.0
 ANSWER_S = 1.0  # for the answer of a wait that ends with the time of until()
@@ -150,14 +150,14 @@ def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas 
     asked = {"actor": stored["actor"], "number": stored["number"]}
     if isinstance(change, Mapping):
         changes: List[Any] = [[path, _as_stored(kind, path, value, False)] for path, value in change.items()]
-        if not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
+        if changes and ("converted" in stored or stored.get("wanted", stored["version"]) < stored["version"]):
+            asked.update(state=stored.get("converted", stored["state"]), version=stored["wanted"])
+            changes.append(AS_SEEN)
+        elif not isinstance(kind, str) and stored["version"] < kind._version:  # they mean the state that was shown
             from .actors.data.reading import Reader
             from .actors.states import loaded
             with contextlib.suppress(TypeError):  # then they are what lets the class take it
                 asked.update(state=loaded(Reader(kind, schemas), stored)[1], version=kind._version)
-        elif changes and "wanted" in stored:  # a later version may store them in another unit
-            asked.update(state=stored.get("converted", stored["state"]), version=stored["wanted"])
-            changes.append(AS_SEEN)
         return like_stored(dict(asked, changes=changes), stored) if changes else None
     from .actors import states
     seen = stored if isinstance(kind, str) else in_own_version(kind, stored, "state")

@@ -34,6 +34,11 @@ class Reversible(Tenths, type="meter", version=2):
         return {"battery": state["battery"] // 10, "city": state["town"]}
 
 
+class OnlyDeclared(holdfast.Actor, type="meter", version=2, strict=True):
+    battery: int = 0
+    town: str = ""
+
+
 class Wider(holdfast.Actor, type="meter", strict=True):
     battery: int = 0
     city: str = ""
@@ -94,6 +99,8 @@ class ReadersTest(unittest.TestCase):
                              dict(caller.states("meter", "battery=150")))
             self.assertEqual({"battery": 15, "city": "Ulm"}, caller.state("meter", "old"))
 
+            caller.mend(OnlyDeclared, "old", {"battery": 155})
+            self.assertEqual(155, caller.state("meter", "old")["battery"])
             caller.mend(Percent, "new", lambda meter: setattr(meter, "battery", meter.battery + 1))
             self.assertEqual(160, caller.state("meter", "new")["battery"])
             for _ in range(2):
