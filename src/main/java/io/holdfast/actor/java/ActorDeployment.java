@@ -1,5 +1,6 @@
 package io.holdfast.actor.java;
 
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.object.CallbackOrder;
 import io.holdfast.object.Loop;
 import io.holdfast.system.OwnThreads;
@@ -11,6 +12,7 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -20,6 +22,10 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ActorDeployment {
+  /** Each holds a page of values, and an upgrade that hangs would let them pile up. */
+  static final int MOST_CONVERSIONS = 128;
+
+  private final Semaphore conversions = new Semaphore(MOST_CONVERSIONS);
   private final Vertx vertx;
   private final ContextInternal deployment; // null in a test kit
   private final Map<EventLoop, OnLoop> loops = new HashMap<>(); // guarded by this
@@ -70,8 +76,14 @@ public final class ActorDeployment {
 
   /** Runs a conversion for a reader, with the config and the class loader of the deployment. */
   <T> Future<T> convert(Supplier<T> conversion) {
-    return deployment == null ? Future.succeededFuture().map(now -> conversion.get())
-        : OwnThreads.CONVERSION.run(on(deployment.nettyEventLoop()).context, conversion::get);
+    if (deployment == null) {
+      return Future.succeededFuture().map(now -> conversion.get());
+    } else if (!conversions.tryAcquire()) {
+      return Future.failedFuture(new Unavailable(MOST_CONVERSIONS + " conversions wait at this host, the limit; check "
+          + "that no upgrade or downgrade blocks"));
+    }
+    return OwnThreads.CONVERSION.run(on(deployment.nettyEventLoop()).context, conversion::get)
+        .andThen(done -> conversions.release());
   }
 
   /** Null in a test kit. */

@@ -1,5 +1,7 @@
 package io.holdfast.actor.preflight;
 
+import static io.holdfast.schema.ValueParts.itemsOf;
+
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
@@ -7,9 +9,7 @@ import io.holdfast.schema.ScalarKind;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.FloatValue;
 import io.holdfast.value.ListValue;
-import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
-import io.holdfast.value.TupleValue;
 import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import java.util.Collection;
@@ -189,11 +189,5 @@ final class FieldDiff {
   private static boolean isEmpty(Value value) {
     return value == Value.none()
         || (value instanceof StringValue || value instanceof DictValue || itemsOf(value) != null) && !value.truth();
-  }
-
-  /** Null unless it is a collection. */
-  private static Collection<Value> itemsOf(Value value) {
-    return value instanceof ListValue list ? list.items() : value instanceof TupleValue tuple ? tuple.items()
-        : value instanceof SetValue set ? set.members() : null;
   }
 }
