@@ -3,13 +3,16 @@ import functools
 import os
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generic, Iterable, List, Optional, Tuple, TypeVar, overload
 
+from . import sigterm
 from .actor_names import defined, defined_tasks
 from .protocol import Settings
+from .times import Time, in_seconds
 
 if TYPE_CHECKING:
     from .actors.worker import InProgram
 
 T = TypeVar("T")
+LONGEST_GRACE_S = 31_536_000
 of_tests: List[Tuple["OwnActors", Settings]] = []  # the private managers of pytest's fixtures
 
 
@@ -44,6 +47,7 @@ class OwnActors:
 
     def __init__(self) -> None:
         self._by_process: "dict[int, InProgram]" = {}
+        self._grace_s = 0.0
 
     def missing(self) -> List[Any]:
         """The classes of the program that no thread runs yet, neither here nor in the parent of a fork, or not with
@@ -61,14 +65,29 @@ class OwnActors:
                 return lambda: own.run(its, own.missing())
         return None
 
+    def drain_within(self, grace: Time, settings: Settings) -> None:
+        """Call it before `run`, if possible on the main thread. A private host ends, too, and so repeats nothing."""
+        grace_s = in_seconds(grace)
+        if not 0 <= grace_s <= LONGEST_GRACE_S:
+            raise ValueError("grace is a number of seconds from 0 to %d, not %r" % (LONGEST_GRACE_S, grace))
+        self._grace_s = 0.0 if settings.private else grace_s
+        if self._grace_s:
+            sigterm.awaits(self.close)
+
     def run(self, settings: Settings, classes: Iterable[Any]) -> None:
         from .actors.worker import InProgram
-        self._by_process.setdefault(os.getpid(), InProgram(settings)).add(classes)
+        running = self._by_process.setdefault(os.getpid(), InProgram(settings))
+        running.grace_s = self._grace_s
+        running.add(classes)
 
     def are_running(self) -> bool:
         return os.getpid() in self._by_process
 
     def close(self) -> None:
-        running: "Optional[InProgram]" = self._by_process.pop(os.getpid(), None)
-        if running is not None:
-            running.close()
+        """Each of several threads that call this waits for the calls that run."""
+        try:
+            if running := self._by_process.get(os.getpid()):
+                running.close()
+        finally:
+            self._by_process.pop(os.getpid(), None)
+            sigterm.drained(self.close)

@@ -167,8 +167,12 @@ class Manager(Registry, States, _Objects):
         return proxy
 
     @chosen_by(run_or_namesake)
-    async def run_actors(self, *classes: Type["Actor"]) -> None:
-        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
+    async def run_actors(self, *classes: Type["Actor"], grace: Time = 30.0) -> None:
+        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads.
+
+        @param grace: for how many seconds shutdown(), SIGTERM and the end of the program wait for calls and tasks
+        """
+        self._actors.drain_within(grace, self._line.settings)
         await asyncio.to_thread(self._actors.run, self._line.settings, classes)
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,

@@ -155,8 +155,8 @@ class Manager(Registry, States, _Objects):
             if you trust everybody who has the host's key. By default only for a host that this program has started
         @param name: what the host shows to people; by default the program's file and its process id
         @param idle: a background thread tells the host at least this often that the program lives. If it stops or hangs
-            for longer, it loses its locks after the lease. Not for programs with long calls of native code, which may
-            stop all threads
+            for longer, it loses its locks and the calls of its actors after the lease. Not for programs with long calls
+            of native code, which may stop all threads
         """
         self._actors = OwnActors()
         self._actor_types: Set[str] = set()  # about which the host need not be asked again
@@ -223,8 +223,12 @@ class Manager(Registry, States, _Objects):
         return (Remote if isinstance(type, str) else proxy_class(Remote, cast(Any, type)))(self._line, at)
 
     @chosen_by(run_or_namesake)
-    def run_actors(self, *classes: Type["Actor"]) -> None:
-        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads."""
+    def run_actors(self, *classes: Type["Actor"], grace: Time = 30.0) -> None:
+        """Makes this program a worker for these classes until shutdown(). Their methods run on background threads.
+
+        @param grace: for how many seconds shutdown(), SIGTERM and the end of the program wait for calls and tasks
+        """
+        self._actors.drain_within(grace, self._line.settings)
         self._actors.run(self._line.settings, classes)
 
     def Pool(self, processes: Optional[int] = None, initializer: Optional[Callable[..., Any]] = None,
@@ -254,8 +258,10 @@ class Manager(Registry, States, _Objects):
 
     def shutdown(self) -> None:
         """Ends the session: the host releases what this program held. Ends a private host."""
-        self._actors.close()
-        self._line.close()
+        try:
+            self._actors.close()
+        finally:
+            self._line.close()
         if self._host is not None:
             self._host.stop()
 

@@ -33,6 +33,7 @@ class _Ending:
     handlers when all have run, and so this object ends last."""
 
     pid = 0  # the process that has one
+    beforehand: List[Callable[[], None]] = []
     afterwards: List[Callable[[], None]] = []
 
     def __init__(self) -> None:
@@ -68,10 +69,17 @@ def stop_at_exit(stop: Callable[[], None]) -> None:
     _Ending.afterwards.append(stop)
 
 
+def finish_at_exit(finish: Callable[[], None]) -> None:
+    """Has this called just before the connections are closed."""
+    close_at_exit()
+    _Ending.beforehand.append(finish)
+
+
 def forget(stop: Callable[[], None]) -> None:
-    """Takes that back."""
-    if stop in _Ending.afterwards:
-        _Ending.afterwards.remove(stop)
+    """Takes either back."""
+    for each in _Ending.beforehand, _Ending.afterwards:
+        with contextlib.suppress(ValueError):
+            each.remove(stop)
 
 
 def _close_after_threads() -> None:
@@ -93,6 +101,9 @@ def _close_after_threads() -> None:
 
 
 def _close_all() -> None:
+    while _Ending.beforehand:
+        with contextlib.suppress(KeyboardInterrupt):  # which ends only the wait
+            _Ending.beforehand.pop()()
     for connection in list(connections):
         connection.close()
     while _Ending.afterwards:

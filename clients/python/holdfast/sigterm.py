@@ -1,10 +1,13 @@
-"""Lets the first SIGTERM stop all worker loops. A handler that the program had before runs, too."""
+"""Lets the first SIGTERM stop all worker loops. A handler that the program had before runs, too.
+
+If the signal would end the program, its actors first finish their calls and tasks."""
+import _thread
 import contextlib
 import os
 import signal
 import threading
 import weakref
-from typing import Any, List, Protocol
+from typing import Any, Callable, List, Protocol
 
 
 class Loop(Protocol):
@@ -15,18 +18,38 @@ class Loop(Protocol):
 
 
 _loops: List["weakref.ref[Loop]"] = []  # unlike a WeakSet, it can be copied while other threads change it
+_drains: List[Callable[[], None]] = []
 _earlier: Any = signal.SIG_DFL
 _forking = threading.local()
 
 
 def stops(loop: Loop) -> None:
     """Only the main thread can set the handler, which then stops the loops of all threads."""
-    global _earlier
     if not _loops or signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
-        with contextlib.suppress(ValueError):
-            if signal.getsignal(signal.SIGTERM) not in (_handle, None):  # None: not Python's, so it cannot be put back
-                _earlier = signal.signal(signal.SIGTERM, _handle)
+        _install()
     _loops.append(weakref.ref(loop, _remove))
+
+
+def awaits(drain: Callable[[], None]) -> None:
+    """Has this called on another thread before the signal ends the program. One with a handler ends by itself."""
+    if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+        _install()
+    if drain not in _drains:
+        _drains.append(drain)
+
+
+def drained(drain: Callable[[], None]) -> None:
+    """Takes that back."""
+    with contextlib.suppress(ValueError):
+        _drains.remove(drain)
+        _restore_if_unused()
+
+
+def _install() -> None:
+    global _earlier
+    with contextlib.suppress(ValueError):
+        if signal.getsignal(signal.SIGTERM) not in (_handle, None):  # None: not Python's, so it cannot be put back
+            _earlier = signal.signal(signal.SIGTERM, _handle)
 
 
 def forget(loop: Loop) -> None:
@@ -37,7 +60,11 @@ def forget(loop: Loop) -> None:
 def _remove(loop: "weakref.ref[Loop]") -> None:
     with contextlib.suppress(ValueError):
         _loops.remove(loop)
-    if not _loops:
+    _restore_if_unused()
+
+
+def _restore_if_unused() -> None:
+    if not _loops and not (_drains and _earlier == signal.SIG_DFL):
         _restore()
 
 
@@ -55,12 +82,24 @@ def _handle(number: int, frame: Any) -> None:
     if callable(_earlier):
         _earlier(number, frame)
     elif not loops and signal.getsignal(number) == signal.SIG_DFL:
-        signal.raise_signal(number)
+        if _drains:
+            _thread.start_new_thread(_end_after_drains, ())  # threading has locks, which this thread may hold
+        else:
+            signal.raise_signal(number)
+
+
+def _end_after_drains() -> None:
+    try:
+        for drain in _drains[:]:
+            drain()
+    finally:
+        os.kill(os.getpid(), signal.SIGTERM)
+        os._exit(128 + signal.SIGTERM)  # the first process of a container does not get that signal
 
 
 def _hold() -> None:
     """Python would drop a signal that reaches the child before its handler is reset."""
-    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM] if _loops else [])
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM] if _loops or _drains else [])
 
 
 def _release() -> None:
@@ -71,6 +110,7 @@ def _release() -> None:
 def _in_child() -> None:
     """A process that a job forks must end at terminate()."""
     _loops.clear()
+    _drains.clear()
     _restore()
     _release()
 

@@ -11,7 +11,11 @@ has a thread of its own, so its methods run one at a time. With
 
 the worker offers what the manager class Office of the module server has registered; its objects run as in CPython's own
 manager server. Either way the worker also runs the tasks of every m.Pool() of the host, and the actions of barriers.
-It runs the actors of the module, too: the classes that extend holdfast.Actor.
+It runs the actors of the module, too: the classes that extend holdfast.Actor. With
+
+    python3 worker.py shop --at db-1:7870,db-2:7870 --trust ca.pem --user shop --authkey-file shop.key
+
+it runs only these and their tasks, over the bridge, which has TLS and users.
 
 This one file needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it
 asks the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
@@ -33,7 +37,7 @@ import traceback
 # The modules of the folder workers: the line of this file at which each begins, and its source.
 _MODULES = {}
 
-_MODULES["holdfast_worker"] = 36, r'''
+_MODULES["holdfast_worker"] = 40, r'''
 """The parts of worker.py. They need Python 3.8 or later, and import only backoff.py of this package, because
 worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
 generate.py."""
@@ -52,6 +56,7 @@ from .objects import *
 from .offers import *
 from .pickles import *
 from .pools import *
+from .readiness import *
 from .supervisor import *
 from .tasks import *
 
@@ -59,7 +64,7 @@ from .tasks import *
 sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
 '''
 
-_MODULES["holdfast_worker.base"] = 62, r'''
+_MODULES["holdfast_worker.base"] = 67, r'''
 """What all workers do: they attach, attach again, and leave."""
 # mypy: ignore-errors
 import os
@@ -195,7 +200,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 198, r'''
+_MODULES["holdfast_worker.calls"] = 203, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -271,7 +276,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.dev"] = 274, r'''
+_MODULES["holdfast_worker.dev"] = 279, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -409,7 +414,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 412, r'''
+_MODULES["holdfast_worker.forks"] = 417, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -463,7 +468,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 466, r'''
+_MODULES["holdfast_worker.functions"] = 471, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -586,7 +591,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 589, r'''
+_MODULES["holdfast_worker.keys"] = 594, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -616,7 +621,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 619, r'''
+_MODULES["holdfast_worker.lending"] = 624, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -687,7 +692,7 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 690, r'''
+_MODULES["holdfast_worker.links"] = 695, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import pickle
@@ -749,7 +754,8 @@ class Link:
             try:
                 self.input.peek(1)
             except socket.timeout:
-                raise OSError("it does not answer; is this the address of the host's python entrance?") from None
+                raise OSError("it does not answer; is this the address of the host's python entrance? To run actors "
+                              "over the bridge, add --bridge") from None
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)
@@ -805,7 +811,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 808, r'''
+_MODULES["holdfast_worker.objects"] = 814, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -1011,7 +1017,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1014, r'''
+_MODULES["holdfast_worker.offers"] = 1020, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1093,7 +1099,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1096, r'''
+_MODULES["holdfast_worker.pickles"] = 1102, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1262,7 +1268,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1265, r'''
+_MODULES["holdfast_worker.pools"] = 1271, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1394,7 +1400,38 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1397, r'''
+_MODULES["holdfast_worker.readiness"] = 1403, r'''
+"""Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
+import os
+import select
+import threading
+from typing import Callable, Dict, Iterable, Tuple
+
+from .base import say
+
+Latches = Dict[str, Tuple[int, int]]  # a pipe for each kind of process. Nobody reads it, so it stays readable
+
+
+def latches_for(kinds: Iterable[str]) -> Latches:
+    different = set(kinds)
+    return {kind: os.pipe() for kind in different} if len(different) > 1 and os.name == "posix" else {}
+
+
+def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
+    """@return what a process calls each time that it has attached"""
+    for end in sum(latches.values(), ()):
+        os.set_inheritable(end, False)
+
+    def announce() -> None:
+        if latches and not select.select(latches[kind][:1], [], [], 0)[0]:
+            os.write(latches[kind][1], b".")
+        for latch, _ in latches.values():
+            select.select([latch], [], [])
+        say("READY " + name, to=1)
+    return lambda: threading.Thread(target=announce, daemon=True).start()
+'''
+
+_MODULES["holdfast_worker.stops"] = 1434, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1433,7 +1470,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1436, r'''
+_MODULES["holdfast_worker.supervisor"] = 1473, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import os
@@ -1487,8 +1524,9 @@ class Stop:
 def start(about):
     """Starts a process that ends when this one does."""
     terminal = [os.dup(0)] if about[0] == "dev" else []
+    latches = about[8] if len(about) > 8 else {}
     started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                               pass_fds=terminal)
+                               pass_fds=sum(latches.values(), tuple(terminal)))
     for each in terminal:
         os.close(each)
     try:
@@ -1533,7 +1571,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1536, r'''
+_MODULES["holdfast_worker.tasks"] = 1574, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1710,7 +1748,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1713, r'''
+_MODULES["holdfast_worker.backoff"] = 1751, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -1754,16 +1792,27 @@ def give_up(error: Exception) -> None:
     os._exit(UNUSABLE)
 
 
-def start_actors(spec: str, name: str, host: Host, user, failed=give_up):
+def actors_of(module: str, name: str, host: Host, bridge):
+    """The installed client may be older than this file. @param bridge: the options for it, if it is used"""
+    client = importlib.import_module("holdfast.actor_worker")
+    if bridge and hasattr(client, "over_bridge"):
+        return client.over_bridge(module, name, host.authkey, **bridge)
+    if bridge and (bridge.keys() != {"at", "user"} or "," in bridge["at"]):
+        raise ValueError("the package holdfast of %s is too old for these options; upgrade it" % sys.executable)
+    return client.of_module(module, name, host, bridge and bridge["user"])
+
+
+def start_actors(spec: str, name: str, host: Host, bridge, failed=give_up):
     """The worker for the actors of the module, when it is attached; None if there are none."""
     module, actors = spec.partition(":")[0], None
     try:
         if "holdfast.actors" in sys.modules:
-            actors = importlib.import_module("holdfast.actor_worker").of_module(module, name, host, user)
+            actors = actors_of(module, name, host, bridge)
         if actors is not None:
             actors.start()
-        elif user:
-            raise ValueError("with --user it runs only actors, and no class of %s extends holdfast.Actor" % module)
+        elif bridge:
+            raise ValueError("over the bridge it runs only actors, and no class of %s extends holdfast.Actor. For "
+                             "other code, give the address of one Python listener, without --user or --trust" % module)
     except Exception as error:
         say("holdfast worker %s ends: %s: %s" % (name, type(error).__name__, error))
         failed(error)
@@ -1775,8 +1824,7 @@ def tell_if_empty(spec: str, *offers: object) -> None:
         say("holdfast worker: " + without_offers(spec))
 
 
-def run_as_user(actors, name: str) -> None:
-    """Only the bridge has users, and only actors are served there."""
+def run_only_actors(actors, name: str) -> None:
     stops = queue.SimpleQueue()
     handle_here(signal.SIGTERM, lambda: stops.put(None))
     say("READY " + name, to=1)
@@ -1788,7 +1836,7 @@ def run_as_user(actors, name: str) -> None:
 
 def run_for_development(about: tuple, name: str) -> None:
     """What started() spreads over several processes."""
-    _, spec, _, at, authkey, _, user = about[:7]
+    _, spec, _, at, authkey, _, bridge = about[:7]
     take_terminal(int(sys.argv.pop()))
     host, sources = Host(at, authkey), Sources()
     try:
@@ -1798,10 +1846,10 @@ def run_for_development(about: tuple, name: str) -> None:
         sources.await_fix(error)
     sources.look()
     show_logs(getattr(sys.modules.get("holdfast.actors"), "log_filter", None))
-    actors = start_actors(spec, name, host, user, sources.await_fix)
-    if user:
+    actors = start_actors(spec, name, host, bridge, sources.await_fix)
+    if bridge:
         sources.finish = actors.leave
-        run_as_user(actors, name)
+        run_only_actors(actors, name)
     tell_if_empty(spec, actors, classes, functions)
     worker = OneProcess(Objects(host, name, registry, classes, alone), functions)
     worker.objects.actors, sources.finish = actors, worker.finish
@@ -1812,7 +1860,8 @@ def run_for_development(about: tuple, name: str) -> None:
 
 def started():
     """The main function of a process that supervise() has started."""
-    about = kind, spec, title, at, authkey, sys.path[:], user, *is_first = pickle.load(sys.stdin.buffer)
+    about = kind, spec, title, at, authkey, sys.path[:], bridge, *more = pickle.load(sys.stdin.buffer)
+    is_first, latches = more if len(more) == 2 else (False, {})
     handle_here(signal.SIGINT, lambda: None)  # Ctrl-C ends the parent, and that ends this process
     end_with_input(take_input())
     allow_many_connections()
@@ -1821,24 +1870,25 @@ def started():
     if kind == "dev":
         run_for_development(about, name)
     skip_breakpoints()
+    attached = announcer(latches, kind, name)
     try:
         host = Host(at, authkey)
         registry, classes, alone, functions = code_of(host, spec) if spec else ({}, {}, (), {})
     except Exception:
         traceback.print_exc()
         os._exit(UNUSABLE)
-    if user:
-        run_as_user(start_actors(spec, name, host, user), name)
+    if bridge:
+        run_only_actors(start_actors(spec, name, host, bridge), name)
     elif kind == "objects":
         worker = Objects(host, name, registry, classes, alone)
         worker.actors = start_actors(spec, name, host, None)
-        if any(is_first):
+        if is_first:
             tell_if_empty(spec, worker.actors, classes, functions)
     else:
         worker = Functions(host, name, functions)
         threading.Thread(target=lend, args=(worker, lambda: start(about)), daemon=True).start()
     worker.leave_on_signal()
-    worker.run(lambda: say("READY " + name, to=1))
+    worker.run(attached)
 
 
 def attach(manager, at, processes=None):
@@ -1853,12 +1903,30 @@ def attach(manager, at, processes=None):
     Objects(host, "%s-%d" % (name, os.getpid()), with_pool(host, registry), classes, ()).run(lambda: None)
 
 
+def bridge_of(options: argparse.Namespace, parser: argparse.ArgumentParser):
+    """The options for the bridge that were given; None if the worker uses the Python listener."""
+    files = {name: os.path.abspath(getattr(options, name)) for name in ("trust", "certificate", "certificate_key")
+             if getattr(options, name) is not None}
+    if files and len(files) < 3 and list(files) != ["trust"]:
+        parser.error("--certificate and --certificate-key: give both, and --trust as well")
+    if options.idle is not None and not 1 <= options.idle <= 86_400:
+        parser.error("--idle: use a number of seconds from 1 to 86400")
+    given = dict(files, **{name: getattr(options, name) for name in ("user", "idle") if getattr(options, name)})
+    at = options.at or "127.0.0.1:7870"
+    return dict(given, at=at) if given or options.bridge or "," in at else None
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("code", metavar="MODULE[:MANAGER]", help="what to offer")
-    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871)")
-    parser.add_argument("--user", metavar="NAME", help="run only the actors, with the permissions of this user; then "
-                        "--at is the bridge, and the key is the user's")
+    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871). With "
+                        "--bridge, its bridge (default: 127.0.0.1:7870), or several, separated by commas")
+    parser.add_argument("--bridge", action="store_true", help="connect to the bridge, and run only the actors and "
+                        "their tasks. Implied by --user, --trust, --idle, and several hosts in --at")
+    parser.add_argument("--user", metavar="NAME", help="connect as this user; the key must be the user's")
+    parser.add_argument("--trust", metavar="FILE", help="use TLS and trust the certificates in this PEM file")
+    parser.add_argument("--certificate", metavar="FILE", help="the client certificate chain, a PEM file")
+    parser.add_argument("--certificate-key", metavar="FILE", help="the private key of the certificate, a PEM file")
     parser.add_argument("--authkey-file", metavar="FILE",
                         help="the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey)")
     parser.add_argument("--name", help="as others see these workers (default: the code)")
@@ -1866,6 +1934,8 @@ def main():
                         help="how many run functions, and how many have objects (default: one for each processor)")
     parser.add_argument("--grace", metavar="SECONDS", type=float, default=30,
                         help="how long calls may still run after SIGTERM or Ctrl-C (default: %(default)s)")
+    parser.add_argument("--idle", metavar="SECONDS", type=float,
+                        help="a process that is frozen for so long loses its calls to the others (default: 15)")
     parser.add_argument("--dev", action="store_true", help="run everything in one process that has the terminal for "
                         "breakpoint(), shows logs, and reloads when a source file changes")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
@@ -1885,12 +1955,15 @@ def main():
     if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
         parser.exit(UNUSABLE, "holdfast worker: there is no module '%s' in this directory or on the PYTHONPATH\n"
                     % module)
-    at = options.at or ("127.0.0.1:7870" if options.user else "127.0.0.1:7871")
-    about = (options.code, options.name or options.code, at, authkey, path, options.user)
+    bridge = bridge_of(options, parser)
+    at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
+    about = (options.code, options.name or options.code, at, authkey, path, bridge)
     # what a manager class returns may be one object for all clients, so one process has it
     count = os.cpu_count() if options.processes is None else options.processes
-    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if options.user else count)
-    supervise([(kind,) + about + (number == 0,) for number, kind in enumerate(["dev"] if options.dev else kinds)],
+    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
+    kinds = ["dev"] if options.dev else kinds
+    latches = latches_for(kinds)
+    supervise([(kind,) + about + (number == 0, latches) for number, kind in enumerate(kinds)],
               Stop(options.grace, options.end_with_input))
 
 

@@ -18,7 +18,7 @@ def refuse(kind: type[Exception], why: str, message: holdfast.Message) -> None:
 class Driver:
     def attach(self, address: str, key: str, version: int) -> None:
         self._manager = holdfast.Manager(address, key)
-        self._manager.run_actors(*puppets.classes(version).values())
+        self._manager.run_actors(*puppets.classes(version).values(), grace=0)
 
     def detach(self) -> None:
         self._manager.shutdown()

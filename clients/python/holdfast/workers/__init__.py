@@ -16,6 +16,7 @@ from .objects import *
 from .offers import *
 from .pickles import *
 from .pools import *
+from .readiness import *
 from .supervisor import *
 from .tasks import *
 

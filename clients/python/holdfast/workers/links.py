@@ -59,7 +59,8 @@ class Link:
             try:
                 self.input.peek(1)
             except socket.timeout:
-                raise OSError("it does not answer; is this the address of the host's python entrance?") from None
+                raise OSError("it does not answer; is this the address of the host's python entrance? To run actors "
+                              "over the bridge, add --bridge") from None
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)

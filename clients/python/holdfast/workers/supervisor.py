@@ -51,8 +51,9 @@ class Stop:
 def start(about):
     """Starts a process that ends when this one does."""
     terminal = [os.dup(0)] if about[0] == "dev" else []
+    latches = about[8] if len(about) > 8 else {}
     started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                               pass_fds=terminal)
+                               pass_fds=sum(latches.values(), tuple(terminal)))
     for each in terminal:
         os.close(each)
     try:

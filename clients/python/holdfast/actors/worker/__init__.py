@@ -11,15 +11,16 @@ import time
 from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from multiprocessing.managers import RemoteError
-from typing import Any, Callable, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
+from typing import Any, Callable, ContextManager, Coroutine, Dict, Iterable, Iterator, List, Optional, Set, Tuple, Type
 
 from ...actor_names import defined, defined_tasks
 from ...backoff import backoff_pause
 from ...errors import Denied, NoSuchObject, Unavailable
 from ...outages import tell
-from ...processes import forget, stop_at_exit
+from ...processes import finish_at_exit, forget
 from ...protocol import Settings, addresses_of
 from ...proxy import classes as proxy_classes
+from ...witness import IDLE_S, Route, witnessed
 from .. import Actor, Effects, Message, migration
 from .. import turns as actor_turns
 from ..calls import Mismatch
@@ -38,13 +39,20 @@ MOST_SHARES = 8  # with more types, they share the threads of so many
 MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 WARNINGS_S = 10.0  # how often a worker repeats its warnings, because a host keeps them only in memory
+Connect = Callable[[Tuple[Any, ...]], Link]  # takes the classes
+Witness = Callable[[str, str], ContextManager[None]]  # takes the id and the name of a worker
 
 
 class ActorWorker:
     """Runs methods on the threads of a crew, each of which has a lane. Async methods share an event loop."""
 
-    def __init__(self, connect: Callable[[Tuple[Any, ...]], Link], name: str, classes: Iterable[Type[Actor]]) -> None:
-        """@param connect: takes the classes"""
+    def __init__(self, connect: Connect, name: str, classes: Iterable[Type[Actor]],
+                 witness: Optional[Witness] = None, connect_first: Optional[Connect] = None) -> None:
+        """The host takes its calls from a worker when the session ends that has attached it.
+
+        @param witness: keeps that session in another process
+        @param connect_first: makes the link that has that session otherwise"""
+        self._witness, self._connect_first, self._is_leaving = witness, connect_first, False
         self._connect, self._name, self._pid = connect, name, os.getpid()
         self._classes = {kind._type: kind for kind in classes}
         self.tasks = dict(defined_tasks)
@@ -84,13 +92,22 @@ class ActorWorker:
 
     def retire(self, wait_ms: Optional[int]) -> None:
         """Takes no more calls, and waits so long for those that run."""
+        self._is_leaving = True
+        if self._crew.over.is_set():
+            return
         with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
-            link.call("leave", self._crew.id, wait_ms)
+            try:
+                link.call("leave", self._crew.id, wait_ms)
+            except Denied as error:
+                tell("the worker %s cannot finish its calls and tasks before it stops: %s", self._name, error)
 
-    def leave(self) -> None:
-        """Finishes the calls and tasks that run, and closes. The supervisor ends this process after --grace."""
-        self.retire(None)
-        self.close()
+    def leave(self, grace_s: Optional[float] = None) -> None:
+        """Finishes the calls and tasks that run, and closes. Without a limit, a supervisor has to end the process."""
+        try:
+            if grace_s is None or grace_s > 0:
+                self.retire(None if grace_s is None else int(grace_s * 1_000))
+        finally:
+            self.close()
 
     def close(self) -> None:
         """Other workers get the calls that still run."""
@@ -106,8 +123,8 @@ class ActorWorker:
             self._loop.call_soon_threadsafe(self._loop.stop)
 
     @contextlib.contextmanager
-    def _link(self) -> Iterator[Link]:
-        link = self._connect(tuple(self._classes.values()))
+    def _link(self, connect: Optional[Connect] = None) -> Iterator[Link]:
+        link = (connect or self._connect)(tuple(self._classes.values()))
         self._links.add(link)
         try:
             if self._closed.is_set():
@@ -117,15 +134,24 @@ class ActorWorker:
             self._links.discard(link)
             link.close()
 
+    @contextlib.contextmanager
+    def _attached(self, crew: Crew) -> Iterator[Link]:
+        with self._link(self._connect_first) as link:
+            if self._witness is None:
+                link.call("attach", crew.id, self._name)
+                yield link
+            else:
+                with self._witness(crew.id, self._name):
+                    yield link
+
     def _attend(self, attached: "Future[None]") -> None:
         """Attaches, and does so again whenever the host was away."""
         pauses = 0
-        while not self._closed.is_set():
+        while not self._closed.is_set() and not self._is_leaving:
             crew = self._crew = Crew(self._name, self._most_threads, self._serve)
             self._told = {}
             try:
-                with self._link() as link:
-                    link.call("attach", crew.id, self._name)
+                with self._attached(crew) as link:
                     for name, offer in self._offers.items():
                         link.call("offer_actor", name, crew.id,
                                   dict(offer, rejoins=attached.done(), answers_stopped=True))
@@ -315,12 +341,25 @@ def classes_of(module: str) -> List[Type[Actor]]:
 
 def of_module(module: str, name: str, host: Any, user: Optional[str]) -> Optional[ActorWorker]:
     """For `holdfast worker`: the classes that this module, or one inside it, has defined. None if there are none."""
+    if user:
+        return over_bridge(module, name, host.authkey, host.address, user)
+    return _of_command(module, name, functools.partial(ListenerLink, host))
+
+
+def over_bridge(module: str, name: str, key: bytes, at: Any, user: Optional[str] = None, idle: float = IDLE_S,
+                **tls_files: str) -> Optional[ActorWorker]:
+    """The same, with the command's options for the bridge."""
+    route = Route(Settings(addresses_of(at), key, user, instances=user is None, name=name), **tls_files)
+    route.settings()  # a wrong file ends the command
+    return _of_command(module, name, lambda classes: BridgeLink(route.settings(), classes),
+                       functools.partial(witnessed, route, idle))
+
+
+def _of_command(module: str, name: str, connect: Connect, witness: Optional[Witness] = None) -> Optional[ActorWorker]:
     classes = classes_of(module)
-    settings = Settings(addresses_of(host.address), host.authkey, user, name=name)
-    connect = functools.partial(BridgeLink, settings) if user else functools.partial(ListenerLink, host)
     if not classes:
         return None
-    made = ActorWorker(connect, name, classes)
+    made = ActorWorker(connect, name, classes, witness)
     # The records of large states set off full collections, which would go through all imported code each time.
     gc.collect()
     gc.freeze()
@@ -337,6 +376,8 @@ class InProgram:
         self._settings = settings
         self._lock = threading.Lock()
         self._worker: Optional[ActorWorker] = None
+        self._replaced: Set[ActorWorker] = set()  # they finish their calls
+        self.grace_s = 0.0
 
     def add(self, classes: Iterable[Type[Actor]]) -> None:
         """A class or task replaces an earlier one of its type or name, as when a notebook's cell runs again."""
@@ -344,16 +385,27 @@ class InProgram:
             wanted = {**self.classes, **{kind._type: kind for kind in classes}}
             if wanted == self.classes and (self.tasks == defined_tasks or not wanted):
                 return
-            new = ActorWorker(functools.partial(BridgeLink, self._settings), "actors-%d" % self.pid, wanted.values())
+            connect = functools.partial(BridgeLink, self._settings)
+            new = ActorWorker(connect, "actors-%d" % self.pid, wanted.values(),
+                              connect_first=functools.partial(connect, idle=self._settings.idle))
             new.start(self._settings.patience)
             old, self._worker, self.classes, self.tasks = self._worker, new, wanted, new.tasks
             if old is None:
-                stop_at_exit(self.close)
+                finish_at_exit(self.close)
             else:
                 old.retire(0)
-                threading.Thread(target=old.leave, daemon=True).start()
+                self._replaced.add(old)
+                threading.Thread(target=self._see_off, args=(old,), daemon=True).start()
+
+    def _see_off(self, old: ActorWorker) -> None:
+        old.leave()
+        self._replaced.discard(old)
 
     def close(self) -> None:
-        if self._worker is not None:
+        """Lets the calls and tasks finish, unless one of them calls this, which would wait for itself."""
+        if self._worker is not None and self.pid == os.getpid():
+            is_inside = threading.current_thread().name.startswith(("holdfast-actor", "holdfast-task"))
+            until = time.monotonic() + (0 if is_inside else self.grace_s)
+            for each in (self._worker, *self._replaced):
+                each.leave(until - time.monotonic())
             forget(self.close)
-            self._worker.close()

@@ -5,7 +5,7 @@ import io
 import pickle
 from multiprocessing import AuthenticationError
 from multiprocessing.managers import RemoteError
-from typing import Any, Dict, Protocol, Sequence, Tuple
+from typing import Any, Dict, Optional, Protocol, Sequence, Tuple
 
 from ... import workers
 from ...errors import BY_CODE, Denied
@@ -13,10 +13,10 @@ from ...protocol import Settings, prefix_of
 from ...proxy import pinned, proxy_of
 from ...sync import Connection
 from ...values import Find, Opener, encoded
+from ...witness import LEASE_S as LEASE_S, line_of_worker
 from ..data.pickles import WithAttributes, opened
 
 worker: Any = workers  # which has no types
-LEASE_S = 5.0  # for so long, the calls of a killed worker wait before another one gets them
 # The host has understood the request and said no, or it could not be written. Another attempt would not help.
 REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
 
@@ -130,11 +130,12 @@ class _Opener(Opener):
 class BridgeLink:
     """Through the bridge, which has users and TLS."""
 
-    def __init__(self, settings: Settings, classes: Tuple[Any, ...]) -> None:
+    def __init__(self, settings: Settings, classes: Tuple[Any, ...], idle: Optional[float] = None) -> None:
+        """@param idle: only for a link that always waits for the host, and so runs no methods"""
         self.is_of_user = settings.user is not None
         opener = _Opener(lambda at: pinned(proxy_of(self._line, at)), settings.instances)
         opener.classes = classes
-        self._line: Connection = Connection(settings._replace(lease=min(settings.lease, LEASE_S), idle=None), opener)
+        self._line: Connection = line_of_worker(settings._replace(idle=idle), opener)
         try:
             self._line.open()
         except BaseException:

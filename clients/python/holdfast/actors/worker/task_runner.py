@@ -4,6 +4,7 @@ import functools
 import inspect
 import queue
 import threading
+import time
 from typing import Any, Awaitable, Callable, ContextManager, Dict, List, Optional, Set, Tuple
 
 from ...outages import tell
@@ -19,6 +20,7 @@ from ..turns import by_any_name
 THREAD = "tasks"  # the pool hands out attempts only under this name
 GIVEN_UP_PER_PLACE = 10
 PAUSE_S = 0.2  # before an answer is handed in again
+FRESH_S = 0.5  # an attempt that was asked for so recently begins at once
 
 
 class _Attempt(Channel):
@@ -56,9 +58,11 @@ class TaskRunner:
         threading.Thread(target=self._hand_in, args=(worker_id, answers), name="holdfast-answers", daemon=True).start()
         try:
             while True:
-                for given in link.call("take", worker_id, [], 1, None, THREAD):
+                taken = _take(link, worker_id)
+                cancelled = {each["id"] for each in taken if "turn" not in each}
+                for given in taken:
                     if "turn" in given:
-                        self._begin(given, link)
+                        self._begin(given, link, given["id"] in cancelled)
                     elif attempt := self._open.get(given["id"]):
                         if not attempt.runs_alone:
                             self._open.pop(attempt.id, None)
@@ -75,9 +79,12 @@ class TaskRunner:
             if self._loop is not None:
                 self._loop.call_soon_threadsafe(self._loop.stop)
 
-    def _begin(self, given: Dict[str, Any], link: Link) -> None:
+    def _begin(self, given: Dict[str, Any], link: Link, is_cancelled: bool) -> None:
         attempt = self._open[given["id"]] = _Attempt(given, self.tasks[given["turn"]["method"]], link, self._answers)
         task = attempt.task
+        if is_cancelled:
+            self._stop(attempt)
+            return self._end(attempt, {})
         with self._lock:
             running = self._running[task.name]
             most = 1 if attempt.runs_alone else min(GIVEN_UP_PER_PLACE * task.at_once, MOST_AT_ONCE)
@@ -186,6 +193,16 @@ class TaskRunner:
                 final = with_verdict(dict(why, type="TypeError"), is_final=True)
                 link.call("take", worker_id, [dict(final, id=attempt.id)], 0, 0)
             self._open.pop(attempt.id, None)
+
+
+def _take(link: Link, worker_id: str) -> List[Dict[str, Any]]:
+    """Attempts and cancellations. An attempt may have arrived while this process was frozen, and another worker may
+    have run it since. So after a wait, this asks again: the host then refuses the worker, or cancels the attempt."""
+    began = time.monotonic()
+    taken: List[Dict[str, Any]] = link.call("take", worker_id, [], 1, None, THREAD)
+    if time.monotonic() - began > FRESH_S:
+        taken += link.call("take", worker_id, [], 1, 0, THREAD)
+    return taken
 
 
 def _report(link: Link, worker_id: str, attempt: _Attempt) -> None:

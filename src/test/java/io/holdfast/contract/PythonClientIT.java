@@ -34,7 +34,8 @@ class PythonClientIT extends ContractHost {
       "tests.test_restarts", "tests.test_actor_failures", "tests.test_actor_values", "tests.test_moving",
       "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
       "tests.test_names", "tests.test_revert", "tests.test_actor_batches", "tests.test_shown_results",
-      "tests.test_odd_actors", "tests.test_aio_pool", "tests.test_actor_types", "tests.test_tasks");
+      "tests.test_odd_actors", "tests.test_aio_pool", "tests.test_actor_types", "tests.test_tasks",
+      "tests.test_bridge_workers");
   /** These are marked {@code slow}, and the rest of their modules is quick. */
   private static final List<String> SLOW_PARTS = List.of("tests.test_migration.WorkerTest",
       "tests.test_contract.ContractTest.test_asyncio",

@@ -12,11 +12,9 @@ import io.holdfast.server.settings.CommandLoop;
 import io.holdfast.server.settings.Endpoint;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
-import io.holdfast.server.settings.UsageException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -51,21 +50,12 @@ final class ClientOptions {
       description = "The file with the key (default: the variable HOLDFAST_AUTHKEY, else data/authkey).")
   private String authkeyFile;
 
-  @Option(names = "--trust", paramLabel = "FILE",
-      description = "Use TLS and trust the certificates in this PEM file.")
-  private String trust;
-
   @Option(names = "--user", paramLabel = "NAME",
       description = "Connect as this user. The key must be the user's, from --authkey-file or HOLDFAST_AUTHKEY.")
   private String user;
 
-  @Option(names = "--certificate", paramLabel = "FILE",
-      description = "The client certificate chain, a PEM file. Requires --trust.")
-  private String certificate;
-
-  @Option(names = "--certificate-key", paramLabel = "FILE", description = "The private key of the certificate, a PEM "
-      + "file in PKCS #8.")
-  private String certificateKey;
+  @Mixin
+  private ClientTls tls = new ClientTls();
 
   @Option(names = "--json", description = "Print results and errors as JSON.")
   private boolean json;
@@ -133,20 +123,11 @@ final class ClientOptions {
 
   /** Checks the options, and returns what connects. */
   private Function<Vertx, Future<SharedObjects>> connection(Terminal terminal, int earlier) {
-    List<Endpoint> hosts = new ArrayList<>(Stream.of(at.split(",", -1))
-        .map(each -> Endpoint.connecting(at.contains(",") ? each.strip() : each, "--at")).toList());
+    List<Endpoint> hosts = new ArrayList<>(hostsOf(at));
     Collections.rotate(hosts, -earlier);
     Endpoint host = hosts.get(0);
     String all = hosts.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-    requireReadable(terminal, "--trust", trust);
-    requireReadable(terminal, "--certificate", certificate);
-    requireReadable(terminal, "--certificate-key", certificateKey);
-    if ((certificate == null) != (certificateKey == null)) {
-      throw new UsageException("--certificate and --certificate-key: give both or neither");
-    }
-    if (certificate != null && trust == null) {
-      throw new UsageException("--certificate: client certificates need TLS; give --trust FILE as well");
-    }
+    tls.check(terminal);
     AuthKey key = AuthKey.ofClient(terminal, authkeyFile, data, user);
     BridgeAddress address = BridgeAddress.of(host.host(), host.port(), key.bytes()).withLeaseMs(LEASE_MS)
         .withOthers(hosts.stream().skip(1).map(other -> new BridgeAddress.Other(other.host(), other.port())).toList())
@@ -154,14 +135,7 @@ final class ClientOptions {
     if (user != null) {
       address = address.withUser(user);
     }
-    if (trust != null) {
-      address = address.withTrust(terminal.resolve(trust).toString());
-    }
-    if (certificate != null) {
-      address = address.withCertificate(terminal.resolve(certificate).toString(),
-          terminal.resolve(certificateKey).toString());
-    }
-    BridgeAddress complete = address;
+    BridgeAddress complete = tls.addTo(address, terminal);
     return vertx -> connect(vertx, complete, attempts)
         .recover(failure -> Future.failedFuture(new NoConnection(failure instanceof Denied
             ? all + " denies this client: " + failure.getMessage() + " (" + key + "; give the "
@@ -190,9 +164,9 @@ final class ClientOptions {
     return ExitCode.FAILED;
   }
 
-  private static void requireReadable(Terminal terminal, String option, String file) {
-    if (file != null && !Files.isReadable(terminal.resolve(file))) {
-      throw UsageException.unusable(option, file, "no such file, or it cannot be read; give a PEM file");
-    }
+  /** Reads the value of {@code --at}. */
+  static List<Endpoint> hostsOf(String at) {
+    return Stream.of(at.split(",", -1))
+        .map(each -> Endpoint.connecting(at.contains(",") ? each.strip() : each, "--at")).toList();
   }
 }

@@ -4,7 +4,6 @@ import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.server.settings.AuthKey;
-import io.holdfast.server.settings.Endpoint;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
@@ -25,12 +24,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "worker", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Run your Python classes and functions for the clients of a host.",
+      "Run your Python actors, classes and functions for the clients of a host.",
       "The processes import MODULE from the current directory and offer its public classes and functions. With "
           + "MODULE:MANAGER they offer what this manager class has registered. They run until SIGTERM or Ctrl-C, and "
           + "their calls then have --grace seconds to finish. They attach again when the host was away. Needs Python "
@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
       "  holdfast worker staff --dev            the same, with a debugger, logs and reloads",
       "  holdfast worker server:Office          offer what the manager class Office of server.py has registered",
       "  holdfast worker staff --processes 4 --at host:7871 --authkey-file host.key",
+      "  holdfast worker shop --at db-1:7870,db-2:7870 --trust ca.pem --user shop --authkey-file shop.key",
       "",
       "Exit codes: 0 stopped; 2 bad usage, no usable Python, or a module that cannot be imported."
     })
@@ -58,27 +59,39 @@ public final class WorkerCommand implements CliCommand {
   private String code;
 
   @Option(names = "--at", paramLabel = "HOST:PORT",
-      description = "The address of the host's Python listener (default 127.0.0.1:7871).")
+      description = "The address of the host's Python listener (default 127.0.0.1:7871). With --bridge, that of its "
+          + "bridge (default 127.0.0.1:7870), or those of several hosts, separated by commas.")
   private String at;
+
+  @Option(names = "--bridge", description = "Connect to the bridge, and run only the module's actors and their tasks. "
+      + "Implied by --user, --trust, --idle, and several hosts in --at.")
+  private boolean bridge;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",
       description = "The file with the host's key (default: the variable HOLDFAST_AUTHKEY, else data/authkey).")
   private String authkeyFile;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "Run only the module's actors, with the permissions of "
-      + "this user. Then --at is the address of the bridge, and the key is the user's.")
+  @Option(names = "--user", paramLabel = "NAME", description = "Connect as this user, whose permissions the actors "
+      + "then have. The key must be the user's.")
   private String user;
+
+  @Mixin
+  private ClientTls tls = new ClientTls();
 
   @Option(names = "--name", paramLabel = "NAME", description = "The name that others see (default: the module's).")
   private String name;
 
-  @Option(names = "--processes", paramLabel = "N", description = "How many processes run functions, and how many "
-      + "others have objects (default: one for each processor).")
+  @Option(names = "--processes", paramLabel = "N", description = "How many processes have actors and objects, and how "
+      + "many others run functions (default: one for each processor).")
   private Integer processes;
 
   @Option(names = "--grace", paramLabel = "SECONDS", defaultValue = "30", description = "How long calls may still run "
       + "after SIGTERM or Ctrl-C (default ${DEFAULT-VALUE}). A second signal ends them at once.")
   private double grace;
+
+  @Option(names = "--idle", paramLabel = "SECONDS", description = "A process that is frozen for so long loses its "
+      + "calls to the others (default 15). One that computes is not frozen.")
+  private Double idle;
 
   @Option(names = "--dev", description = "Run everything in one process that has the terminal for breakpoint(), shows "
       + "logs, and reloads when a source file changes.")
@@ -86,8 +99,10 @@ public final class WorkerCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    at = at != null ? at : user == null ? "127.0.0.1:7871" : "127.0.0.1:7870";
-    Endpoint.connecting(at, "--at");
+    if (at != null) {
+      ClientOptions.hostsOf(at);
+    }
+    tls.check(terminal);
     if (processes != null && processes < 1) {
       throw UsageException.of("--processes", processes, "use 1 or more");
     }
@@ -162,8 +177,18 @@ public final class WorkerCommand implements CliCommand {
   }
 
   private List<String> command(String python, Path program, AuthKey key) {
-    List<String> command = new ArrayList<>(List.of(python, program.toString(), code, "--at=" + at,
-        "--grace=" + grace, "--end-with-input"));
+    List<String> command = new ArrayList<>(List.of(python, program.toString(), code, "--grace=" + grace,
+        "--end-with-input"));
+    command.addAll(tls.arguments());
+    if (at != null) {
+      command.add("--at=" + at);
+    }
+    if (bridge) {
+      command.add("--bridge");
+    }
+    if (idle != null) {
+      command.add("--idle=" + idle);
+    }
     if (!key.origin().equals(AuthKey.VARIABLE)) {
       command.add("--authkey-file=" + key.origin());
     }
