@@ -2,11 +2,13 @@ package io.holdfast.cli;
 
 import io.holdfast.cli.serve.ServeCommand;
 import io.holdfast.server.settings.Terminal;
+import io.holdfast.server.settings.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayDeque;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -90,7 +93,22 @@ final class OptionFiles {
     int given = positionals + 1 + laterPositionals();
     boolean fits = command.positionalParameters().stream().anyMatch(one -> one.index().contains(given - 1))
         && given >= command.positionalParameters().stream().mapToInt(one -> one.arity().min()).sum();
-    return read(file).filter(words -> !fits || holdsOptions(words, given));
+    Optional<List<String>> inFile = read(file);
+    Optional<List<String>> options = inFile.filter(words -> !fits || holdsOptions(words, given));
+    if (options.isEmpty()) { // no error, because a name or a value may begin with @
+      terminal.say("note: " + UsageException.shown("@" + file) + " is taken as an argument, because that file "
+          + (inFile.isPresent() ? "has no options of this command" : exists(file) ? "cannot be read" : "does not exist")
+          + "; check the file and its name, or begin an argument with @@");
+    }
+    return options;
+  }
+
+  private boolean exists(String file) {
+    try {
+      return !Files.notExists(terminal.directory().resolve(file));
+    } catch (InvalidPathException noFile) {
+      return false;
+    }
   }
 
   /** In place of the first argument, a file may have that argument before its options, or have no options for now. */
@@ -115,11 +133,17 @@ final class OptionFiles {
   private Optional<List<String>> read(String file) {
     try (InputStream in = Files.newInputStream(terminal.directory().resolve(file))) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      return bytes.length > MOST_BYTES ? Optional.empty()
-          : Optional.of(split(new String(bytes, Charset.defaultCharset())));
+      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(split(text(bytes)));
     } catch (IOException | InvalidPathException noFile) {
       return Optional.empty();
     }
+  }
+
+  /** Editors and shells of Windows begin a file with a byte order mark, which tells its encoding. */
+  private static String text(byte[] bytes) {
+    return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
+        .map(charset -> new String(bytes, charset)).filter(text -> text.startsWith("\uFEFF")).findFirst()
+        .map(text -> text.substring(1)).orElseGet(() -> new String(bytes, Charset.defaultCharset()));
   }
 
   /** By the rules of picocli: white space separates, quotes join, and # begins a comment. */

@@ -3,8 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.server.settings.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 class OptionFilesTest {
   private static final CommandSpec COMMANDS = HoldfastCommand.line().getCommandSpec();
 
+  private final ByteArrayOutputStream notes = new ByteArrayOutputStream();
   @TempDir
   private Path directory;
 
@@ -34,7 +38,8 @@ class OptionFilesTest {
   }
 
   private String expanded(String line) {
-    Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, System.err, Map.of(), directory, false);
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), System.out, new PrintStream(notes), Map.of(),
+        directory, false);
     return String.join(" ", OptionFiles.expand(terminal, COMMANDS, line.split(" ")));
   }
 
@@ -79,5 +84,27 @@ class OptionFilesTest {
   @Test
   void anEndlessFileIsData() {
     assertThat(expanded("top @/dev/zero")).isEqualTo("top @/dev/zero");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aFileMayBeginWithAByteOrderMark(String charset) throws IOException {
+    Files.writeString(directory.resolve("marked"), "\uFEFF--at db:1 --type café\r\n", Charset.forName(charset));
+    assertThat(expanded("ls @marked")).isEqualTo("ls --at db:1 --type café");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ls @prodution, does not exist", "top @prodution, does not exist", "ls @., cannot be read",
+      "call q put 1 @prodution, does not exist", "ls @ann, has no options of this command"})
+  void aWordThatIsNoFileOfOptionsIsNamedWithTheCause(String line, String cause) {
+    assertThat(expanded(line)).isEqualTo(line);
+    assertThat(notes.toString()).contains(line.substring(line.indexOf('@')), cause).doesNotContain("letter");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ls @options", "ls @@bob", "ls -- @bob", "ls --user @bob"})
+  void aWordWithOneMeaningGetsNoNote(String line) {
+    expanded(line);
+    assertThat(notes.toString()).isEmpty();
   }
 }
