@@ -48,6 +48,16 @@ public final class Principal {
     return user == null || user.entry().allowing(object, type, operation, reads).isPresent();
   }
 
+  /** Whether a permission for this name has the word {@value Permission#OWN}. */
+  public boolean hasOwnOperations(String object) {
+    for (Permission permission : user == null ? List.<Permission>of() : user.entry().permissions()) {
+      if (permission.operations().contains(Permission.OWN) && permission.covers(object)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The patterns of the names on which the user may call this operation, which only reads, of this type. */
   public List<String> readable(String type, String operation) {
     return callable(type, operation, true);

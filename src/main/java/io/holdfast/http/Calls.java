@@ -194,7 +194,7 @@ final class Calls {
       ClassApi api = type.equals(ActorNames.type(name)) ? apis.here(name) : ClassApi.UNKNOWN;
       List<Value> operations = Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
           .flatMap(model -> model.operations().stream()).map(operation -> describe(operation, api,
-              known.who().may(name, type, operation.name(), operation.reads()))).toList();
+              known.mayCall(name, type, operation.name(), operation.reads()))).toList();
       HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type,
           "incarnation", ((DictValue) found).get("incarnation"), "operations", Value.list(operations)));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));

@@ -2,6 +2,7 @@ package io.holdfast.http;
 
 import io.holdfast.access.Principal;
 import io.holdfast.host.Host;
+import io.holdfast.host.routing.OwnOperations;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.vertx.core.Future;
@@ -107,5 +108,10 @@ final class SignedIn {
   /** Whether the client has signed out, or somebody has ended its session. */
   boolean isOver() {
     return over || session.hasEnded();
+  }
+
+  /** Whether the user may call this operation of an object with this name and type. */
+  boolean mayCall(String object, String type, String operation, boolean reads) {
+    return who.may(object, type, operation, reads) || OwnOperations.allow(who, object, type, operation);
   }
 }

@@ -120,7 +120,7 @@ final class TypedBodies {
   private Decoder inputOfCall(RoutingContext request, String actor, String operation, ExactJson json,
       ClassSchema schema) {
     SignedIn known = request.get(HttpEntrance.SIGNED_IN);
-    return known.who().may(actor, ActorNames.type(actor), operation, reads(actor, operation))
+    return known.mayCall(actor, ActorNames.type(actor), operation, reads(actor, operation))
         ? input(request, json, schema) : Decoder.ofProgram(json);
   }
 

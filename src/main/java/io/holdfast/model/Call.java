@@ -2,6 +2,7 @@ package io.holdfast.model;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -53,6 +54,7 @@ public abstract class Call {
   private volatile int rescues;
   private Consumer<HoldfastException> witness; // null for nearly all calls
   private Author author;
+  private boolean hidesStack;
 
   /**
    * Where a call has come from, for the log.
@@ -151,6 +153,11 @@ public abstract class Call {
   /** Has the failure, or null for a success, shown to this one before the caller gets it. The first witness stays. */
   public final void witnessedBy(Consumer<HoldfastException> first) {
     witness = witness == null ? first : witness;
+  }
+
+  /** The caller gets an exception of the operation without its stack. Call this before the call is routed. */
+  public final void hideStack() {
+    hidesStack = true;
   }
 
   /** Why the call may not run, although its turn has come; null if it may. Called on the object's context. */
@@ -286,7 +293,8 @@ public abstract class Call {
         witness.accept(failure);
       }
     } finally {
-      answered(result, failure);
+      answered(result, hidesStack && failure instanceof Failed failed ? new Failed(failed.type(), failed.getMessage(),
+          failed.arguments(), "", failed.instance(), failed.superclasses()) : failure);
     }
   }
 

@@ -9,7 +9,10 @@ import io.holdfast.access.UserKey;
 import io.holdfast.access.UsersFile;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.HostOperations;
+import io.holdfast.host.routing.OwnOperations;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectType;
 import io.holdfast.server.settings.AuthKey;
@@ -53,6 +56,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast users add ana --key-file ana.key        add a user and write her key to a file",
+      "  holdfast users add shop --call 'cart/*'          add a user who may call the operations of carts",
       "  holdfast users allow ana 'orders/*' put reads    allow put and all reading operations on orders/…",
       "  holdfast users allow ana jobs '*' --type queue   allow everything on jobs, if it is a queue",
       "  holdfast users check ana orders/1 put            ask whether a call is allowed, and why",
@@ -68,11 +72,36 @@ import picocli.CommandLine.Parameters;
 @ApiStatus.Internal
 public final class UsersCommand implements CliCommand {
   private static final int KEY_BYTES = 32;
+  private static final String NOTE_ON_ALL = "note: the permission for all operations (*, or --allow) includes drop, "
+      + "and mend_state and revert_actor, which set any state of an actor; " + Permission.OWN + " (or --call) allows "
+      + "only the operations of its class";
 
   @Override
   public Future<Integer> run(Terminal terminal) {
     throw new UsageException("users: give a command: add, ls, rm, allow, deny, check, token, tokens or revoke; see "
         + "'holdfast users --help'");
+  }
+
+  /**
+   * The words by which a permission allows this operation on this object. A name such as revert_actor or create means
+   * the host's operation here, although a class may have an operation of that name, too.
+   */
+  private static List<String> wordsFor(String object, String asked) {
+    String operation = Permission.operationOf(asked);
+    OperationModel ofHost = operation.equals("list") ? null : TypeModel.of(HostOperations.class).find(operation);
+    return object.isEmpty() || operation.equals(Permission.READS) || !OwnOperations.include(operation)
+        || ofHost != null && !ofHost.parameters().isEmpty() ? List.of(asked) : List.of(asked, Permission.OWN);
+  }
+
+  /** Says what a star includes, if one of the permissions has one and may cover actors. */
+  private static void explainAll(Terminal terminal, Stream<Permission> permissions) {
+    List<String> builtIn = BuiltInTypes.all().stream().map(ObjectType::name).toList();
+    if (permissions.filter(each -> each.operations().contains(Permission.ALL))
+        .filter(each -> each.types().isEmpty() || !builtIn.containsAll(each.types()))
+        .flatMap(each -> each.objects().stream())
+        .anyMatch(pattern -> pattern.text().contains("/") || pattern.text().endsWith("*"))) {
+      terminal.say(NOTE_ON_ALL);
+    }
   }
 
   /** A command on the file of users. */
@@ -171,8 +200,12 @@ public final class UsersCommand implements CliCommand {
         description = "Also require a client certificate with this subject, for example CN=ana,O=Example.")
     private String certificate;
 
+    @Option(names = "--call", paramLabel = "PATTERN",
+        description = "Allow the operations that the classes of the matching actors or objects declare; repeatable.")
+    private List<String> called = List.of();
+
     @Option(names = "--allow", paramLabel = "PATTERN",
-        description = "Allow all operations of the objects whose names match; repeatable. Default: no permissions.")
+        description = "Allow everything on the matching objects, even to drop them or to set any state; repeatable.")
     private List<String> allowed = List.of();
 
     @Override
@@ -186,20 +219,26 @@ public final class UsersCommand implements CliCommand {
       byte[] random = new byte[KEY_BYTES];
       new SecureRandom().nextBytes(random);
       UserKey key = new UserKey(HexFormat.of().formatHex(random));
+      List<Permission> permissions = Stream.concat(on(called, Permission.OWN), on(allowed, Permission.ALL)).toList();
       UsersFile more = users.with(UserEntry.of(name, key, Optional.ofNullable(certificate))
-          .withPermissions(allowed.stream().distinct().map(pattern ->
-              new Permission(List.of(new NamePattern(pattern)), List.of(), List.of(Permission.ALL))).toList()));
+          .withPermissions(permissions));
       if (keyFile != null) {
         writeKey(terminal.resolve(keyFile), key);
       }
       write(terminal, more);
-      terminal.say("added '" + name + "' to " + file() + (!allowed.isEmpty() ? ""
+      terminal.say("added '" + name + "' to " + file() + (!permissions.isEmpty() ? ""
           : " without permissions; next: holdfast users allow " + name + " 'PATTERN' OPERATION…"));
       terminal.say("to connect: holdfast ls --user " + name + " --authkey-file "
           + (keyFile == null ? "FILE, a file with the user's key from " + file() : keyFile));
       terminal.say("for a token to use over HTTP: holdfast users token " + name);
       terminal.say("a host uses this file if --users or its setting access.users names it");
+      explainAll(terminal, permissions.stream());
       return ExitCode.OK;
+    }
+
+    private static Stream<Permission> on(List<String> patterns, String operation) {
+      return patterns.stream().distinct()
+          .map(pattern -> new Permission(List.of(new NamePattern(pattern)), List.of(), List.of(operation)));
     }
 
     private void writeKey(Path target, UserKey key) {
@@ -244,6 +283,9 @@ public final class UsersCommand implements CliCommand {
         terminal.out().printf("%-" + width + "s  %s%n", user.name(), first);
         lines.forEach(line -> terminal.out().printf("%" + width + "s  %s%n", "", line));
       }
+      if (!json) {
+        explainAll(terminal, users.stream().flatMap(user -> user.permissions().stream()));
+      }
       return ExitCode.OK;
     }
 
@@ -285,7 +327,8 @@ public final class UsersCommand implements CliCommand {
     private String pattern;
 
     @Parameters(index = "2..*", arity = "1..*", paramLabel = "OPERATION",
-        description = "Names of operations; * for all, reads for all that change nothing. call:score allows call only "
+        description = "Names of operations; own-operations for those of the object's class, reads for all that change "
+            + "nothing, * for all, even drop and revert_actor. call:score allows call only "
             + "with score as its first argument.")
     private List<String> operations;
 
@@ -309,6 +352,7 @@ public final class UsersCommand implements CliCommand {
           .forEach(type -> note(terminal, "type is called", type, spelling.typeLike(type)));
       operations.stream().map(Permission::operationOf).filter(name -> !spelling.isOperation(name))
           .forEach(name -> note(terminal, "type has an operation", name, spelling.operationLike(name, added)));
+      explainAll(terminal, Stream.of(added));
       return ExitCode.OK;
     }
 
@@ -360,7 +404,8 @@ public final class UsersCommand implements CliCommand {
       write(terminal, users.with(fewer));
       if (!pattern.endsWith("*")) {
         operations.stream().filter(operation -> !operation.equals(Permission.ALL))
-            .filter(operation -> fewer.decide(pattern, operation) != Decision.DENIED)
+            .filter(operation -> wordsFor(pattern, operation).stream()
+                .anyMatch(word -> fewer.decide(pattern, word) != Decision.DENIED))
             .forEach(operation -> terminal.say("'" + user.name() + "' may still " + operation + " on " + pattern
                 + " by another permission; see 'holdfast users check'"));
       }
@@ -391,15 +436,17 @@ public final class UsersCommand implements CliCommand {
         throw UsageException.of("OBJECT", object, "give the name to " + operation + ", or '~' for an anonymous object");
       }
       String known = object.isEmpty() ? "host" : type;
-      Decision decision = user.decide(object, operation);
-      if (decision == Decision.DENIED) {
+      List<String> words = wordsFor(object, operation);
+      List<Decision> decisions = words.stream().map(word -> user.decide(object, word)).toList();
+      if (decisions.stream().allMatch(Decision.DENIED::equals)) {
         return denied(terminal, "no permission of '" + user.name() + "' names this operation on this object");
       }
-      if (known == null && decision == Decision.DEPENDS_ON_CALL) {
+      if (known == null && !decisions.contains(Decision.ALLOWED)) {
         return denied(terminal, "unless the object has the right type, or the call the right first argument; give "
             + "--type TYPE or OPERATION:ARGUMENT to know");
       }
-      Optional<Permission> allowing = user.allowing(object, known == null ? "" : known, operation, reads(known));
+      Optional<Permission> allowing = words.stream()
+          .flatMap(word -> user.allowing(object, known == null ? "" : known, word, reads(known)).stream()).findFirst();
       return allowing.map(permission -> allowed(terminal, "by the permission: " + permission))
           .orElseGet(() -> denied(terminal, "no permission of '" + user.name() + "' allows it on a " + known));
     }

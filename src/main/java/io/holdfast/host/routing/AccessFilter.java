@@ -65,6 +65,9 @@ final class AccessFilter {
       call.fail(malformed);
       return;
     }
+    if (OwnOperations.hideStack(user, call.target().name(), call.operation())) {
+      call.hideStack();
+    }
     if (later.isEmpty()) {
       pass(call, user, session, router::call);
     } else {
@@ -86,6 +89,9 @@ final class AccessFilter {
     PromisedCall call = new PromisedCall(new CallData(new CallTarget(one.object(),
         one.incarnation().orElse(CallTarget.ANY)), one.op(), Arguments.none(), batch.caller(), Call.NO_DEADLINE,
         batch.guard(), null));
+    if (OwnOperations.hideStack(user, one.object(), one.op())) {
+      batch.hideStack();
+    }
     if (host.plansCalls(one.op())) {
       call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
           + "because it plans calls; make it alone"));
@@ -124,7 +130,7 @@ final class AccessFilter {
     }
     boolean dependsOnCall = false;
     for (String operation : operations) {
-      Decision decision = user.decide(name, operation);
+      Decision decision = OwnOperations.decide(user, name, operation);
       if (decision == Decision.DENIED) {
         call.fail(user.denied(name, operation));
         return;
@@ -172,7 +178,8 @@ final class AccessFilter {
       // those of a batch have arguments of their own; a permission with an argument does not reach them
       String asked = declared == null || !operation.equals(call.operation()) ? operation
           : withFirstArgument(declared, call.arguments());
-      if (!user.may(call.target().name(), type, asked, reads)) {
+      if (!user.may(call.target().name(), type, asked, reads)
+          && !OwnOperations.allow(user, call.target().name(), type, operation)) {
         call.fail(user.denied(call.target().name(), operation));
         return;
       }

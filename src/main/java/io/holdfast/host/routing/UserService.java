@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Decision;
+import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.host.HostOperations;
@@ -318,7 +319,8 @@ final class UserService implements HostOperations {
 
   private Stream<ActorDescription> shown(ActorDescription whole) {
     boolean watches = mayOnSome(whole.type(), WATCH, true);
-    ActorDescription part = whole.only(each -> mayOnSome(whole.type(), each.name(), each.reads()), watches);
+    boolean callsAll = mayOnSome(whole.type(), Permission.OWN, false);
+    ActorDescription part = whole.only(each -> callsAll || mayOnSome(whole.type(), each.name(), each.reads()), watches);
     return watches || !part.operations().isEmpty() ? Stream.of(part) : Stream.empty();
   }
 

@@ -27,7 +27,7 @@ public final class PermissionSpelling {
   private static final int SHORTEST_WITH_TYPO = 4;
 
   private final Set<String> types = new TreeSet<>();
-  private final Set<String> operations = new TreeSet<>(List.of(Permission.ALL, Permission.READS));
+  private final Set<String> operations = new TreeSet<>(List.of(Permission.ALL, Permission.READS, Permission.OWN));
   private final List<TypeModel> models = new ArrayList<>(List.of(ObjectOperations.MODEL,
       TypeModel.of(HostOperations.class)));
   private final List<String> actors;
