@@ -82,6 +82,9 @@ final class Admission {
   }
 
   private void prove(String replyAddress, DictValue body) {
+    if (Handshake.user(body).isPresent() && setup.options().users.size() == 0) {
+      setup.host().requireUsersOfCluster();
+    }
     Handshake.Login request;
     Principal proved;
     try {

@@ -1,8 +1,8 @@
 package io.holdfast.bridge;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.system.HostPart;
 import io.vertx.core.Context;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The bridge on one event loop: a server that shares its port with those of the other loops. */
-final class BridgeListener implements Deployable {
+final class BridgeListener implements HostPart {
   private static final long SWEEP_EVERY_MS = 250;
   private static final long WIND_DOWN_MS = 5_000;
 

@@ -52,7 +52,8 @@ final class CallMaker {
 
   /** Whether no call can succeed any more, because the client or its Vert.x instance was closed. */
   boolean isClosed() {
-    return path.isClosed() || ((VertxInternal) vertx).closeFuture().isClosed();
+    // The host of this JVM serves the last calls of verticles while Vert.x closes.
+    return path.isClosed() || !(path instanceof LocalPath) && ((VertxInternal) vertx).closeFuture().isClosed();
   }
 
   /**

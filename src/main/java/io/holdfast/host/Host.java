@@ -523,6 +523,19 @@ public final class Host implements Shareable {
     return overview.cluster().map(cluster -> cluster.hears(node)).orElseGet(() -> node.equals(nodeId()));
   }
 
+  /**
+   * Listeners call this before they look a user up. {@code Denied} would make the client give up its session.
+   *
+   * @throws Unavailable if only other hosts of the cluster have users, so that the client tries those
+   */
+  @ApiStatus.Internal
+  public void requireUsersOfCluster() {
+    if (overview.lacksUsers()) {
+      throw new Unavailable("this host does not check users yet; connect to another host of its cluster, or restart "
+          + "this one with the setting access.users");
+    }
+  }
+
   /** What is stuck, and why, and what is in use. In a cluster this host asks the others. */
   public Future<Overview> overview() {
     return service.overview();
@@ -847,6 +860,7 @@ public final class Host implements Shareable {
         .run(stopWatchingClasses)
         .run(ledgers::sweep) // the journal learns what clients have confirmed since the last one
         .await(this::handOverInTime)
+        .await(address::drain)
         .run(router::close)
         .await(address::close)
         .await(() -> actors.end(reason))

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -53,6 +54,7 @@ public final class HostOptions {
   private List<Quota> quotas = List.of();
   private Supplier<Future<List<String>>> reload = () -> Future.failedFuture(new BadArguments(
       "this host runs in a program and has no settings to read again; the program can call Host.setLimits"));
+  private Optional<Boolean> checksUsers = Optional.empty();
   private int maxObjects = DEFAULT_MAX_OBJECTS;
   private int maxSessions = DEFAULT_MAX_SESSIONS;
   private long longestLeaseMs = DEFAULT_LONGEST_LEASE_MS;
@@ -77,6 +79,7 @@ public final class HostOptions {
     limits = new ObjectLimits(other.limits);
     quotas = other.quotas;
     reload = other.reload;
+    checksUsers = other.checksUsers;
     maxObjects = other.maxObjects;
     maxSessions = other.maxSessions;
     longestLeaseMs = other.longestLeaseMs;
@@ -181,6 +184,18 @@ public final class HostOptions {
   /** Sets what {@link HostOperations#reload} does; by default it is refused. */
   public HostOptions setReload(Supplier<Future<List<String>>> reload) {
     this.reload = reload;
+    return this;
+  }
+
+  /** Whether the bridge and HTTP have a file of users. Empty if both are off, or if a program opens them itself. */
+  @ApiStatus.Internal
+  public Optional<Boolean> getChecksUsers() {
+    return checksUsers;
+  }
+
+  @ApiStatus.Internal
+  public HostOptions setChecksUsers(boolean checksUsers) {
+    this.checksUsers = Optional.of(checksUsers);
     return this;
   }
 

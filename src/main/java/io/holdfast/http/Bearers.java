@@ -61,6 +61,9 @@ final class Bearers {
     if (known.isPresent()) {
       return Future.succeededFuture(known.get());
     }
+    if (options.users.size() == 0) {
+      host.requireUsersOfCluster();
+    }
     if (delayed.incrementAndGet() > options.wrongKeys) {
       delayed.decrementAndGet();
       return Future.failedFuture(new Unavailable("this host does not know the token, and too many clients have just "

@@ -133,6 +133,9 @@ final class SignIns {
     if (delayed.get() >= options.wrongKeys) {
       throw new Unavailable("too many people have just tried to sign in with a wrong key; try again in a few seconds");
     }
+    if (Handshake.user(body).isPresent() && options.users.size() == 0) {
+      host.requireUsersOfCluster();
+    }
     byte[] challenge = Handshake.bytes(body, "challenge");
     if (!challenges.isValid(challenge)) {
       throw new Denied("the challenge is too old; ask for another with {\"op\": \"hello\"}");

@@ -9,11 +9,11 @@ import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.Scratch;
 import io.holdfast.model.Call;
 import io.holdfast.overview.Loss;
+import io.holdfast.system.HostPart;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.vertx.core.Context;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -40,7 +40,7 @@ import org.jetbrains.annotations.ApiStatus;
  * {@code holdfast.object.<name>} of its JVM that takes the JSON calls of {@link BusCall}.
  */
 @ApiStatus.Internal
-public final class ObjectVerticle implements Deployable, ObjectEnvironment, Clock {
+public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock {
   /** The address of the object of a name begins so. On other nodes their hosts route its messages. */
   public static final String ADDRESS_PREFIX = "holdfast.object.";
   /** The header of a published call that the host has run already. */

@@ -32,6 +32,7 @@ public enum Finding {
       Reason.REFUSES_WRITES),
   BACKUP_LATE(Age.FOR, "Backup", BackupStatus.BEGINNING, Reason.DEAD_LETTERS),
   BACKUP_EXPIRY(Age.NONE, "Backup", BackupStatus.OF_EXPIRY, Reason.DEAD_LETTERS),
+  NO_USERS(Age.NONE, "Host", "Host [^ ]* does not check users", Reason.DEAD_LETTERS),
   ACTORS_FAILED(Age.AGO, "Actors", "", Reason.DEAD_LETTERS),
   STOPPED(Age.FOR, "Partitions", "Partitions? [0-9]", Reason.REFUSES_WRITES),
   REFUSES_WRITES(Age.NONE, "Host", "Host ", Reason.REFUSES_WRITES),

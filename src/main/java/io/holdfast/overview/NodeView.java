@@ -11,7 +11,7 @@ import org.jetbrains.annotations.ApiStatus;
  * @param failures per second
  * @param lately what happened there, the latest first
  * @param problems a sentence for each type whose objects it cannot run for want of the right class
- * @param largest the objects that may not grow because they fill its heap, and the problems of its disk
+ * @param largest the objects that may not grow because they fill its heap, and problems of its disk and settings
  * @param actorWaits which operations wait for its actors; hosts before version 0.5 tell none
  * @param backups what it has heard of each archive; likewise
  */

@@ -2,10 +2,10 @@ package io.holdfast.python;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.object.Clock;
+import io.holdfast.system.HostPart;
 import io.holdfast.wire.MutualChallenge;
 import io.holdfast.wire.SpareArray;
 import io.vertx.core.Context;
-import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The python entrance on one event loop: a server that shares its port with those of the other loops. */
-final class PythonListener implements Deployable {
+final class PythonListener implements HostPart {
   static final Logger LOG = LoggerFactory.getLogger(PythonEntrance.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long SWEEP_EVERY_MS = 250;

@@ -58,8 +58,7 @@ public final class HostSetup {
     data = PrivateFiles.directory(terminal.resolve(settings.text(Setting.DATA)), settings.source(Setting.DATA));
     key = AuthKey.ofHost(terminal, settings.text(Setting.AUTHKEY_FILE), settings.source(Setting.AUTHKEY_FILE), data);
     otherKeys = OtherKeys.of(settings, terminal);
-    cluster.ifPresent(joined -> joined.check(otherKeys.with(key),
-        Optional.ofNullable(settings.text(Setting.ACCESS_USERS))));
+    cluster.ifPresent(joined -> joined.check(otherKeys.with(key)));
     cluster.ifPresent(joined -> Stream.of(Setting.BRIDGE, Setting.PYTHON, Setting.HTTP)
         .map(settings::listening).flatMap(Optional::stream)
         .forEach(entrance -> joined.options().addReservedPort(entrance.port())));
@@ -124,6 +123,9 @@ public final class HostSetup {
     HostOptions options = new HostOptions();
     if (journal.durable() || now.flag(Setting.IN_MEMORY)) { // else nobody has asked for memory, and the host warns
       options.setJournal(journal);
+    }
+    if (now.listening(Setting.BRIDGE).or(() -> now.listening(Setting.HTTP)).isPresent()) {
+      options.setChecksUsers(input.users().isPresent());
     }
     return options.setTypes(input.types()).setLimits(limits).setQuotas(now.quotas())
         .setMaxObjects(now.count(Setting.OBJECTS)).setMaxSessions(now.count(Setting.SESSIONS))

@@ -4,6 +4,7 @@ import io.holdfast.host.Host;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
+import io.vertx.core.internal.VertxInternal;
 import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -22,7 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
  * {@code SharedVerticle}, because these start a host in memory if there is none.
  *
  * <p>Instances and deployments with the same config share one host. It hands its objects over and stops when the last
- * of them is undeployed, or when Vert.x is closed.
+ * of them is undeployed, or when Vert.x is closed. In that case it serves until your other verticles have stopped.
  */
 public final class HostVerticle implements Deployable {
   private final Function<Context, Server> server;
@@ -46,6 +47,8 @@ public final class HostVerticle implements Deployable {
 
   @Override
   public Future<?> undeploy(Context context) {
-    return HostDeployments.of(context.owner()).remove(context);
+    Future<?> stopped = HostDeployments.of(context.owner()).remove(context);
+    // A closing Vert.x waits for the host anyway, and the host waits for the parent of this verticle.
+    return ((VertxInternal) context.owner()).closeFuture().isClosed() ? Future.succeededFuture() : stopped;
   }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The bridge, the Python listener and the HTTP listener of a host, as its settings describe them. */
@@ -229,12 +230,17 @@ final class Listeners {
         .compose(renewed -> http == null ? Future.succeededFuture() : http.renewTls(httpOptions(httpAt.get())));
   }
 
-  /** Stops the listeners and their host. Clients stay for the hand-over, and HTTP reports health until the end. */
-  Future<Void> stopWithHost() {
+  /**
+   * Stops the listeners and their host. Clients stay for the hand-over, and HTTP reports health until the end.
+   *
+   * @param lastCalls runs after the tasks, which may need the application, and while workers are still connected
+   */
+  Future<Void> stopWithHost(Supplier<Future<?>> lastCalls) {
     return new StopSteps()
         .await(() -> host.finishTasks(grace))
         .run(() -> Optional.ofNullable(http).ifPresent(HttpEntrance::beginStop))
         .await(host::handOverInTime)
+        .await(lastCalls)
         .await(() -> Future.join(bridge == null ? Future.succeededFuture() : bridge.stop(),
             python == null ? Future.succeededFuture() : python.stop()))
         .await(host::stop)

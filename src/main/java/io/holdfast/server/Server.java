@@ -53,7 +53,7 @@ public final class Server {
   private final Promise<Void> started = Promise.promise();
   private final Promise<Void> stopped = Promise.promise();
   private final AtomicBoolean isStopping = new AtomicBoolean();
-  private final Closeable closeHook = done -> stop().onComplete(done);
+  private final Closeable closeHook = done -> stopWithVertx().onComplete(done);
   /** Closes what the start has opened so far, the latest first. */
   private final Deque<Supplier<Future<?>>> toClose = new ConcurrentLinkedDeque<>();
   private VertxInternal vertx;
@@ -64,6 +64,7 @@ public final class Server {
   private Host host;
   private Listeners listeners;
   private DeclaredObjects declared;
+  private volatile Supplier<Future<?>> lastCalls = Future::succeededFuture;
 
   /** The setup may block while it opens. The server closes its journal. */
   public Server(HostProgram program, Callable<HostSetup> opening) {
@@ -162,7 +163,7 @@ public final class Server {
     host.ignoreCloseOfVertx();
     listeners = new Listeners(host, setup, program.terminal());
     declared = new DeclaredObjects(host, listeners, setup.input);
-    toClose.push(listeners::stopWithHost);
+    toClose.push(() -> listeners.stopWithHost(lastCalls));
     begun.complete(host);
   }
 
@@ -263,6 +264,15 @@ public final class Server {
           .onComplete(over -> stopped.complete());
     }
     return stopped.future();
+  }
+
+  private Future<Void> stopWithVertx() {
+    if (isStopping.get() || !started.future().succeeded()) {
+      return stop();
+    }
+    ApplicationVerticles application = new ApplicationVerticles(context);
+    lastCalls = application::stopBeforeHost;
+    return stop().eventually(application::finish);
   }
 
   private Future<Void> closeAll() {

@@ -16,19 +16,26 @@ import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.File;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,7 +115,9 @@ class HostVerticleIT {
       }
       assertHandsOver(hosts.get(0), second, () -> first.undeploy(deployment.result()));
       await(deploy(first, hosts.get(0)));
+      await(second.deployVerticle(VerticleHost.savingAtStop("bob", Future::succeededFuture, Future::succeededFuture)));
       assertHandsOver(hosts.get(1), first, second::close);
+      assertThat(run(hosts.get(2), "state debt/bob")).contains("saved");
       assertThat(run(hosts.get(2), "call hits add 1")).isEqualTo("4");
       assertThat(CommandRun.run(directory, Map.of(), "journal", "check", "--data", hosts.get(1).getString("data"))
           .code()).isZero();
@@ -171,6 +180,91 @@ class HostVerticleIT {
     await(deploy(caller, VerticleHost.config(directory, 0).put("inMemory", true)));
     assertThat(await(await(SharedObjects.connect(caller)).actor(Debt.class, "ann").read())).startsWith("tea");
     assertThat(Host.of(caller).orElseThrow().layout().isDivided()).isTrue();
+  }
+
+  @Test
+  void eachCallOnTheEventBusIsAnsweredWhileHostsAreUndeployedInTurn() throws Exception {
+    List<JsonObject> hosts = new ArrayList<>();
+    List<Future<String>> deployments = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      hosts.add(VerticleHost.config(directory, 3).put("actors", JsonArray.of(TillActor.class.getName())));
+      deployments.add(deploy(clustered(), hosts.get(i)));
+    }
+    clustered(); // has no host
+    await(Future.all(deployments));
+    List<String> unanswered = new CopyOnWriteArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      Promise<Void> stopped = Promise.promise();
+      AtomicInteger paid = new AtomicInteger();
+      final List<Future<Void>> callers = instances.stream().flatMap(node -> Stream.of(node, node, node, node))
+          .map(node -> Future.<Void>future(done -> payUntil(stopped.future(), node, paid, unanswered, done))).toList();
+      until(instances.get(i), "calls are answered", () -> paid.get() > 200);
+      instances.get(i).undeploy(deployments.get(i).result()).onComplete(stopped);
+      await(Future.all(callers));
+      assertThat(unanswered).isEmpty();
+      await(deploy(instances.get(i), hosts.get(i)));
+    }
+  }
+
+  private void payUntil(Future<?> end, Vertx node, AtomicInteger paid, List<String> unanswered, Promise<Void> done) {
+    node.eventBus().request("holdfast.objects", JsonObject.of("op", "pay", "args", JsonArray.of(1)),
+        new DeliveryOptions().addHeader("object", "till/1").setSendTimeout(15_000)).onComplete(answer -> {
+          if (answer.succeeded()) {
+            paid.incrementAndGet();
+          } else if (((ReplyException) answer.cause()).failureType() != ReplyFailure.RECIPIENT_FAILURE) {
+            unanswered.add("from node " + instances.indexOf(node) + ": " + answer.cause());
+          }
+          node.runOnContext(next -> {
+            if (end.isComplete()) {
+              done.complete();
+            } else {
+              payUntil(end, node, paid, unanswered, done);
+            }
+          });
+        });
+  }
+
+  @Test
+  void verticleWhoseStopWaitsForEverDoesNotKeepTheHost() throws Exception {
+    Vertx application = plain();
+    await(deploy(application, VerticleHost.config(directory).put("declare", JsonArray.of("jobs=queue"))));
+    Promise<Object> job = Promise.promise();
+    await(application.deployVerticle(VerticleHost.savingAtStop("ann", Future::succeededFuture,
+        objects -> objects.call("jobs", "get").onComplete(job))));
+    await(application.close());
+    assertThat(job.future().cause()).hasMessageContaining("the host is stopping");
+  }
+
+  @Test
+  void hostWithoutUsersIsNamedAndSendsUsersToTheOthers() throws Exception {
+    CommandRun.run(directory, Map.of(), "users", "add", "shop", "--key-file", "shop.key");
+    CommandRun.run(directory, Map.of(), "users", "allow", "shop", "hits", "add");
+    JsonObject without = VerticleHost.config(directory, 1).put("declare", JsonArray.of("hits=counter"));
+    await(deploy(plain(), without));
+    String asShop = " --user shop --authkey-file shop.key --at " + without.getString("bridge");
+    assertThat(outputOf("ls" + asShop)).contains("the host has no user with this name");
+    assertThat(run(without, "top --once")).doesNotContain("NO USERS");
+
+    JsonObject with = VerticleHost.config(directory, 0)
+        .put("access", JsonObject.of("users", directory.resolve("conf/users.json").toString()));
+    with.getJsonObject("cluster").put("join", JsonArray.of(addressOf(without)));
+    await(deploy(plain(), with));
+    for (JsonObject host : List.of(with, without)) {
+      assertThat(outputOf(String.join(" ", words(host, "top --once"))))
+          .contains("NO USERS", addressOf(without) + " does not check users");
+    }
+    assertThat(outputOf("ls" + asShop)).contains("does not check users");
+    assertThat(outputOf("call hits add 7" + asShop + "," + with.getString("bridge"))).contains("out: 7");
+    assertThat(outputOf("call hits drop" + asShop + "," + with.getString("bridge"))).contains("may not call 'drop'");
+    HttpURLConnection request = (HttpURLConnection) URI.create("http://"
+        + without.getJsonObject("http").getString("address") + "/api/session").toURL().openConnection();
+    request.setRequestProperty("Authorization",
+        "Bearer " + CommandRun.run(directory, Map.of(), "users", "token", "shop").out().get(0));
+    assertThat(request.getResponseCode()).isEqualTo(503);
+  }
+
+  private String outputOf(String command) throws Exception {
+    return CommandRun.run(directory, Map.of(), command.split(" ")).toString();
   }
 
   @ParameterizedTest

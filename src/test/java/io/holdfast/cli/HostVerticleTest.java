@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +182,31 @@ class HostVerticleTest {
     } finally {
       await(application.close());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void verticlesSaveInTheirStopWhenVertxCloses(boolean haveOneParent) {
+    Vertx application = Vertx.vertx();
+    Supplier<Future<?>> deployAll = () -> application.deployVerticle(Actors.of(DebtActor.class))
+        .compose(id -> deploy(application, config))
+        .compose(id -> application.deployVerticle(SharedVerticle.ofPlain("back", new Till())))
+        .compose(id -> application.deployVerticle(VerticleHost.savingAtStop("first", Future::succeededFuture,
+            objects -> objects.call("back", "take", 1))));
+    if (!haveOneParent) {
+      await(deployAll.get());
+    }
+    await(application.deployVerticle(VerticleHost.savingAtStop("second",
+        haveOneParent ? deployAll : Future::succeededFuture, objects -> objects.counter("new").add(1))));
+    await(application.close());
+    assertThat(application.deploymentIDs()).isEmpty();
+
+    await(vertx.deployVerticle(Actors.of(DebtActor.class)).compose(id -> deploy(vertx, config)));
+    for (String key : List.of("first", "second")) {
+      assertThat(await(objects().actor(Debt.class, key).read())).isEqualTo(Debt.answerFor("saved"));
+    }
+    assertThat(log.list).noneMatch(event -> event.getLevel() == Level.ERROR);
+    assertThat(logged("not clean")).isEmpty();
   }
 
   private int health() throws IOException {

@@ -6,6 +6,7 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.server.HostVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** An application with a {@link HostVerticle}, in the test's JVM or as a process. */
 public final class VerticleHost {
@@ -35,6 +38,24 @@ public final class VerticleHost {
 
   static Future<String> deploy(Vertx vertx, JsonObject config) {
     return vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config));
+  }
+
+  /** A verticle that takes a step when it stops, and then writes "saved" to the debt with this key. */
+  static VerticleBase savingAtStop(String key, Supplier<Future<?>> start, Function<SharedObjects, Future<?>> step) {
+    return new VerticleBase() {
+      private SharedObjects objects;
+
+      @Override
+      public Future<?> start() {
+        return start.get().compose(started -> SharedObjects.connect(vertx)).onSuccess(client -> objects = client);
+      }
+
+      @Override
+      public Future<?> stop() {
+        return step.apply(objects).compose(taken -> objects.isClosed() ? Future.failedFuture("the client is closed")
+            : objects.actor(Debt.class, key).write("saved"));
+      }
+    };
   }
 
   /** The config of a single host with all listeners, whose data is in a new directory below that one. */

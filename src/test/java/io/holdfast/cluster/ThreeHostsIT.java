@@ -11,7 +11,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,16 +191,10 @@ class ThreeHostsIT {
   @Test
   void hostsThatDoNotBelongTogetherSayWhatIsDifferent() throws Exception {
     Path other = Files.writeString(directory.resolve("other"), "something else that is long enough");
-    Path users = Files.createFile(directory.resolve("users.json"),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(users, "{\"users\": {}}");
-    Path config = Files.writeString(directory.resolve("config.json"),
-        new JsonObject().put("access", new JsonObject().put("users", users.toString())).encode());
     Map<String, List<String>> strangers = Map.of(
         "cluster secret", List.of("--cluster-secret-file", other.toString()),
         "cluster name", List.of("--cluster-name", "another"),
-        "authkey", List.of("--authkey-file", other.toString()),
-        "users setting", List.of("--config", config.toString()));
+        "authkey", List.of("--authkey-file", other.toString()));
     for (Map.Entry<String, List<String>> each : strangers.entrySet()) {
       Place stranger = cluster.add(1, each.getValue().toArray(String[]::new)).get(0);
       try {

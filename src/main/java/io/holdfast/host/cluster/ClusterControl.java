@@ -100,6 +100,11 @@ public final class ClusterControl {
     return peers.self().address();
   }
 
+  /** Whether another host admits users. */
+  public boolean othersCheckUsers() {
+    return !peers.those(peer -> peer.checksUsers().orElse(false)).isEmpty();
+  }
+
   // ---------------------------------------------------------------- status
 
   /** How many nodes there are, and how many of them vote. */

@@ -5,6 +5,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -25,11 +26,13 @@ import org.jetbrains.annotations.ApiStatus;
  * @param takesWork whether it has caught up after its start, and is not about to stop
  * @param standsIn whether it may take the place of a host that is away: it is starting, and is no known spare
  * @param share its part in the other partitions; all else is about partition 0
+ * @param checksUsers whether its listeners have a file of users; empty if it does not say
  */
 @ApiStatus.Internal
 public record Peer(boolean objects, String voter, String host, int port, String cluster, boolean hasVoted,
     int expected, String address, String version, int protocol, int written, String owner, String problem,
-    boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share) {
+    boolean consents, boolean takesWork, boolean standsIn, HostClasses classes, Share share,
+    Optional<Boolean> checksUsers) {
   /** The version of Holdfast that runs here. */
   public static String ownVersion() {
     String version = Peer.class.getPackage().getImplementationVersion();
@@ -46,7 +49,8 @@ public record Peer(boolean objects, String voter, String host, int port, String 
         text(said.get("address")), text(said.get("version")), (int) ((IntValue) said.get("protocol")).value(),
         (int) ((IntValue) said.get("written")).value(), text(said.get("owner")), text(said.get("problem")),
         Value.of(true).equals(said.get("consents")), Value.of(true).equals(takesWork),
-        Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share);
+        Value.of(true).equals(said.get("stands_in")), HostClasses.of(said.entries().get(Value.of("classes"))), share,
+        Optional.ofNullable(said.get("checks_users")).filter(known -> !known.equals(Value.none())).map(Value::truth));
   }
 
   private static String text(Value value) {
@@ -75,6 +79,7 @@ public record Peer(boolean objects, String voter, String host, int port, String 
     return DictValue.of("objects", objects, "voter", voter, "host", host, "port", port, "cluster", cluster,
         "has_voted", hasVoted, "expected", expected, "address", address, "version", version, "protocol", protocol,
         "written", written, "owner", owner, "problem", problem, "consents", consents, "takes_work", takesWork,
-        "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue());
+        "stands_in", standsIn, "classes", classes.toValue(), "share", share.toValue(),
+        "checks_users", checksUsers.map(Value::from).orElse(Value.none()));
   }
 }

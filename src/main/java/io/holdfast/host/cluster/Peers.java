@@ -287,10 +287,11 @@ final class Peers {
     int latest = Protocol.OWN.latest();
     return log == null
         ? new Peer(!options.isCallsOnly(), "", "", 0, "", false, 0, address, Peer.ownVersion(), latest, 0, leader, "",
-            false, false, false, HostClasses.UNKNOWN, share)
+            false, false, false, HostClasses.UNKNOWN, share, options.getChecksUsers())
         : new Peer(true, log.id(), log.host(), log.port(), log.isVoter() ? log.cluster() : "", log.hasVoted(),
             options.getExpectedVoters(), address, Peer.ownVersion(), latest, log.isVoter() ? log.protocol() : 0, leader,
-            problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share);
+            problem().orElse(""), true, own.get().takesWork(), standsIn(share), own.get().classes(), share,
+            options.getChecksUsers());
   }
 
   private boolean standsIn(Share share) {

@@ -184,8 +184,20 @@ public final class HostOverview {
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
-        Stream.concat(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)))
-            .toList(), actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
+        Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
+            withoutUsers(itself)).flatMap(some -> some).toList(),
+        actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
+  }
+
+  /** Whether this host has no file of users although another host of its cluster has one. */
+  public boolean lacksUsers() {
+    return !options.getChecksUsers().orElse(true) && cluster().filter(ClusterControl::othersCheckUsers).isPresent();
+  }
+
+  private Stream<Stuck> withoutUsers(Overview.Node host) {
+    return !lacksUsers() ? Stream.empty() : Stream.of(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), "Host "
+        + host.address() + " does not check users, although other hosts do. It admits only the shared key. Restart it "
+        + "with the setting access.users.", 0, 0));
   }
 
   /** Completes on the worker thread itself, because the event loop of the caller may be the one that is blocked. */

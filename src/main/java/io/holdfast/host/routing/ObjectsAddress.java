@@ -3,6 +3,7 @@ package io.holdfast.host.routing;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
@@ -20,6 +21,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -52,6 +54,7 @@ public final class ObjectsAddress {
   private final Router router;
   private final Connections sessions;
   private final Clock clock;
+  private final BusDeparture departure;
   private final String ownSessions;
   private final boolean ownsObjects;
   private final Predicate<String> listensHere; // whether an object has a consumer at its own address
@@ -70,7 +73,7 @@ public final class ObjectsAddress {
     }
   };
 
-  public ObjectsAddress(Vertx vertx, Router router, Connections sessions, Clock clock, String nodeId,
+  public ObjectsAddress(Vertx vertx, Router router, Connections sessions, Scheduler clock, String nodeId,
       boolean ownsObjects,
       Predicate<String> listensHere) {
     this.listensHere = listensHere;
@@ -78,6 +81,7 @@ public final class ObjectsAddress {
     this.router = router;
     this.sessions = sessions;
     this.clock = clock;
+    departure = new BusDeparture(vertx, clock);
     this.ownSessions = SESSIONS + "." + nodeId;
     this.ownsObjects = ownsObjects;
   }
@@ -85,11 +89,24 @@ public final class ObjectsAddress {
   public Future<Void> open() {
     vertx.eventBus().addOutboundInterceptor(shortcut);
     if (ownsObjects) {
-      consumers.add(vertx.eventBus().consumer(OBJECTS, message -> receiveCall(message, message.body())));
-      consumers.add(vertx.eventBus().consumer(SESSIONS, message -> receiveSession(message, message.body())));
+      listen(OBJECTS, this::receiveCall);
+      listen(SESSIONS, this::receiveSession);
     }
-    consumers.add(vertx.eventBus().consumer(ownSessions, message -> receiveSession(message, message.body())));
+    listen(ownSessions, this::receiveSession);
     return Future.join(consumers.stream().map(MessageConsumer::completion).toList()).mapEmpty();
+  }
+
+  private void listen(String address, BiConsumer<Message<?>, Object> receiver) {
+    consumers.add(vertx.eventBus().consumer(address, message -> {
+      departure.heard();
+      receiver.accept(message, message.body());
+    }));
+  }
+
+  /** Has other nodes send to other hosts. Completes when the messages that were on their way here have arrived. */
+  public Future<Void> drain() {
+    return departure.leave(consumers.stream().filter(MessageConsumer::isRegistered).map(MessageConsumer::address)
+        .toList());
   }
 
   public Future<Void> close() {

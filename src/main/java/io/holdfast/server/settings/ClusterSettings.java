@@ -154,13 +154,12 @@ public final class ClusterSettings {
   }
 
   /** Has hosts refuse each other if they would not accept the same clients, or the values of each other's. */
-  public void check(SharedKeys keys, Optional<String> usersFile) {
+  public void check(SharedKeys keys) {
     if (former) { // then each host could have a key of its own
       return;
     }
     options.addAcceptingCheck("authkey", keys.admitting().stream().map(HexFormat.of()::formatHex).toList());
     options.addAcceptingCheck("seal key", keys.sealing().stream().map(HexFormat.of()::formatHex).toList());
-    options.addCheck("users setting", usersFile.isPresent() ? "a file" : "none"); // its content may change at any time
   }
 
   /** What a host waits for that has not started yet. */

@@ -28,6 +28,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Backup to ' },
   { kind: 'backup_expiry', label: 'backup expiry', age: 'none', subject: 'Backup',
     reasons: ['dead_letters'], beginning: 'Expiry of backups: ' },
+  { kind: 'no_users', label: 'no users', age: 'none', subject: 'Host',
+    reasons: ['dead_letters'], beginning: 'Host [^ ]* does not check users' },
   { kind: 'actors_failed', label: 'actors failed', age: 'ago', subject: 'Actors',
     reasons: ['dead_letters'], beginning: '' },
   { kind: 'stopped', label: 'stopped', age: 'for', subject: 'Partitions',

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.host.cluster.Membership.Seed;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class FoundersTest {
   private static Founders founders(String listed, String there, int expected) {
     Map<String, Peer> hosts = there.chars().mapToObj(Character::toString).collect(Collectors.toMap(Function.identity(),
         node -> new Peer(true, Character.isUpperCase(node.charAt(0)) ? "" : node, "", 0, "", false, expected,
-            node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE)));
+            node + ":1", "", 0, 0, "", "", true, false, false, HostClasses.UNKNOWN, Share.NONE, Optional.empty())));
     List<Seed> seeds = listed.chars().mapToObj(Character::toString)
         .map(node -> new Seed(node + ":1", there.contains(node) ? node : "")).toList();
     return new Founders(there.substring(0, 1), hosts, seeds, expected);
