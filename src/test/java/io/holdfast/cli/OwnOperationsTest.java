@@ -12,6 +12,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.Operation;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
 import io.holdfast.object.ObjectOperations;
@@ -77,12 +78,15 @@ class OwnOperationsTest {
 
   @SharedType("fuse")
   public interface SharedFuse {
+    @Operation("Fails.")
     Future<Void> blow();
   }
 
   /** A declared type, because neither actors nor plain classes take batches. */
-  public static class FuseObject extends SharedObject<FuseObject.Blown> implements SharedFuse {
-    record Blown() {}
+  public static class FuseObject extends SharedObject<FuseObject.Fact> implements SharedFuse {
+    sealed interface Fact {}
+
+    record Blown() implements Fact {}
 
     @Override
     public Future<Void> blow() {
@@ -90,12 +94,12 @@ class OwnOperationsTest {
     }
 
     @Override
-    protected void apply(Blown fact) {
+    protected void apply(Fact fact) {
       // It has no state.
     }
 
     @Override
-    protected Stream<Blown> snapshot() {
+    protected Stream<Fact> snapshot() {
       return Stream.empty();
     }
   }
