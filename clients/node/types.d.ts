@@ -1750,8 +1750,7 @@ export interface Host {
    * Returns a page of the changes of actors that the log still has, each with its time, operation, caller and
    * difference. 'actors' has names, or beginnings of names with a star behind them. The pages go through one
    * partition after the other: pass 'next' as 'after' until it is null, also after an empty page. With 'values', a
-   * change has the whole states and entries. Each page reads a snapshot and its log. A user gets only the actors
-   * that they may watch.
+   * change has the whole states and entries. A user gets only the actors that they may watch.
    */
   actorHistory(actors: readonly string[], sinceMs?: Integer, after?: string, limit?: Integer, reverse?: boolean,
       values?: boolean): Promise<{ changes: ({ actor: string; time_ms: number; operation: string; by: { kind: string;
@@ -1789,6 +1788,25 @@ export interface Host {
       actor: string; key: string; number: number; version: number; state: any | null; entries?: any | null; changed?: ({
       name: string; cleared: boolean; put: ({ key: any; version: number; value: any })[]; removed: any[] })[] | null
       })[]; next: string | null }>;
+
+  /**
+   * As actor_history, but with all turns, and with what each has done to reminders, messages, tasks and
+   * idempotency keys.
+   */
+  actorTurns(actors: readonly string[], sinceMs?: Integer, after?: string, limit?: Integer, reverse?: boolean,
+      values?: boolean): Promise<{ partition: number; turns: ({ change: { actor: string; time_ms: number; operation:
+      string; by: { kind: string; user: string; name: string; text: string }; number: number; difference: string[];
+      before: { version: number; value: any; sorted?: number[][] | null } | null; after: { version: number; value: any;
+      sorted?: number[][] | null } | null; entries: ({ name: string; key: any; before: { version: number; value: any;
+      sorted?: number[][] | null } | null; after: { version: number; value: any; sorted?: number[][] | null } | null
+      })[]; continued: boolean }; changes_data: boolean; index: number; from: number; to: number; reminders: ({ name:
+      string; before: { at_ms: number; every_ms: number; op: string; args: any } | null; after: { at_ms: number;
+      every_ms: number; op: string; args: any } | null })[]; events: ({ part: 'state' | 'entries' | 'reminders' |
+      'messages' | 'tasks' | 'failed_messages' | 'answers'; kind: 'sent' | 'continued' | 'dropped'; id: number; subject:
+      string; outcome: { object: string; op: string; args: any } | null })[]; keys: ({ id: string; status: 'done' |
+      'failed' | 'undone' | 'free'; is_own: boolean; until_ms: number })[] })[]; begins_ms: number | null; gaps: ({
+      from_ms: number; to_ms: number })[]; latest_ms: number; first_index: number; last_index: number; next: string |
+      null }>;
 
   /**
    * Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of sessions.
@@ -1886,6 +1904,15 @@ export interface Host {
   clusterTime(): Promise<{ time_ms: number; node: string; started_ms: number; uptime_ms: number }>;
 
   /**
+   * Has the class convert at most 1000 states of actors of one type into this version, in memory. Gives null for
+   * one that it cannot convert. A user needs the permissions of revert_actor.
+   */
+  convertStates(states: readonly ({ actor: string; key: string; number: Integer; version: Integer; state: object |
+      null; entries?: object | null; changed?: readonly ({ name: string; cleared: boolean; put: readonly ({ key:
+      unknown; version: Integer; value: unknown })[]; removed: readonly unknown[] })[] | null })[], version: Integer):
+      Promise<any[]>;
+
+  /**
    * Removes a message or a reminder of an actor that has failed or waits. Without 'id', removes all that have
    * failed, and with 'waiting' also all that wait. A message that its target is running stays, unless that is an
    * actor in a worker: its method then runs on, without effect. A reminder that repeats loses only this turn.
@@ -1924,6 +1951,21 @@ export interface Host {
   failedMessages(prefix?: string, after?: string, limit?: Integer): Promise<{ messages: ({ actor: string; id:
       string; waits: boolean; reminder: string | null; call: { object: string; op: string; args: any }; ago_ms: number;
       times: number; error: string; stack: string })[]; next: string | null }>;
+
+  /**
+   * Frees idempotency keys, so that a repeat runs: the 'key' that this 'user' gave one actor, or all keys whose
+   * calls have 'failed', if you like with this type of 'error', or were 'undone' by a revert. 'actors' is a name,
+   * TYPE/, or a beginning with a star. Pass 'next' as 'after' until it is null. A user needs the permission for it
+   * on those names.
+   */
+  freeKeys(actors: string, key?: string | null, user?: string, failed?: boolean, error?: string | null, undone?:
+      boolean, dryRun?: boolean, after?: string): Promise<{ counts: any; next: string | null }>;
+
+  /**
+   * Lets the calls of an actor wait for at most so long, up to a minute, except undo_actor; 0 lets them go on.
+   * Returns when the calls before it have run. A user needs the permissions of revert_actor.
+   */
+  holdActor(actor: string, timeMs: Integer): Promise<void>;
 
   /**
    * Lists named objects, sorted by name: at most 'limit' (1 to 1000) whose names start with 'prefix' and come
@@ -2083,6 +2125,18 @@ export interface Host {
    */
   types(): Promise<({ name: string; doc: string; options: ({ name: string; expects: string; required: boolean })[];
       operations: string[] })[]>;
+
+  /**
+   * One turn of 'holdfast revert'. As revert_actor, and with its permissions, but it also changes single fields,
+   * reminders and idempotency keys.
+   */
+  undoActor(actor: string, undo: { number: Integer; position: Integer | null; deletes: boolean; state: { version:
+      Integer; value: unknown; sorted?: readonly (readonly Integer[])[] | null } | null; fields: readonly ({ path:
+      string; version: Integer; seen: readonly unknown[]; wanted: readonly unknown[] })[]; entries: readonly ({ name:
+      string; cleared: boolean; put: readonly ({ key: unknown; version: Integer; value: unknown })[]; removed: readonly
+      unknown[] })[]; reminders: readonly ({ name: string; before: { at_ms: Integer; every_ms: Integer; op: string;
+      args: unknown } | null; after: { at_ms: Integer; every_ms: Integer; op: string; args: unknown } | null })[]; keys:
+      object; outcomes: readonly ({ object: string; op: string; args: unknown })[] }): Promise<number>;
 }
 
 /**

@@ -408,6 +408,7 @@ exports.TYPES = {
     actor_schemas: 'type',
     actor_state: 'actor seen wait',
     actor_states: 'prefix where after limit',
+    actor_turns: 'actors since_ms after limit reverse values',
     backup: '',
     backup_forget: 'archive',
     backup_read: 'id from',
@@ -421,6 +422,7 @@ exports.TYPES = {
     cluster_remove: 'host',
     cluster_status: '',
     cluster_time: '',
+    convert_states: 'states version',
     create: 'type name options',
     discard_messages: 'actor id waiting',
     end_session: 'client',
@@ -428,6 +430,8 @@ exports.TYPES = {
     erase_status: 'id',
     failed_messages: 'prefix after limit',
     find: 'name',
+    free_keys: 'actors key user failed error undone dry_run after',
+    hold_actor: 'actor time_ms',
     list: 'prefix type after limit',
     matching_states: 'reader type where states',
     mend_entry: 'actor number name key changes value version delete',
@@ -445,6 +449,7 @@ exports.TYPES = {
     stored_calls: 'types after limit',
     try_migration: 'actor version after',
     types: '',
+    undo_actor: 'actor undo',
   },
 };
 

@@ -151,8 +151,7 @@ class HostOperations(Proxy):
         """Returns a page of the changes of actors that the log still has, each with its time, operation, caller and
         difference. 'actors' has names, or beginnings of names with a star behind them. The pages go through one
         partition after the other: pass 'next' as 'after' until it is null, also after an empty page. With 'values', a
-        change has the whole states and entries. Each page reads a snapshot and its log. A user gets only the actors
-        that they may watch."""
+        change has the whole states and entries. A user gets only the actors that they may watch."""
         return self._call("actor_history", actors, in_ms(since), after, limit, reverse, values)
 
     def actor_schemas(self, type: str) -> Dict[str, Any]:
@@ -176,6 +175,12 @@ class HostOperations(Proxy):
         [path, operator, value]. A page may be short or even empty although 'next' says that more follow; pass that as
         'after'. A user gets only the actors that they may watch."""
         return self._call("actor_states", prefix, [] if where is None else where, after, limit)
+
+    def actor_turns(self, actors: List[str], since: Time = 0.0, after: str = '', limit: int = 100,
+                    reverse: bool = False, values: bool = False) -> Dict[str, Any]:
+        """As actor_history, but with all turns, and with what each has done to reminders, messages, tasks and
+        idempotency keys."""
+        return self._call("actor_turns", actors, in_ms(since), after, limit, reverse, values)
 
     def backup(self) -> Dict[str, Any]:
         """Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of
@@ -255,6 +260,11 @@ class HostOperations(Proxy):
         for how long that host has run, and does not jump when its clock is set."""
         return self._call("cluster_time")
 
+    def convert_states(self, states: List[Dict[str, Any]], version: int) -> List[Any]:
+        """Has the class convert at most 1000 states of actors of one type into this version, in memory. Gives null for
+        one that it cannot convert. A user needs the permissions of revert_actor."""
+        return self._call("convert_states", states, version)
+
     def create(self, type: str, name: Optional[str] = None, options: Optional[Dict[Any, Any]] = None) -> Created:
         """Finds the object with this name, or makes it. If several callers do this at once, all get the same object.
         Without a name, makes an anonymous object. Fails with WrongType if the object has another type or another value
@@ -297,6 +307,20 @@ class HostOperations(Proxy):
     def find(self, name: str) -> Created:
         """Finds the object with this name. Fails with NoSuchObject if there is none."""
         return self._call("find", name)
+
+    def free_keys(self, actors: str, key: Optional[str] = None, user: str = '',
+                  failed: bool = False, error: Optional[str] = None, undone: bool = False,
+                  dry_run: bool = False, after: str = '') -> Dict[str, Any]:
+        """Frees idempotency keys, so that a repeat runs: the 'key' that this 'user' gave one actor, or all keys whose
+        calls have 'failed', if you like with this type of 'error', or were 'undone' by a revert. 'actors' is a name,
+        TYPE/, or a beginning with a star. Pass 'next' as 'after' until it is null. A user needs the permission for it
+        on those names."""
+        return self._call("free_keys", actors, key, user, failed, error, undone, dry_run, after)
+
+    def hold_actor(self, actor: str, time: Time) -> None:
+        """Lets the calls of an actor wait for at most so long, up to a minute, except undo_actor; 0 lets them go on.
+        Returns when the calls before it have run. A user needs the permissions of revert_actor."""
+        return self._call("hold_actor", actor, moment_ms(time))
 
     def list(self, prefix: str = '', type: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists named objects, sorted by name: at most 'limit' (1 to 1000) whose names start with 'prefix' and come
@@ -402,6 +426,11 @@ class HostOperations(Proxy):
         """Lists the types of which objects can be made, with their options and operations. These include the classes
         that attached workers offer."""
         return self._call("types")
+
+    def undo_actor(self, actor: str, undo: Dict[str, Any]) -> int:
+        """One turn of 'holdfast revert'. As revert_actor, and with its permissions, but it also changes single fields,
+        reminders and idempotency keys."""
+        return self._call("undo_actor", actor, undo)
 
 
 class ArrayOperations(ObjectOperations):

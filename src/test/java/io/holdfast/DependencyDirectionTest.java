@@ -31,6 +31,7 @@ class DependencyDirectionTest {
     layeredArchitecture().consideringOnlyDependenciesInAnyPackage("io.holdfast..")
         .layer("main").definedBy("io.holdfast")
         .layer("cli").definedBy("io.holdfast.cli..")
+        .layer("undo").definedBy("io.holdfast.undo..")
         .layer("archive").definedBy("io.holdfast.archive..")
         .layer("server").definedBy("io.holdfast.server..")
         .layer("demo").definedBy("io.holdfast.demo..")
@@ -59,7 +60,8 @@ class DependencyDirectionTest {
         .whereLayer("schema").mayOnlyAccessLayers("value", "error")
         .whereLayer("main").mayNotBeAccessedByAnyLayer()
         .whereLayer("cli").mayOnlyBeAccessedByLayers("main")
-        .whereLayer("archive").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("undo").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("archive").mayOnlyBeAccessedByLayers("cli", "undo")
         .whereLayer("server").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("demo").mayOnlyBeAccessedByLayers("main", "cli")
         .whereLayer("http").mayOnlyBeAccessedByLayers("main", "cli", "server")
@@ -72,17 +74,17 @@ class DependencyDirectionTest {
         .whereLayer("wire").mayOnlyBeAccessedByLayers("http", "bridge", "client", "python", "connection", "host",
             "object", "journal")
         .whereLayer("host").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
-            "client", "archive")
+            "client", "archive", "undo")
         .whereLayer("access").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "bridge", "host")
-        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host")
+        .whereLayer("actor").mayOnlyBeAccessedByLayers("cli", "server", "host", "undo")
         .whereLayer("types").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "python", "client", "host",
             "actor")
         .whereLayer("object").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "http", "bridge", "python",
             "client", "host", "actor", "types")
         .whereLayer("overview").mayOnlyBeAccessedByLayers("main", "cli", "server", "http", "client", "host", "actor",
-            "api", "types", "object", "archive")
+            "api", "types", "object", "archive", "undo")
         .whereLayer("journal").mayOnlyBeAccessedByLayers("main", "cli", "server", "demo", "host", "actor", "object",
-            "archive")
+            "archive", "undo")
         .ignoreDependency(resideInAPackage("io.holdfast.types.."), equivalentTo(SinceProtocol.class)) // marks new facts
         .check(CLASSES);
   }

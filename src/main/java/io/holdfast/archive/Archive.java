@@ -2,7 +2,6 @@ package io.holdfast.archive;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.holdfast.archive.Round.Log;
-import io.holdfast.journal.format.PastEntries;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -178,9 +177,23 @@ public final class Archive implements Closeable {
   }
 
   /** The logs of the cluster that has written last. */
-  public PastEntries past() throws IOException {
+  public ArchivedEntries past() throws IOException {
     requireBackups();
     return new ArchivedEntries(this, latest != null ? latest : read(rounds.lastEntry().getValue()));
+  }
+
+  /** The logs as this backup has them. */
+  public ArchivedEntries pastUpTo(RoundName backup) throws IOException {
+    return new ArchivedEntries(this, read(backup));
+  }
+
+  /** The logs of this backup's cluster, up to the last backup before another cluster has taken the archive over. */
+  public ArchivedEntries pastOf(RoundName backup) throws IOException {
+    Round last = latest != null ? latest : read(backup);
+    while (last.history() > backup.number()) {
+      last = read(last.history() - 1);
+    }
+    return new ArchivedEntries(this, last);
   }
 
   // ---------------------------------------------------------------- files

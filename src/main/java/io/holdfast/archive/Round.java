@@ -101,6 +101,11 @@ record Round(int format, long number, long timeMs, String parent, String cluster
     return logs.stream().flatMap(Log::blobs);
   }
 
+  /** The index of the last entry that the archive has of the partition; -1 if the cluster was divided later. */
+  long endOf(int partition) {
+    return partition < logs.size() ? logs.get(partition).end().index() : -1;
+  }
+
   byte[] toJson() throws IOException {
     return JSON.writeValueAsBytes(this);
   }

@@ -9,6 +9,7 @@ import io.holdfast.cli.commands.DemoCommand;
 import io.holdfast.cli.commands.EndCommand;
 import io.holdfast.cli.commands.EraseCommand;
 import io.holdfast.cli.commands.FailedCommand;
+import io.holdfast.cli.commands.FreeKeysCommand;
 import io.holdfast.cli.commands.HistoryCommand;
 import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
@@ -65,7 +66,8 @@ import picocli.CommandLine.Command;
 public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
       WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
-      StateCommand.class, HistoryCommand.class, RevertCommand.class, MigrateCommand.class, EraseCommand.class,
+      StateCommand.class, HistoryCommand.class, RevertCommand.class, FreeKeysCommand.class, MigrateCommand.class,
+      EraseCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
       BackupCommand.class, PreflightCommand.class, TypesCommand.class, DemoCommand.class, CompletionCommand.class);

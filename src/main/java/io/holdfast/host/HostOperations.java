@@ -8,10 +8,12 @@ import io.holdfast.model.Wait;
 import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.Client;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
@@ -22,6 +24,7 @@ import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
+import io.holdfast.overview.TurnPage;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -357,7 +360,7 @@ public interface HostOperations {
   @Operation(value = "Returns a page of the changes of actors that the log still has, each with its time, operation, "
       + "caller and difference. 'actors' has names, or beginnings of names with a star behind them. The pages go "
       + "through one partition after the other: pass 'next' as 'after' until it is null, also after an empty page. "
-      + "With 'values', a change has the whole states and entries. Each page reads a snapshot and its log. A user "
+      + "With 'values', a change has the whole states and entries. A user "
       + "gets only the actors that they may watch.", reads = true)
   Future<HistoryPage> actorHistory(List<String> actors, @Default("0") long sinceMs, @Default("\"\"") String after,
       @Default("100") int limit, @Default("false") boolean reverse, @Default("false") boolean values);
@@ -368,6 +371,31 @@ public interface HostOperations {
       + "permissions for it and to watch, both on the actor's name.")
   Future<Long> revertActor(String actor, long number, Optional<PastValue> state,
       @Default("[]") List<ChangedEntries> entries);
+
+  @Operation(value = "As actor_history, but with all turns, and with what each has done to reminders, messages, tasks "
+      + "and idempotency keys.", reads = true)
+  Future<TurnPage> actorTurns(List<String> actors, @Default("0") long sinceMs, @Default("\"\"") String after,
+      @Default("100") int limit, @Default("false") boolean reverse, @Default("false") boolean values);
+
+  @Operation("One turn of 'holdfast revert'. As revert_actor, and with its permissions, but it also changes single "
+      + "fields, reminders and idempotency keys.")
+  Future<Long> undoActor(String actor, ActorUndo undo);
+
+  @Operation("Lets the calls of an actor wait for at most so long, up to a minute, except undo_actor; 0 lets them go "
+      + "on. Returns when the calls before it have run. A user needs the permissions of revert_actor.")
+  Future<Void> holdActor(String actor, long timeMs);
+
+  @Operation(value = "Has the class convert at most 1000 states of actors of one type into this version, in memory. "
+      + "Gives null for one that it cannot convert. A user needs the permissions of revert_actor.", reads = true)
+  Future<List<Value>> convertStates(List<StoredState> states, long version);
+
+  @Operation("Frees idempotency keys, so that a repeat runs: the 'key' that this 'user' gave one actor, or all keys "
+      + "whose calls have 'failed', if you like with this type of 'error', or were 'undone' by a revert. 'actors' is a "
+      + "name, TYPE/, or a beginning with a star. Pass 'next' as 'after' until it is null. A user needs the "
+      + "permission for it on those names.")
+  Future<FreedKeys> freeKeys(String actors, @Default("null") Optional<String> key, @Default("\"\"") String user,
+      @Default("false") boolean failed, @Default("null") Optional<String> error, @Default("false") boolean undone,
+      @Default("false") boolean dryRun, @Default("\"\"") String after);
 
   @Operation("Has a type of actors store the version 'to' from now on, or without it the version of its latest class. "
       + "Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds "

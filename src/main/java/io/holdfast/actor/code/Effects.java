@@ -322,7 +322,8 @@ public final class Effects {
         more -= ActorData.weigh(stored(ended.name()));
       } else if (fact instanceof MessageDelivered ended) {
         more -= ActorData.weigh(data.message(ended.number()));
-      } else if (!(fact instanceof EntriesWritten || fact instanceof OutcomeExpected its && its.dropped())) {
+      } else if (!(fact instanceof EntriesWritten || fact instanceof ActorFact.AnswersStored
+          || fact instanceof OutcomeExpected its && its.dropped())) {
         more += ActorData.weigh(fact);
       }
     }

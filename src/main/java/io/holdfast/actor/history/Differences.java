@@ -43,6 +43,11 @@ public final class Differences {
     return this;
   }
 
+  /** Each list has the value, or nothing if the field is not there. */
+  public void field(String path, List<Value> before, List<Value> after) {
+    compare(path, before.isEmpty() ? null : before.get(0), after.isEmpty() ? null : after.get(0), 1);
+  }
+
   public void entry(EntryChange change) {
     if (entries++ < MOST_ENTRIES) {
       String path = change.name() + "[" + text(change.key()) + "]";

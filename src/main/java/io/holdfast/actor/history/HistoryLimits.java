@@ -1,24 +1,46 @@
 package io.holdfast.actor.history;
 
+import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.journal.Journal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * How much memory the reading of one page may take.
+ * What the reading of one history may take.
  *
  * @param pageBytes about the most that a page has, unless the states of a single change are larger
- * @param workBytes for the values that are kept while the log is read
+ * @param workBytes of heap for the values that are kept while the log is read. The rest goes to the disk
+ * @param mostActors that may have the names in one partition
  */
 @ApiStatus.Internal
-public record HistoryLimits(long pageBytes, long workBytes) {
-  private static final long PAGE_OF_HOST = 2 << 20;
+public record HistoryLimits(long pageBytes, long workBytes, long mostActors, ActorDisk.Space disk) {
+  private static final long PAGE_BYTES = 2 << 20;
+  private static final int BYTES_PER_ACTOR = 32;
 
-  /** A host has other work, and its pages must fit into frames. */
-  public static HistoryLimits ofHost(long heapBytes) {
-    return new HistoryLimits(PAGE_OF_HOST, Math.max(2 * PAGE_OF_HOST, Math.min(heapBytes / 16, 256 << 20)));
+  /** The directory for temporary files. */
+  public static final ActorDisk.Space TEMPORARY = new ActorDisk.Space() {
+    @Override
+    public Path newFile() throws IOException {
+      return Files.createTempFile("holdfast-history", "");
+    }
+
+    @Override
+    public void takeRoom(long bytes) {
+      // a full disk fails the write
+    }
+  };
+
+  /** A host has other work, and all its readings share a sixteenth of its heap. */
+  public static HistoryLimits ofHost(long heapBytes, Journal journal) {
+    long bytes = Math.max(2 * PAGE_BYTES, Math.min(heapBytes / 16, 256 << 20));
+    return new HistoryLimits(PAGE_BYTES, bytes / OpenHistories.MOST, bytes / BYTES_PER_ACTOR,
+        Objects.requireNonNullElse(ActorDisk.of(journal).space(), TEMPORARY));
   }
 
-  /** A command reads an archive twice for each page, so its pages are large. */
   public static HistoryLimits ofCommand(long heapBytes) {
-    return new HistoryLimits(heapBytes / 64, heapBytes / 8);
+    return new HistoryLimits(PAGE_BYTES, heapBytes / 8, heapBytes / 8 / BYTES_PER_ACTOR, TEMPORARY);
   }
 }

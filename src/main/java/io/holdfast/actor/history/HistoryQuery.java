@@ -5,7 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Names;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.overview.HistoryPage;
+import io.holdfast.overview.TurnPage;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -71,8 +71,7 @@ public record HistoryQuery(List<String> actors, long sinceMs, String after, int 
    *
    * @param reader gets the partition, and a query whose {@code after} is a place within that partition
    */
-  public Future<HistoryPage> page(PartitionLayout layout,
-      BiFunction<Integer, HistoryQuery, Future<HistoryPage>> reader) {
+  public Future<TurnPage> page(PartitionLayout layout, BiFunction<Integer, HistoryQuery, Future<TurnPage>> reader) {
     if (actors.isEmpty() || actors.size() > MOST_PATTERNS) {
       throw new BadArguments("'actors' takes 1 to " + MOST_PATTERNS + " names, not " + actors.size());
     } else if (limit < 1 || limit > LONGEST_PAGE) {
@@ -84,13 +83,17 @@ public record HistoryQuery(List<String> actors, long sinceMs, String after, int 
       throw HistoryCursor.malformed();
     }
     int partition = Integer.parseInt(cursor.group(1));
-    return reader.apply(partition, new HistoryQuery(actors, sinceMs, cursor.group(2), limit, reverse, values))
-        .map(page -> new HistoryPage(page.changes(), page.beginsMs(), page.gaps(), page.latestMs(),
-            page.next().map(place -> partition + ":" + place)
-                .or(() -> Optional.ofNullable(partitions.higher(partition)).map(next -> next + ":"))));
+    return reader.apply(partition, after(cursor.group(2))).map(page -> page.in(partition).with(page.turns(),
+        page.next().map(place -> partition + ":" + place)
+            .or(() -> Optional.ofNullable(partitions.higher(partition)).map(next -> next + ":"))));
   }
 
-  private TreeSet<Integer> partitions(PartitionLayout layout) {
+  public HistoryQuery after(String cursor) {
+    return new HistoryQuery(actors, sinceMs, cursor, limit, reverse, values);
+  }
+
+  /** Those in which its actors may be. */
+  public TreeSet<Integer> partitions(PartitionLayout layout) {
     TreeSet<Integer> partitions = new TreeSet<>();
     for (String pattern : actors) {
       if (pattern.endsWith("*") && layout.spreadsActor(pattern)) {

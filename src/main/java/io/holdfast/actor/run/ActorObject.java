@@ -2,18 +2,18 @@ package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.Activation.Cause;
-import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.Attempt;
 import io.holdfast.actor.outbox.ReportCall;
 import io.holdfast.actor.state.ActorRevert;
 import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.state.StateCalls.FreeKeys;
 import io.holdfast.actor.state.StateEdit;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
-import io.holdfast.actor.store.StateNumbers;
+import io.holdfast.actor.store.KeyMarks;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnStamp;
@@ -29,6 +29,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -91,9 +92,7 @@ final class ActorObject extends FactObject {
   protected Object perform(OperationModel operation, Arguments arguments) {
     Call call = running();
     if (operation == StateEdit.operation(operation.name())) {
-      Mending mending = new Mending(call.operation().equals(StateCalls.REVERT)
-          ? ActorRevert.of(call, home, home.code(), home.stateNumber(), StateNumbers.sum(home.runtime, data()))
-          : StateEdit.of(call, home, home.code(), home.stateNumber()));
+      Mending mending = new Mending(Future.succeededFuture(call).compose(this::edit));
       become(mending);
       return mending.edit.map(StateEdit::result);
     }
@@ -119,6 +118,16 @@ final class ActorObject extends FactObject {
       become(new Awaited(now, result));
     }
     return result;
+  }
+
+  private Future<StateEdit> edit(Call call) {
+    return switch (call.operation()) {
+      case StateCalls.REVERT, StateCalls.UNDO -> new ActorRevert(home, call, home.code(), home.runtime,
+          keys -> KeyRelease.mark(home, keys, true).map(KeyMarks.Marked::facts)).edit();
+      case StateCalls.HOLD -> Future.succeededFuture(new StateEdit(List.of(), Value.none()));
+      case StateCalls.FREE_KEYS -> KeyRelease.inTurn(home, StateCalls.argument(call, FreeKeys.class));
+      default -> StateEdit.of(call, home, home.code(), home.stateNumber());
+    };
   }
 
   /** The one place that tells the kinds of calls apart. */
@@ -167,10 +176,14 @@ final class ActorObject extends FactObject {
   }
 
   private HoldfastException finish(Mending mending) {
-    Optional.ofNullable(home.code()).ifPresent(ActorCode::forget);
+    if (home.code() != null && !Set.of(StateCalls.HOLD, StateCalls.FREE_KEYS).contains(running().operation())) {
+      home.code().forget();
+    }
     try {
       if (mending.edit.succeeded() && !mending.edit.result().facts().isEmpty()) {
-        new Commit(home, running(), running().traceOfEffects()).ofMending(mending.edit.result().facts());
+        boolean countsFacts = running().operation().equals(StateCalls.UNDO); // a trace would add some
+        new Commit(home, running(), countsFacts ? null : running().traceOfEffects())
+            .ofMending(mending.edit.result().facts());
       }
       return null;
     } catch (HoldfastException refused) {

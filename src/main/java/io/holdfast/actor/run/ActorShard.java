@@ -78,6 +78,7 @@ public final class ActorShard {
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
+  private final HeldActors holds = new HeldActors(this);
   final StallWatch stalls;
   final StateReads reads;
   private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
@@ -120,6 +121,8 @@ public final class ActorShard {
       reads.readEntries(call);
     } else if (call.operation().equals(WorkerReports.OPERATION)) {
       table.outboxes.report(call);
+    } else if (holds.takes(call)) {
+      return;
     } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
       spill.bring(call);
     } else {
@@ -433,6 +436,7 @@ public final class ActorShard {
     }
     List.copyOf(loaded.values()).forEach(actor -> actor.runtime.end(reason));
     spill.close(reason);
+    holds.close();
     reads.close(reason);
     loaded.clear();
     due.clear();

@@ -4,8 +4,10 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AnswerKept;
 import io.holdfast.actor.store.ActorFact.AnswersCounted;
 import io.holdfast.actor.store.KeptAnswers;
+import io.holdfast.actor.store.KeyMarks;
 import io.holdfast.actor.store.KeyRange;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.overview.PastTurn.KeyStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -41,10 +43,17 @@ final class AnswerErasure {
   /** A generation that has grown during its move stays, and loses its results in place. */
   private Future<Void> run() {
     Future<Void> moved = !table.erasedKeys.canTake(name) ? Future.succeededFuture()
-        : eachPage(page -> table.erasedKeys.add(name, page)).compose(copied -> change(own -> own.end(generation)));
-    return moved.compose(done -> table.withActor(name, false, actor ->
-        Future.succeededFuture(actor.data().answers().has(generation.generation()))))
-        .compose(stays -> stays ? eachPage(page -> change(own -> own.replace(page))) : Future.succeededFuture());
+        : eachPage(page -> table.erasedKeys.add(name, inUse(page)))
+            .compose(copied -> change(own -> own.end(generation)));
+    return moved.compose(done -> table.withActor(name, null, actor ->
+        Future.succeededFuture(actor.data().answers().count(generation.generation()))))
+        .compose(stays -> stays == null ? Future.succeededFuture() : eachPage(page ->
+            change(own -> own.replace(stays.equals(own.count(stays.generation())) ? page : inUse(page)))));
+  }
+
+  /** Leaves out free keys. A call may have used one again since it was read. */
+  private static List<AnswerKept> inUse(List<AnswerKept> page) {
+    return page.stream().filter(each -> KeyMarks.statusOf(each) != KeyStatus.FREE).toList();
   }
 
   private Future<Void> change(Function<KeptAnswers, List<ActorFact>> facts) {

@@ -6,6 +6,7 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.Pending;
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateChanges;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorData.Load;
@@ -82,9 +83,11 @@ final class Commit {
       wanted.delete(); // so that it does not count as growth
     }
     check(wanted, facts, Cause.CLIENT);
-    operation = call.operation();
+    operation = call.operation().equals(StateCalls.UNDO) ? StateCalls.REVERT : call.operation();
     add(facts);
-    home.stateIsUnfit(null);
+    if (facts.stream().anyMatch(Commit::isOfData)) {
+      home.stateIsUnfit(null);
+    }
   }
 
   private Value receivable(OperationModel operation, Object returned) {
@@ -162,15 +165,16 @@ final class Commit {
 
   /** Comes before the facts, so that no snapshot has a change whose time is later than its own end. */
   private void stamp(List<ActorFact> facts) {
-    for (ActorFact fact : facts) {
-      if (fact instanceof StateSet || fact instanceof ActorFact.SortedStateSet || fact instanceof EntriesCounted
-          || fact instanceof Deleted) {
-        home.object().stampTurn(operation == null || operation.equals(Refusal.NOTICE)
-            ? home.stamp(Refusal.HANDLER, Author.of(Author.AuthorKind.REFUSAL, ""))
-            : home.stamp(operation, call.author()));
-        return;
-      }
+    if (operation != null && !operation.equals(Refusal.NOTICE)) {
+      home.object().stampTurn(home.stamp(operation, call.author()));
+    } else if (facts.stream().anyMatch(Commit::isOfData)) {
+      home.object().stampTurn(home.stamp(Refusal.HANDLER, Author.of(Author.AuthorKind.REFUSAL, "")));
     }
+  }
+
+  private static boolean isOfData(ActorFact fact) {
+    return fact instanceof StateSet || fact instanceof ActorFact.SortedStateSet || fact instanceof EntriesCounted
+        || fact instanceof Deleted;
   }
 
   /**

@@ -2,10 +2,14 @@ package io.holdfast.actor.run;
 
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AnswerKept;
+import io.holdfast.actor.store.ActorFact.AnswersStored;
 import io.holdfast.actor.store.FirstAnswer;
+import io.holdfast.actor.store.KeyMarks;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.overview.PastTurn.KeyStatus;
 import io.vertx.core.Future;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +75,19 @@ final class ErasedKeys {
           actor.lacksTombstone = found == null;
           return found == null ? Optional.empty() : found;
         });
+  }
+
+  /** As {@link KeyMarks#mark}, in a turn of the actor. Gives the counts when the tombstone has changed durably. */
+  Future<Map<String, Long>> mark(LoadedActor actor, Map<String, KeyStatus> keys, boolean stores) {
+    Map<String, KeyStatus> there = new LinkedHashMap<>();
+    return hasAny(actor.cell.counts.type).compose(may -> !may ? Future.<KeyMarks.Marked>succeededFuture()
+        : withTombstone(actor.name(), false, tombstone -> {
+          keys.forEach((id, status) -> there.put(CallFingerprint.idAtTombstone(actor.name(), id), status));
+          return tombstone.keyMarks().mark(there);
+        })).compose(marked -> marked == null || marked.facts().isEmpty() ? Future.succeededFuture(Map.of())
+            : withTombstone(actor.name(), false, tombstone -> tombstone.changeAnswers(own -> marked.facts().stream()
+                .filter(fact -> stores && own.has(((AnswersStored) fact).generation())).toList()))
+                .map(marked.keys().counts()));
   }
 
   private Future<Boolean> hasAny(String type) {

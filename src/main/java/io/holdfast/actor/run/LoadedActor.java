@@ -15,6 +15,7 @@ import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.EntryStore;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.KeptAnswers;
+import io.holdfast.actor.store.KeyMarks;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
@@ -150,6 +151,10 @@ public final class LoadedActor implements ActorSite {
     }
     String refused = "the call did not run, because '" + cell.name + "' has no room for its idempotency key: ";
     return ofHost != null ? new Unavailable(refused + why) : new TooLarge(refused + why);
+  }
+
+  KeyMarks keyMarks() {
+    return new KeyMarks(data().answers(), incarnation(), entries(), loop.wallMs());
   }
 
   /** Ends, in a turn of its own, the kept answers that have expired at that time. Completes on any thread. */

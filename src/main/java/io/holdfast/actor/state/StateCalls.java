@@ -5,6 +5,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.PastTurn.KeyStatus;
 import io.holdfast.overview.PastValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -30,6 +31,12 @@ public final class StateCalls {
   public static final String TRY_MIGRATION = "$try_migration";
   /** Takes a {@link Revert}, and gives the new number of the state. */
   public static final String REVERT = "$revert";
+  /** The same with an {@code ActorUndo}. */
+  public static final String UNDO = "$undo";
+  /** Takes a {@link HoldCalls}. */
+  public static final String HOLD = "$hold";
+  /** Takes a {@link FreeKeys}, and gives {@code FreedKeys}. */
+  public static final String FREE_KEYS = "$free_keys";
   /** Takes an {@link EntryRead}, and gives an {@link EntryPage}. */
   public static final String ENTRIES = "$entries";
 
@@ -63,6 +70,24 @@ public final class StateCalls {
 
   /** As the host's {@code revert_actor}. */
   public record Revert(long number, Optional<PastValue> state, List<ChangedEntries> entries) {
+  }
+
+  /** As the host's {@code hold_actor}. */
+  public record HoldCalls(long ms) {
+  }
+
+  /** As the host's {@code free_keys}. */
+  public record FreeKeys(Optional<String> key, String user, boolean failed, Optional<String> error, boolean undone,
+      boolean dryRun, String after) {
+    public FreeKeys after(String place) {
+      return new FreeKeys(key, user, failed, error, undone, dryRun, place);
+    }
+
+    public boolean chooses(KeyStatus status, String typeOfError) {
+      return status == KeyStatus.UNDONE ? undone : status == KeyStatus.FAILED && failed
+          && error.map(name -> ("." + typeOfError.replace('$', '.')).endsWith("." + name.replace('$', '.')))
+              .orElse(true);
+    }
   }
 
   private StateCalls() {

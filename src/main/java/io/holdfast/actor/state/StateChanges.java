@@ -68,8 +68,13 @@ public final class StateChanges {
    * @param code null if no class is deployed
    */
   public static boolean isOne(ObjectCall call, String actor, ActorClass code) {
-    return code != null && call.object().equals(code.rules().changesTo().orElse(null)) && call.op().equals(PUT)
-        && call.args() instanceof ListValue args && args.items().size() == 1
+    return code != null && call.object().equals(code.rules().changesTo().orElse(null))
+        && looksLikeOne(call, actor);
+  }
+
+  /** The same for a history, which knows no class. */
+  public static boolean looksLikeOne(ObjectCall call, String actor) {
+    return call.op().equals(PUT) && call.args() instanceof ListValue args && args.items().size() == 1
         && args.items().get(0) instanceof DictValue item && Value.of(actor).equals(item.get("actor"))
         && item.get("number") != null;
   }

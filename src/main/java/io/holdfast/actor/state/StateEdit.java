@@ -29,7 +29,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record StateEdit(List<ActorFact> facts, Value result) {
   private static final Map<String, OperationModel> OPERATIONS =
       Stream.of(StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.MIGRATE, StateCalls.TRY_MIGRATION,
-              StateCalls.REVERT)
+              StateCalls.REVERT, StateCalls.UNDO, StateCalls.HOLD, StateCalls.FREE_KEYS)
           .collect(Collectors.toMap(name -> name, name -> OperationModel.passedOn("actor", name, "", false)));
 
   /** Returns null unless calls of this name make an edit. */
@@ -51,7 +51,7 @@ public record StateEdit(List<ActorFact> facts, Value result) {
   }
 
   /** Continues on the actor's loop. An error that is not one of Holdfast's comes from the disk. */
-  static <T> Future<T> onLoop(ActorSite home, Future<T> awaited) {
+  public static <T> Future<T> onLoop(ActorSite home, Future<T> awaited) {
     return awaited.succeeded() ? awaited : Future.future(done -> awaited.onComplete(over -> home.resume(() -> awaited
         .recover(why -> Future.failedFuture(why instanceof HoldfastException ? why : home.unreadable(why)))
         .onComplete(done))));

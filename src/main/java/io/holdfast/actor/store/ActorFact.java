@@ -6,6 +6,7 @@ import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.object.WallClockWatch;
+import io.holdfast.overview.PastTurn.PastReminder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
@@ -97,6 +98,10 @@ public sealed interface ActorFact {
     @Override
     public ReminderSet forWatchers() {
       return new ReminderSet(name, atMs, everyMs, op, ParameterNames.strip(args));
+    }
+
+    public PastReminder toPast() {
+      return new PastReminder(atMs, everyMs, op, args);
     }
 
     /** If the wall clock shows an earlier time, it was ahead when this was set: a whole period would be left out. */
@@ -258,7 +263,8 @@ public sealed interface ActorFact {
   }
 
   /**
-   * Answers that their {@link AnswersCounted} has already: those in a snapshot, or what an erasure leaves of them.
+   * Answers that their {@link AnswersCounted} has already: those in a snapshot, what an erasure leaves of them, or
+   * what {@link KeyMarks} makes of them.
    *
    * @param answers each has the other three components of its {@link AnswerKept}
    */

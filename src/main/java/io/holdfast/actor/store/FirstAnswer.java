@@ -51,9 +51,19 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
   FirstAnswer erased() {
     boolean hasNoData = failure == null ? result == Value.none()
         : failure instanceof Failed failed && ERASED.equals(failed.type());
-    return hasNoData ? this : new FirstAnswer(fingerprint, null, new Failed(ERASED,
-        "the call with this idempotency key has " + (failure == null ? "succeeded" : "failed") + ", and its answer "
-            + "was erased since, so nothing ran now; stop repeating it"));
+    return hasNoData ? this : erasedAfter(failure == null ? "succeeded" : "failed");
+  }
+
+  /** The journal tells the two apart by nothing else, so this text is part of its format. */
+  private FirstAnswer erasedAfter(String outcome) {
+    return new FirstAnswer(fingerprint, null, new Failed(ERASED, "the call with this idempotency key has " + outcome
+        + ", and its answer was erased since, so nothing ran now; stop repeating it"));
+  }
+
+  /** Whether the first call has failed, also if its error was erased. */
+  boolean hasFailed() {
+    return failure != null && !(failure instanceof Failed failed && ERASED.equals(failed.type())
+        && storable().equals(erasedAfter("succeeded").storable()));
   }
 
   private static boolean fits(Value value) {

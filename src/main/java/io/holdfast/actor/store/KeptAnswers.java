@@ -45,7 +45,7 @@ public final class KeptAnswers {
   private Map<Long, AnswersCounted> generations = Map.of(); // by number; most actors never have one
 
   /** Entries have the spaces above 0, and {@link MessageBodies} has -1. */
-  private static Space spaceOf(long incarnation, long generation) {
+  static Space spaceOf(long incarnation, long generation) {
     return new Space(incarnation, -1 - generation);
   }
 
@@ -54,7 +54,7 @@ public final class KeptAnswers {
   }
 
   /** An id is base64, so it sorts within {@link KeyRange#ALL}. */
-  private static byte[] keyOf(String id) {
+  static byte[] keyOf(String id) {
     return id.getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -165,8 +165,13 @@ public final class KeptAnswers {
     return store.scan(spaceOf(incarnation, generation), new Asked(range, false, PAGE, PAGE_BYTES), List.of())
         .map(page -> new ErasedPage(page.entries().stream().map(each -> new AnswerKept(generation,
             new String(each.getKey(), StandardCharsets.US_ASCII), EntryBytes.versionOf(each.getValue()),
-            FirstAnswer.read(EntryBytes.valueOf(each.getValue())).erased().storable())).toList(),
+            KeyMarks.erased(EntryBytes.valueOf(each.getValue())))).toList(),
             page.hasMore() ? range.after(page.lastKey()) : null));
+  }
+
+  /** Null if that generation has ended. */
+  public AnswersCounted count(long generation) {
+    return generations.get(generation);
   }
 
   public boolean has(long generation) {

@@ -4,19 +4,27 @@ import io.holdfast.archive.Archive;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.model.JavaValues;
-import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.HistoryGap;
+import io.holdfast.overview.PastTurn;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
+import io.holdfast.undo.ArchivedHistory;
+import io.holdfast.undo.HistorySource;
+import io.holdfast.undo.HostHistory;
+import io.holdfast.undo.HostRetries;
+import io.holdfast.undo.TurnText;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +59,12 @@ public final class HistoryCommand implements CliCommand {
   @Option(names = "--since", paramLabel = "TIME", description = "Show only the changes after this time.")
   private String since;
 
+  @Option(names = "--until", paramLabel = "TIME", description = "Show only the changes up to this time.")
+  private String until;
+
+  @Option(names = "--all", description = "Also show reminders, messages, tasks and idempotency keys.")
+  private boolean all;
+
   @Option(names = "--last", paramLabel = "N", description = "Show only the latest N changes of one actor.")
   private Integer last;
 
@@ -58,8 +72,15 @@ public final class HistoryCommand implements CliCommand {
       description = "Read the history from these backups. " + ArchiveOptions.LOCATION)
   private String location;
 
+  @Option(names = "--abandoned", paramLabel = "TIME", description = "With --archive: show the changes that a restore "
+      + "of this time has abandoned, or would.")
+  private String abandoned;
+
   @Mixin
   private ArchiveOptions archiveOptions;
+
+  private long sinceMs;
+  private long untilMs;
 
   /** The last line of the output in JSON. */
   record HistoryKnown(Optional<Long> beginsMs, List<HistoryGap> gaps) {
@@ -69,41 +90,61 @@ public final class HistoryCommand implements CliCommand {
   public Future<Integer> run(Terminal terminal) {
     List<String> patterns = HistoryPages.patterns(actors);
     boolean isOne = patterns.size() == 1 && !patterns.get(0).endsWith("*");
-    if (since != null) {
-      HistoryPages.requireTime("--since", since);
-    }
+    HistoryPages.requireTime("--since", since);
+    HistoryPages.requireTime("--until", until);
+    HistoryPages.requireTime("--abandoned", abandoned);
     if (last != null && (last < 1 || !isOne)) {
       throw UsageException.of("--last", last, "give 1 or more, and the name of one actor");
+    } else if (location == null && abandoned != null) {
+      throw new UsageException("--abandoned needs --archive; only the backups have those changes");
     } else if (location != null) {
-      try (Archive archive = archiveOptions.open(terminal, location)) {
-        long sinceMs = since == null ? 0 : HistoryPages.parse("--since", since, archive);
-        return Future.succeededFuture(show(terminal, HistoryPages.of(terminal, archive), patterns, sinceMs, isOne));
+      try (Archive archive = HistoryPages.open(terminal, archiveOptions, location)) {
+        readTimes((option, time) -> HistoryPages.parse(option, time, archive));
+        return Future.succeededFuture(show(terminal, sourceIn(archive), patterns, isOne));
       } catch (IOException e) {
+        throw HistoryPages.unreadable(e);
+      } catch (MalformedRecord e) {
         throw HistoryPages.unreadable(e);
       } catch (TooLarge e) {
         throw new UsageException(e.getMessage());
       }
     }
-    return client.converse(terminal, objects -> HistoryPages.blocking(() ->
-        show(terminal, HistoryPages.of(objects.host()), patterns,
-            since == null ? 0 : HistoryPages.parse("--since", since, objects.host()), isOne)));
+    return client.converse(terminal, (vertx, objects) -> HistoryPages.blocking(() -> {
+      readTimes((option, time) -> HistoryPages.parse(option, time, HistoryPages.clockOf(objects.host())));
+      return show(terminal, new HostHistory(objects.host(), new HostRetries(vertx)), patterns, isOne);
+    }));
   }
 
-  private int show(Terminal terminal, HistoryPages pages, List<String> patterns, long sinceMs, boolean isOne) {
+  private void readTimes(BiFunction<String, String, Long> parse) {
+    sinceMs = since == null ? 0 : parse.apply("--since", since);
+    untilMs = until == null ? Long.MAX_VALUE : parse.apply("--until", until);
+  }
+
+  private HistorySource sourceIn(Archive archive) throws IOException {
+    archive.requireBackups();
+    return abandoned == null ? ArchivedHistory.of(archive, untilMs) : ArchivedHistory.after(
+        archive.backupAt(HistoryPages.parse("--abandoned", abandoned, archive)).orElseThrow(() -> UsageException.of(
+            "--abandoned", abandoned, "all backups are later; give the time that you gave the restore")),
+        archive, untilMs);
+  }
+
+  private int show(Terminal terminal, HistorySource pages, List<String> patterns, boolean isOne) throws IOException {
     PrintStream out = terminal.out();
     long[] count = {0};
-    Consumer<List<ActorChange>> print = changes -> {
-      count[0] += changes.size();
+    Consumer<List<PastTurn>> print = turns -> {
+      count[0] += turns.size();
       if (client.json()) {
-        changes.forEach(change -> out.println(ValueJson.toText(JavaValues.toValue(change))));
+        turns.forEach(turn -> out.println(ValueJson.toText(JavaValues.toValue(all ? turn : turn.change()))));
       } else {
-        HistoryPages.lines(changes, !isOne).forEach(out::println);
+        HistoryPages.lines(turns.stream().map(TurnText::described).toList(), !isOne).forEach(out::println);
       }
     };
+    HistorySource.WantedHistory wanted = new HistorySource.WantedHistory(patterns, sinceMs, client.json(), all);
+    Predicate<PastTurn> counts = turn -> turn.change().timeMs() <= untilMs && TurnText.isNotable(turn);
     if (last == null) {
-      pages.read(patterns, sinceMs, client.json(), print);
+      pages.read(wanted, page -> print.accept(page.turns().stream().filter(counts).toList()));
     } else {
-      print.accept(pages.last(patterns.get(0), sinceMs, last, client.json()));
+      print.accept(pages.last(wanted, last, counts));
     }
     if (client.json()) {
       out.println(ValueJson.toText(JavaValues.toValue(new HistoryKnown(pages.beginsMs(), pages.gaps()))));

@@ -1,41 +1,34 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.actor.history.Differences;
-import io.holdfast.archive.Archive;
+import io.holdfast.actor.state.StateMending;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
-import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.StaleToken;
-import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.HostOperations;
+import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.model.JavaValues;
-import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorChange;
-import io.holdfast.overview.ChangedEntries;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
-import io.holdfast.system.Backoff;
+import io.holdfast.server.settings.UsageException;
+import io.holdfast.undo.ActorPlan;
+import io.holdfast.undo.HostRetries;
+import io.holdfast.undo.RevertChoice;
+import io.holdfast.undo.RevertPlan;
+import io.holdfast.undo.RevertRun;
+import io.holdfast.undo.TurnText;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,29 +38,22 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast revert}. */
 @Command(name = "revert", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Give actors the state and the entries that they had at an earlier time, also deleted actors.",
-      "It shows what it would change and which changes would be lost, and asks. It skips an actor that changes "
-          + "meanwhile. It takes back no message, task or reminder."
+      "Undo changes of actors while they are in use: whole actors, also deleted ones, or chosen fields.",
+      "It shows what it would change, which changes would be lost and which actors would not be whole, and asks. It "
+          + "covers reminders and idempotency keys, and takes back no message or task."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast revert account/7 --time 2026-12-30T09:03Z",
       "  holdfast revert account/ --time 2026-12-30T09:03Z \\",
-      "      --changed-by charged --dry-run",
+      "      --changed-by charged --before-first --only city --safe --dry-run",
       "",
       "Exit codes: 0 done; 1 an actor was skipped or has failed, the history is incomplete, or you said no; 2 bad "
           + "usage; 3 no connection, or access denied."
     })
 @ApiStatus.Internal
 public final class RevertCommand implements CliCommand {
-  /** So many actors are asked or reverted at once. */
-  private static final int WINDOW = 32;
-  /** These pauses add up to 20 s, which outlasts a failover, or an outbox that the turn before has filled. */
-  private static final Backoff BACKOFF = new Backoff(50, 2_000);
-  private static final int PAUSES = 15;
   private static final int MOST_LINES = 20;
-  private static final long PROGRESS_EVERY_NANOS = 2_000_000_000L;
-  private static final String AFTER_ARCHIVE = "it has changed since the end of the archive";
 
   @Mixin
   private ClientOptions client;
@@ -77,15 +63,37 @@ public final class RevertCommand implements CliCommand {
   private List<String> actors;
 
   @Option(names = "--time", paramLabel = "TIME", required = true,
-      description = "Undo all changes after this time. An actor that had no state then is deleted.")
+      description = "Undo the changes after this time. Without --before-first, an actor that had no state then is "
+          + "deleted.")
   private String time;
 
   @Option(names = "--changed-by", paramLabel = "OPERATION",
-      description = "Choose only the actors that this operation has changed after that time. May be repeated.")
+      description = "Only the changes of this operation are faulty, and choose the actors. May be repeated.")
   private List<String> changedBy = List.of();
 
+  @Option(names = "--until", paramLabel = "TIME", description = "Changes after this time are not faulty.")
+  private String until;
+
+  @Option(names = "--deleted", description = "Only deletions are faulty.")
+  private boolean deleted;
+
+  @Option(names = "--before-first", description = "Go back to just before each actor's first faulty change.")
+  private boolean beforeFirst;
+
+  @Option(names = "--only", paramLabel = "PART", description = "Revert only this, and keep the rest: a field such as "
+      + "address.city, the entries of a name, reminder:NAME, or 'reminder:*'. May be repeated.")
+  private List<String> only = List.of();
+
+  @Option(names = "--safe",
+      description = "Skip the actors that would not be whole, or would lose a change that is not faulty.")
+  private boolean safe;
+
+  @Option(names = "--rerun", description = "Let reminders that have run since run again, and give continuations their "
+      + "outcomes again. What these send or start then happens twice.")
+  private boolean rerun;
+
   @Option(names = "--archive", paramLabel = "LOCATION",
-      description = "Read the history from these backups. " + ArchiveOptions.LOCATION)
+      description = "Read from these backups what the host's log no longer has. " + ArchiveOptions.LOCATION)
   private String location;
 
   @Mixin
@@ -102,121 +110,92 @@ public final class RevertCommand implements CliCommand {
    *
    * @param undone the changes of the operations that were named
    * @param lost the other changes
+   * @param notWhole the reasons; empty if the actor will be whole
    */
   record PlannedRevert(String actor, List<String> difference, int turns, List<ActorChange> undone,
-      List<ActorChange> lost) {
+      List<ActorChange> lost, List<String> notWhole) {
   }
 
-  /** The last line of the output in JSON. The maps have the reasons, by the names of the actors. */
-  record RevertSummary(long planned, long reverted, Map<String, String> skipped, Map<String, String> failed) {
+  /** The last line of the output in JSON. The maps are by the names of the actors. */
+  record RevertSummary(long planned, long reverted, Map<String, String> skipped, Map<String, String> failed,
+      Map<String, List<String>> notWhole, Map<String, List<ActorChange>> lostMeanwhile) {
   }
-
-  private final Map<String, String> skipped = new ConcurrentSkipListMap<>();
-  private final Map<String, String> failed = new ConcurrentSkipListMap<>();
-  private volatile boolean hasGivenUp; // on an actor that was unavailable, so the others are not waited for either
-  private Vertx vertx;
 
   @Override
   public Future<Integer> run(Terminal terminal) {
     List<String> patterns = HistoryPages.patterns(actors);
     HistoryPages.requireTime("--time", time);
-    return client.converse(terminal, (own, objects) -> HistoryPages.blocking(() -> {
-      vertx = own;
-      long timeMs = HistoryPages.parse("--time", time, objects.host());
-      try (Archive archive = location == null ? null : archiveOptions.open(terminal, location)) {
-        return revert(terminal, objects.host(), archive == null ? null : HistoryPages.of(terminal, archive), patterns,
-            timeMs);
+    HistoryPages.requireTime("--until", until);
+    if (only.size() > StateMending.MOST_CHANGES) {
+      throw new UsageException("--only: give at most " + StateMending.MOST_CHANGES + " parts at a time");
+    }
+    return client.converse(terminal, (vertx, objects) -> HistoryPages.blocking(() -> {
+      LongSupplier clock = HistoryPages.clockOf(objects.host());
+      RevertChoice choice = new RevertChoice(patterns, HistoryPages.parse("--time", time, clock),
+          until == null ? Long.MAX_VALUE : HistoryPages.parse("--until", until, clock), changedBy, deleted, beforeFirst,
+          only, safe, rerun);
+      if (choice.untilMs() <= choice.timeMs()) {
+        throw UsageException.of("--until", until, "give a later time than --time");
+      }
+      try {
+        return revert(terminal, choice, new RevertPlan(objects.host(), new HostRetries(vertx), choice, clock,
+            note -> terminal.say(Terminal.oneLine(note))));
       } catch (IOException e) {
+        throw HistoryPages.unreadable(e);
+      } catch (MalformedRecord e) {
         throw HistoryPages.unreadable(e);
       }
     }));
   }
 
-  /** @param archive null if the history comes from the host */
-  private int revert(Terminal terminal, HostOperations host, HistoryPages archive, List<String> patterns, long timeMs)
-      throws IOException {
-    HistoryPages pages = archive == null ? HistoryPages.of(host) : archive;
-    Map<String, ActorUndo> undos = new TreeMap<>();
-    pages.read(patterns, timeMs, true, changes -> changes.forEach(change ->
-        undos.computeIfAbsent(change.actor(), first -> new ActorUndo(change)).add(change)));
-    if (!pages.isCompleteAfter(timeMs)) {
-      throw new BadArguments("nothing was changed, because not all changes after " + HistoryPages.time(timeMs)
-          + " are known. " + String.join(" ", pages.knowledge(timeMs)) + " You can also choose a later time");
-    }
-    tellOfUnusedNames(terminal, undos.values());
-    undos.values().removeIf(undo -> undo.changes.stream().noneMatch(this::isChosen));
-    if (archive != null) {
-      skipChangedLater(terminal, host, undos, patterns, Math.max(timeMs, archive.latestMs()));
-    }
-    undos.values().removeIf(ActorUndo::isNeedless);
-    undos.values().forEach(undo -> show(terminal.out(), undo));
-    long lost = undos.values().stream().mapToLong(undo -> changesOf(undo, false).size()).sum();
+  private int revert(Terminal terminal, RevertChoice choice, RevertPlan plan) throws IOException {
+    PrintStream out = terminal.out();
+    List<ActorPlan> planned = plan.make(location == null ? null
+        : () -> HistoryPages.open(terminal, archiveOptions, location));
+    planned.forEach(actor -> show(out, actor));
+    Map<String, String> told = client.json() ? Map.of() : new TreeMap<>(plan.skipped);
+    told.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " is skipped: " + why)));
     if (!client.json()) {
-      terminal.out().println(undos.isEmpty() ? "No actor would change."
-          : Differences.counted(undos.size(), "actor", "actors") + " would get the state and entries of "
-              + HistoryPages.time(timeMs) + ". " + Differences.counted(lost, "later change", "later changes")
-              + (changedBy.isEmpty() ? "" : " by other operations") + " would be lost.");
+      out.println(summary(choice, planned));
     }
-    boolean isWanted = !dryRun && !undos.isEmpty() && (yes || confirms(terminal));
-    long reverted = isWanted ? apply(terminal, host, List.copyOf(undos.values())) : 0;
-    report(terminal.out(), undos.size(), reverted, isWanted);
-    return skipped.isEmpty() && failed.isEmpty() && (isWanted || dryRun || undos.isEmpty()) ? ExitCode.OK
+    boolean isWanted = !dryRun && !planned.isEmpty() && (yes || confirms(terminal));
+    RevertRun run = new RevertRun(plan, yes || safe || !choice.isReset());
+    report(out, new RevertSummary(planned.size(), isWanted ? run.apply(planned) : 0, plan.skipped, run.failed,
+        run.notWhole, run.lostMeanwhile), told.keySet(), isWanted);
+    return plan.skipped.isEmpty() && run.failed.isEmpty() && (isWanted || dryRun || planned.isEmpty()) ? ExitCode.OK
         : ExitCode.FAILED;
   }
 
-  /** A misspelt name must not look as if nothing had been damaged. */
-  private void tellOfUnusedNames(Terminal terminal, Collection<ActorUndo> changed) {
-    List<String> operations = changed.stream().flatMap(undo -> undo.changes.stream()).map(ActorChange::operation)
-        .distinct().sorted().toList();
-    if (operations.isEmpty()) {
-      terminal.say("no actor with such a name has changed after that time; check the names and the time");
-      return;
-    }
-    changedBy.stream().filter(named -> !operations.contains(named)).forEach(named -> terminal.say(Terminal.oneLine(
-        "'" + named + "' has changed none of these actors after that time; these have: "
-            + String.join(", ", operations))));
-  }
-
-  private boolean isChosen(ActorChange change) {
-    return changedBy.isEmpty() || changedBy.contains(change.operation());
-  }
-
-  /** Returns the changes that the user has named, or else the others. */
-  private List<ActorChange> changesOf(ActorUndo undo, boolean named) {
-    return undo.changes.stream().filter(change -> changedBy.contains(change.operation()) == named).toList();
-  }
-
-  /** The numbers of the states tell it for certain. The host's log adds actors that the archive does not name. */
-  private void skipChangedLater(Terminal terminal, HostOperations host, Map<String, ActorUndo> undos,
-      List<String> patterns, long endMs) {
-    inWindows(List.copyOf(undos.values()), undo -> host.actorState(undo.actor, Optional.empty(), Wait.none())
-        .map(stored -> stored.number() == undo.number() ? null : skipped.put(undo.actor, AFTER_ARCHIVE)), done -> { });
-    HistoryPages later = HistoryPages.of(host);
-    later.read(patterns, endMs, false, changes -> changes.stream()
-        .filter(change -> isChosen(change) || undos.containsKey(change.actor()))
-        .forEach(change -> skipped.put(change.actor(), AFTER_ARCHIVE)));
-    if (!later.isCompleteAfter(endMs)) {
-      terminal.say("the host's log does not reach back to " + HistoryPages.time(endMs) + ", so an actor whose only "
-          + "changes came after the end of the archive may be missing below");
-    }
-    undos.keySet().removeAll(skipped.keySet());
-  }
-
-  private void show(PrintStream out, ActorUndo undo) {
-    List<ActorChange> lost = changesOf(undo, false);
-    int turns = undo.turns().size();
+  private void show(PrintStream out, ActorPlan plan) {
+    int turns = plan.turns().size();
     if (client.json()) {
       out.println(ValueJson.toText(JavaValues.toValue(
-          new PlannedRevert(undo.actor, undo.difference(), turns, changesOf(undo, true), lost))));
+          new PlannedRevert(plan.actor, plan.difference(), turns, plan.undone(), plan.lost(), plan.shortfalls()))));
       return;
     }
-    out.println(Terminal.oneLine(undo.actor + ": " + String.join("; ", undo.difference()))
-        + (turns > 1 ? " (in " + turns + " turns, because one cannot change so many entries)" : ""));
+    out.println(Terminal.oneLine(plan.actor + ": " + String.join("; ", plan.difference()))
+        + (turns > 1 ? " (in " + turns + " turns, because one cannot change so much)" : ""));
+    showLost(out, plan.lost());
+    plan.shortfalls().forEach(why -> out.println("  not whole: " + Terminal.oneLine(why)));
+  }
+
+  private static void showLost(PrintStream out, List<ActorChange> lost) {
     HistoryPages.lines(lost.subList(0, Math.min(MOST_LINES, lost.size())), false)
         .forEach(line -> out.println("  lost: " + line));
     if (lost.size() > MOST_LINES) {
       out.println("  lost: " + (lost.size() - MOST_LINES) + " more, which --json lists");
     }
+  }
+
+  private String summary(RevertChoice choice, List<ActorPlan> planned) {
+    long lost = planned.stream().mapToLong(actor -> actor.lost().size()).sum();
+    long notWhole = planned.stream().filter(actor -> !actor.shortfalls().isEmpty()).count();
+    return planned.isEmpty() ? "No actor would change." : Differences.counted(planned.size(), "actor", "actors")
+        + " would get " + (choice.isWhole() ? "the state and entries" : Terminal.oneLine(String.join(", ", only)))
+        + (beforeFirst ? " from before the first faulty change. " : " of " + TurnText.time(choice.timeMs()) + ". ")
+        + Differences.counted(lost, "later change", "later changes")
+        + (changedBy.isEmpty() || until != null || deleted ? "" : " by other operations") + " would be lost."
+        + (notWhole == 0 ? "" : " " + notWhole + " would not be whole; --safe skips those.");
   }
 
   private static boolean confirms(Terminal terminal) throws IOException {
@@ -228,64 +207,31 @@ public final class RevertCommand implements CliCommand {
     return answer != null && Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
   }
 
-  /** Returns how many actors were reverted. */
-  private long apply(Terminal terminal, HostOperations host, List<ActorUndo> undos) {
-    AtomicLong reverted = new AtomicLong();
-    long[] toldAt = {System.nanoTime()};
-    inWindows(undos, undo -> {
-      AtomicInteger turns = new AtomicInteger();
-      Future<Long> number = Future.succeededFuture(undo.number());
-      for (List<ChangedEntries> turn : undo.turns()) {
-        number = number.compose(seen -> insist(() -> host.revertActor(undo.actor, seen, undo.then, turn), 0))
-            .map(next -> {
-              turns.incrementAndGet();
-              return next;
-            });
-      }
-      return number.map(last -> reverted.incrementAndGet()).otherwise(why -> {
-        String reason = why instanceof StaleToken ? "it has changed since its history was read" : why.getMessage();
-        (why instanceof StaleToken && turns.get() == 0 ? skipped : failed).put(undo.actor, turns.get() == 0 ? reason
-            : "only a part of its entries is reverted: " + reason);
-        return 0L;
-      });
-    }, done -> {
-      if (System.nanoTime() - toldAt[0] > PROGRESS_EVERY_NANOS) {
-        toldAt[0] = System.nanoTime();
-        terminal.say(done + " of " + undos.size() + " actors");
-      }
-    });
-    return reverted.get();
-  }
-
-  private Future<Long> insist(Supplier<Future<Long>> call, int pauses) {
-    if (pauses == PAUSES) {
-      hasGivenUp = true;
-    }
-    return call.get().recover(why -> why instanceof Unavailable && !hasGivenUp
-        ? vertx.timer(BACKOFF.pauseMs(pauses)).compose(over -> insist(call, pauses + 1)) : Future.failedFuture(why));
-  }
-
-  private static void inWindows(List<ActorUndo> undos, Function<ActorUndo, Future<?>> call, LongConsumer progress) {
-    for (int from = 0; from < undos.size(); from += WINDOW) {
-      progress.accept(from);
-      Future.all(undos.subList(from, Math.min(undos.size(), from + WINDOW)).stream().<Future<?>>map(call).toList())
-          .await();
-    }
-  }
-
-  private void report(PrintStream out, long planned, long reverted, boolean wasWanted) {
+  /** @param told the skipped actors that the preview has named */
+  private void report(PrintStream out, RevertSummary summary, Set<String> told, boolean wasWanted) {
     if (client.json()) {
-      out.println(ValueJson.toText(JavaValues.toValue(new RevertSummary(planned, reverted, skipped, failed))));
+      out.println(ValueJson.toText(JavaValues.toValue(summary)));
       return;
     }
-    skipped.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " is skipped: " + why)));
-    failed.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " has failed: " + why)));
-    out.println(wasWanted ? "Reverted " + reverted + " of " + Differences.counted(planned, "actor", "actors") + "."
-        : "Nothing was changed.");
-    if (!skipped.isEmpty() || !failed.isEmpty()) {
-      out.println("Repeat the command for those that were skipped or have failed"
-          + (skipped.containsValue(AFTER_ARCHIVE) ? ", after the next backup. If that does not help, the archive "
-              + "is of another cluster, such as the one before a restore." : "."));
+    summary.lostMeanwhile.forEach((actor, lost) -> {
+      out.println(Terminal.oneLine(actor + " has changed while the command ran:"));
+      showLost(out, lost);
+    });
+    summary.notWhole.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " is not whole: "
+        + String.join("; ", why))));
+    summary.skipped.entrySet().stream().filter(each -> !told.contains(each.getKey()))
+        .forEach(each -> out.println(Terminal.oneLine(each.getKey() + " is skipped: " + each.getValue())));
+    summary.failed.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " has failed: " + why)));
+    out.println((wasWanted ? "Reverted " + summary.reverted + " of "
+        + Differences.counted(summary.planned, "actor", "actors") + "." : "Nothing was changed.")
+        + (summary.notWhole.isEmpty() ? "" : " Not whole: " + summary.notWhole.size() + ".")
+        + (summary.skipped.isEmpty() ? "" : " Skipped: " + summary.skipped.size() + "."));
+    if (summary.skipped.containsValue(RevertPlan.AFTER_ARCHIVE)) {
+      out.println("Repeat the command for those that were skipped or have failed, after the next backup. If that does "
+          + "not help, the archive is of another cluster, such as the one before a restore.");
+    } else if (summary.skipped.containsValue(RevertRun.HAS_CHANGED) || !summary.failed.isEmpty()) {
+      out.println("Repeat the command for those that were skipped or have failed."
+          + (yes ? "" : " With --yes, it also undoes the changes that come while it runs."));
     }
   }
 }

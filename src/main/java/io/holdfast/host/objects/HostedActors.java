@@ -2,7 +2,9 @@ package io.holdfast.host.objects;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
+import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.BatchConverter;
+import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.store.ReplayedActors;
@@ -99,6 +101,11 @@ public final class HostedActors {
   public Future<ReaderVersions> versionsFor(String type, StateReader reader) {
     return Future.<Void>future(known -> offered.whenKnown(type, known::complete))
         .map(known -> new ReaderVersions(type, reader, classes, converter));
+  }
+
+  /** Has some running class convert the values, in memory. */
+  public Future<List<ConvertedValue>> convert(ValueBatch batch) {
+    return versionsFor(batch.type(), null).compose(known -> converter.convert(batch));
   }
 
   public OfferedActors offered() {

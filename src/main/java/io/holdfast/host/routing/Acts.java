@@ -41,6 +41,9 @@ final class Acts {
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
       case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor" ->
           List.of(new Act(operation, subjectOf(call, "actor")));
+      case "undo_actor" -> List.of(new Act("revert_actor", subjectOf(call, "actor"))); // as its permission is named
+      case "hold_actor" -> List.of(new Act(operation, subjectOf(call, "actor")));
+      case "free_keys" -> List.of(new Act(operation, subjectOf(call, "actors")));
       case "backup_forget" -> List.of(new Act(operation, subjectOf(call, "archive")));
       case "erase" -> List.of(new Act(operation, ""));
       case "begin_migration" -> List.of(new Act(operation, subjectOf(call, "type")));
@@ -59,7 +62,7 @@ final class Acts {
   private static boolean isAct(String operation) {
     return switch (operation) {
       case "drop", "expire_after", "clear", "clear_dead_letters", "shutdown", "unsubscribe", StateCalls.MEND,
-          StateCalls.MEND_ENTRY, StateCalls.REVERT -> true;
+          StateCalls.MEND_ENTRY, StateCalls.REVERT, StateCalls.UNDO, StateCalls.HOLD, StateCalls.FREE_KEYS -> true;
       default -> false;
     };
   }

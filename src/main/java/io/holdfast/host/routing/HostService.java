@@ -7,6 +7,7 @@ import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.FreeKeys;
 import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.state.StateCalls.StateRead;
@@ -66,9 +67,11 @@ import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
@@ -79,6 +82,7 @@ import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
+import io.holdfast.overview.TurnPage;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.UnsetNotes;
@@ -615,13 +619,42 @@ public final class HostService implements HostOperations {
   @Override
   public Future<HistoryPage> actorHistory(List<String> names, long sinceMs, String after, int limit, boolean reverse,
       boolean values) {
-    return history.page(new HistoryQuery(names.stream().map(HistoryQuery::pattern).toList(), sinceMs, after, limit,
+    return history.changes(new HistoryQuery(names.stream().map(HistoryQuery::pattern).toList(), sinceMs, after, limit,
         reverse, values));
   }
 
   @Override
   public Future<Long> revertActor(String actor, long number, Optional<PastValue> state, List<ChangedEntries> entries) {
     return states.revert(running, actor, new StateCalls.Revert(number, state, entries));
+  }
+
+  @Override
+  public Future<TurnPage> actorTurns(List<String> names, long sinceMs, String after, int limit, boolean reverse,
+      boolean values) {
+    return history.turns(new HistoryQuery(names.stream().map(HistoryQuery::pattern).toList(), sinceMs, after, limit,
+        reverse, values));
+  }
+
+  @Override
+  public Future<Long> undoActor(String actor, ActorUndo undo) {
+    return states.undo(running, actor, undo);
+  }
+
+  @Override
+  public Future<Void> holdActor(String actor, long timeMs) {
+    return states.hold(running, actor, timeMs);
+  }
+
+  @Override
+  public Future<List<Value>> convertStates(List<StoredState> given, long version) {
+    return VersionedReads.converted(actors, given, version);
+  }
+
+  @Override
+  public Future<FreedKeys> freeKeys(String names, Optional<String> key, String user, boolean failed,
+      Optional<String> error, boolean undone, boolean dryRun, String after) {
+    return states.free(running, HistoryQuery.pattern(names),
+        new FreeKeys(key, user, failed, error, undone, dryRun, after));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.run.ActorTable;
+import io.holdfast.actor.run.KeyRelease;
 import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.run.StateSearch.FoundStates;
 import io.holdfast.actor.run.StateSearch.StateQuery;
@@ -9,6 +10,7 @@ import io.holdfast.actor.run.StoredCallSearch.CallQuery;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryMend;
 import io.holdfast.actor.state.StateCalls.EntryRead;
+import io.holdfast.actor.state.StateCalls.FreeKeys;
 import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.actor.state.StateCalls.StateRead;
@@ -31,7 +33,9 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.EntryPage;
+import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.StatePage;
@@ -81,6 +85,11 @@ final class StateService {
   private record SearchCalls(Value query) implements Message<Value> {
   }
 
+  /** Has a {@link FreeKeys}, and gives {@link FreedKeys}. */
+  @Message.Topic("actors.free-keys")
+  private record FreeKeysOf(String prefix, Value asked) implements Message<Value> {
+  }
+
   private final HostedActors actors;
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
@@ -91,6 +100,10 @@ final class StateService {
     directory.answerAsLeader(SearchCalls.class, partition -> (from, said) -> {
       CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
       return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
+    });
+    directory.answerAsLeader(FreeKeysOf.class, partition -> (from, said) -> {
+      FreeKeys asked = JavaValues.toJava(said.asked, FreeKeys.class);
+      return page(partition, table -> KeyRelease.step(table, said.prefix, asked)).map(JavaValues::toValue);
     });
     directory.answerAsLeader(SearchStates.class, partition -> (from, said) -> here(partition, said.query, null));
     directory.answerAsLeader(SearchStatesAs.class, partition -> (from, said) ->
@@ -127,6 +140,44 @@ final class StateService {
   Future<Long> revert(Call asked, String actor, StateCalls.Revert revert) {
     return call(asked, asked.caller(), actor, StateCalls.REVERT, revert)
         .map(number -> JavaValues.toJava(number, Long.class));
+  }
+
+  /** A leader of version 0.5 gives the error that its own clients get, so that they fall back in the same way. */
+  Future<Long> undo(Call asked, String actor, ActorUndo undo) {
+    return call(asked, asked.caller(), actor, StateCalls.UNDO, undo)
+        .recover(why -> Future.failedFuture(why == TOO_OLD ? new NoSuchOperation(why.getMessage()) : why))
+        .map(number -> JavaValues.toJava(number, Long.class));
+  }
+
+  Future<Void> hold(Call asked, String actor, long ms) {
+    return call(asked, Caller.anonymous(), actor, StateCalls.HOLD, new StateCalls.HoldCalls(ms)).mapEmpty();
+  }
+
+  /** One key is freed once, by the caller's request id: a second time might free the key of its repeat. */
+  Future<FreedKeys> free(Call asked, String pattern, FreeKeys keys) {
+    boolean isOne = !pattern.endsWith("*");
+    if (keys.key().isPresent() ? !isOne || keys.failed() || keys.undone() || keys.error().isPresent()
+        : !keys.user().isEmpty() || !keys.failed() && (!keys.undone() || keys.error().isPresent())) {
+      throw new BadArguments("give one actor with a 'key' and its 'user'; or else 'undone', or 'failed' with or "
+          + "without an 'error'");
+    } else if (isOne) {
+      return call(asked, asked.caller(), pattern, StateCalls.FREE_KEYS, keys)
+          .map(said -> JavaValues.toJava(said, FreedKeys.class));
+    }
+    Matcher cursor = cursor(CALL_CURSOR, keys.after());
+    int partition = Integer.parseInt(cursor.group(1));
+    return directory.askLeader(partition, new FreeKeysOf(pattern.substring(0, pattern.length() - 1),
+        JavaValues.toValue(keys.after(cursor.group(2)))))
+        .recover(e -> Future.failedFuture(e instanceof NoSuchOperation ? TOO_OLD : e)).map(said -> {
+          FreedKeys step = JavaValues.toJava(said, FreedKeys.class);
+          return new FreedKeys(step.counts(), next(partition, step.next()));
+        });
+  }
+
+  /** The cursor for that place in the partition, or else for the next partition. */
+  private Optional<String> next(int partition, Optional<String> place) {
+    return place.map(at -> partition + ":" + at)
+        .or(() -> Optional.of(partition + 1 + ":").filter(next -> partition + 1 < directory.partitions()));
   }
 
   /** A repeat does no harm, so it has no request id, and the actor keeps no answer for it. */
@@ -244,8 +295,7 @@ final class StateService {
         e instanceof NoSuchOperation ? new NoSuchOperation("a leader is too old to list stored calls; upgrade it")
             : HoldfastException.ofCallNotMade(e))).map(said -> {
               StoredCallPage page = JavaValues.toJava(said, StoredCallPage.class);
-              return new StoredCallPage(page.calls(), page.next().map(at -> partition + ":" + at)
-                  .or(() -> Optional.of(partition + 1 + ":").filter(next -> partition + 1 < directory.partitions())));
+              return new StoredCallPage(page.calls(), next(partition, page.next()));
             });
   }
 

@@ -15,9 +15,11 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.HostNotes;
 import io.holdfast.overview.ActorDescription;
 import io.holdfast.overview.ActorSchemas;
+import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.Erasure;
+import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.overview.MigrationStep;
@@ -28,10 +30,12 @@ import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
+import io.holdfast.overview.TurnPage;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -261,11 +265,21 @@ final class UserService implements HostOperations {
     return host.mendEntry(watched(permitted(actor, "mend_state")), number, name, key, changes, value, version, delete);
   }
 
-  /** As a search, it never looks at other actors. */
   @Override
   public Future<HistoryPage> actorHistory(List<String> actors, long sinceMs, String after, int limit, boolean reverse,
       boolean values) {
-    return host.actorHistory(actors.stream().map(HistoryQuery::pattern).flatMap(pattern -> {
+    return host.actorHistory(watchedOf(actors), sinceMs, after, limit, reverse, values);
+  }
+
+  @Override
+  public Future<TurnPage> actorTurns(List<String> actors, long sinceMs, String after, int limit, boolean reverse,
+      boolean values) {
+    return host.actorTurns(watchedOf(actors), sinceMs, after, limit, reverse, values);
+  }
+
+  /** As a search, a history never looks at other actors. */
+  private List<String> watchedOf(List<String> actors) {
+    return actors.stream().map(HistoryQuery::pattern).flatMap(pattern -> {
       List<String> allowed = !pattern.endsWith("*") ? List.of(watched(pattern)) : StateService.ranges(
           pattern.substring(0, pattern.length() - 1), user.readable(ActorNames.type(pattern), WATCH)).stream()
           .filter(range -> range.equals(HistoryQuery.pattern(range))).toList(); // the name TYPE/ would mean all
@@ -273,12 +287,40 @@ final class UserService implements HostOperations {
         throw user.denied(pattern, WATCH);
       }
       return allowed.stream();
-    }).toList(), sinceMs, after, limit, reverse, values);
+    }).toList();
   }
 
   @Override
   public Future<Long> revertActor(String actor, long number, Optional<PastValue> state, List<ChangedEntries> entries) {
-    return host.revertActor(watched(permitted(actor, "revert_actor")), number, state, entries);
+    return host.revertActor(revertible(actor), number, state, entries);
+  }
+
+  @Override
+  public Future<Long> undoActor(String actor, ActorUndo undo) {
+    return host.undoActor(revertible(actor), undo);
+  }
+
+  @Override
+  public Future<Void> holdActor(String actor, long timeMs) {
+    return host.holdActor(revertible(actor), timeMs);
+  }
+
+  @Override
+  public Future<List<Value>> convertStates(List<StoredState> states, long version) {
+    states.stream().filter(Objects::nonNull).forEach(each -> revertible(each.actor()));
+    return host.convertStates(states, version);
+  }
+
+  private String revertible(String actor) {
+    return watched(permitted(actor, "revert_actor"));
+  }
+
+  /** No name has a star, so only a pattern for all such names covers one that ends so. */
+  @Override
+  public Future<FreedKeys> freeKeys(String actors, Optional<String> key, String ofUser, boolean failed,
+      Optional<String> error, boolean undone, boolean dryRun, String after) {
+    return host.freeKeys(permitted(HistoryQuery.pattern(actors), "free_keys"), key, ofUser, failed, error, undone,
+        dryRun, after);
   }
 
   @Override

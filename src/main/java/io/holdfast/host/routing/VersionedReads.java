@@ -1,5 +1,7 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.code.ValueBatch;
+import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.actor.state.StateFilter;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -12,6 +14,7 @@ import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -99,5 +102,18 @@ final class VersionedReads {
       StateFilter filter = new StateFilter(where, versions, true, false);
       return states.stream().map(each -> filter.matchesUpgraded(each.version(), (DictValue) each.value())).toList();
     });
+  }
+
+  /** The host's {@code convert_states}. */
+  static Future<List<Value>> converted(HostedActors actors, List<StoredState> states, long version) {
+    if (states.size() > MOST_STATES || states.stream().anyMatch(each -> each == null || each.state().isEmpty())
+        || states.stream().map(each -> HostService.typeOfActor(each.actor())).distinct().count() != 1) {
+      throw new BadArguments("'states' has 1 to " + MOST_STATES + " states of actors of one type; pass each as "
+          + "actor_state gives it");
+    }
+    return actors.convert(new ValueBatch(ActorNames.type(states.get(0).actor()), Optional.empty(), version,
+        states.stream().map(each -> new VersionedValue(ActorNames.key(each.actor()), each.version(),
+            each.state().get())).toList()))
+        .map(all -> all.stream().map(each -> each.value().orElse(Value.none())).toList());
   }
 }

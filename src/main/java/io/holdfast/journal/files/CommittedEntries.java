@@ -6,12 +6,11 @@ import io.holdfast.journal.format.PastEntries;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +57,6 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
     private final Reader reader;
     private long next;
     private boolean isStopped;
-    private byte[] buffer = {};
 
     Walk(Reader reader) {
       this.reader = reader;
@@ -122,10 +120,14 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
     }
 
     private void readSegment(SegmentFile segment, FileChannel file) throws IOException {
-      byte[] bytes = contentOf(file);
+      InputStream in = new BufferedInputStream(Channels.newInputStream(file.position(HEADER_BYTES)), READ_BYTES);
       long index = segment.first();
-      for (int at = HEADER_BYTES; at < bytes.length && bytes[at] != 0 && !isOver(); index++) {
-        SegmentFile.Frame frame = SegmentFile.Frame.at(bytes, at);
+      for (int at = HEADER_BYTES; !isOver(); index++) {
+        byte[] bytes = nextFrame(in);
+        if (bytes.length == 0 || bytes[0] == 0) {
+          return;
+        }
+        SegmentFile.Frame frame = SegmentFile.Frame.at(bytes, 0);
         if (frame.wrong() != null) {
           if (segment.isOpen()) {
             return; // it may be half written
@@ -135,7 +137,7 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
           take(LogEntryProto.parser().parseFrom(bytes, frame.from(), frame.length()));
           next++;
         }
-        at = frame.end();
+        at += frame.end();
       }
     }
 
@@ -148,16 +150,12 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
       }
     }
 
-    /** Returns the file's bytes, and zeros after them. */
-    private byte[] contentOf(FileChannel file) throws IOException {
-      int size = Math.toIntExact(file.size());
-      buffer = buffer.length < size ? new byte[size] : buffer;
-      int filled = 0;
-      for (int read = 0; read >= 0 && filled < size; filled += Math.max(0, read)) {
-        read = file.read(ByteBuffer.wrap(buffer, filled, Math.min(READ_BYTES, size - filled)), filled);
-      }
-      Arrays.fill(buffer, filled, buffer.length, (byte) 0);
-      return buffer;
+    /** Returns as many of its bytes as the file has. One at a time, because a reader may pause for long. */
+    private static byte[] nextFrame(InputStream in) throws IOException {
+      in.mark(HEADER_BYTES);
+      byte[] head = in.readNBytes(HEADER_BYTES);
+      in.reset();
+      return in.readNBytes(SegmentFile.Frame.at(head, 0).end());
     }
   }
 }

@@ -4,7 +4,7 @@ import io.holdfast.model.call.Author;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * When, by which operation and by whom the state or the entries of an actor were changed. Only its history reads this.
+ * When, by which operation and by whom an actor was changed. Only its history reads this.
  *
  * @param timeMs in milliseconds since 1970, by the clock of the leader, before the change was applied
  */

@@ -32,6 +32,7 @@ import io.holdfast.overview.HistoryGap;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StoredState;
+import io.holdfast.overview.TurnPage;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
@@ -40,11 +41,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,8 +59,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Pages of history, from the log of a real host and from logs that are written by hand. */
 @Timeout(120)
 class HistoryReaderTest {
-  private static final HistoryLimits LARGE = new HistoryLimits(1 << 20, 1 << 20);
-  private static final HistoryLimits TINY = new HistoryLimits(1_500, 2_500);
+  private static final HistoryLimits LARGE = new HistoryLimits(1 << 20, 1 << 20, 1_000, HistoryLimits.TEMPORARY);
+  private static final HistoryLimits TINY = new HistoryLimits(1_500, 8_000, 78, HistoryLimits.TEMPORARY);
 
   /** An actor as a model has it. */
   private record Held(Value state, Map<Value, Value> lines, long number) {
@@ -65,9 +69,12 @@ class HistoryReaderTest {
   private static List<HistoryPage> pages(PastEntries log, String actors, boolean reverse, int limit,
       HistoryLimits limits) throws IOException {
     List<HistoryPage> pages = new ArrayList<>();
+    OpenHistories open = new OpenHistories();
     for (Optional<String> after = Optional.of(""); after.isPresent(); after = pages.get(pages.size() - 1).next()) {
-      pages.add(HistoryReader.page(log, 0, new HistoryQuery(List.of(actors), 0, after.get(), limit, reverse, true),
-          Long.MAX_VALUE, limits));
+      open = pages.size() % 59 == 4 ? new OpenHistories() : open; // as after a failover
+      pages.add(open.page(0, reader -> log.read(0, 0, reader),
+          new HistoryQuery(List.of(actors), 0, after.get(), limit, reverse, true), false, Long.MAX_VALUE, limits)
+          .toChanges());
     }
     return pages;
   }
@@ -250,9 +257,36 @@ class HistoryReaderTest {
   void aSnapshotBetweenTwoPagesLeavesAGap() throws IOException {
     WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE).turn(1, "a", 10).turn(2, "b", 20);
     String next = pages(log, "a/1", false, 1, LARGE).get(0).next().orElseThrow();
-    HistoryPage page = HistoryReader.page(new WrittenLog().snapshot(6, 2, "b", 25), 0,
-        new HistoryQuery(List.of("a/1"), 0, next, 1, false, true), Long.MAX_VALUE, LARGE);
+    HistoryPage page = new OpenHistories().page(0, reader -> new WrittenLog().snapshot(6, 2, "b", 25)
+        .read(0, 0, reader), new HistoryQuery(List.of("a/1"), 0, next, 1, false, true), false, Long.MAX_VALUE, LARGE)
+        .toChanges();
     assertThat(page.gaps()).containsExactly(new HistoryGap(20, 25));
+  }
+
+  /** Returns how many entries of the log are read for all pages of so many turns. */
+  private static long reading(int turns, boolean reverse) throws IOException {
+    WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE);
+    IntStream.rangeClosed(1, turns).forEach(count -> log.turn(count, "line " + count, count));
+    OpenHistories open = new OpenHistories();
+    AtomicLong read = new AtomicLong();
+    Set<Long> times = new HashSet<>();
+    for (Optional<String> after = Optional.of(""); after.isPresent();) {
+      TurnPage page = open.page(0, reader -> {
+        read.addAndGet(turns);
+        log.read(0, 0, reader);
+      }, new HistoryQuery(List.of("a/1"), 0, after.get(), 2, reverse, true), true, Long.MAX_VALUE, TINY);
+      page.turns().forEach(turn -> assertThat(times.add(turn.change().timeMs())).isTrue());
+      after = page.next();
+    }
+    assertThat(times).hasSize(turns);
+    return read.get();
+  }
+
+  @Test
+  void tenTimesTheHistoryTakesTenTimesTheReading() throws IOException {
+    for (boolean reverse : List.of(false, true)) {
+      assertThat(reading(200, reverse)).isEqualTo(10 * reading(20, reverse));
+    }
   }
 
   @Test

@@ -46,10 +46,12 @@ class MessageTest {
         .map(String::strip).sorted()).containsExactlyElementsOf("""
         actors.calls(query)
         actors.failed(query)
+        actors.free-keys(prefix, asked)
         actors.history(query)
         actors.offered(version)
         actors.states(query)
         actors.states-as(query, reader)
+        actors.turns(query)
         backup.end(backup, partition)
         backup.forget(archive)
         backup.hold(backup, partition) [(path, bytes)]

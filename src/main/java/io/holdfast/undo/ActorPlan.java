@@ -1,0 +1,199 @@
+package io.holdfast.undo;
+
+import io.holdfast.actor.history.Differences;
+import io.holdfast.overview.ActorChange;
+import io.holdfast.overview.ActorPart;
+import io.holdfast.overview.ActorUndo;
+import io.holdfast.overview.PastTurn;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What a revert does to one actor. It takes the actor's turns in their order, also those that come later. */
+@ApiStatus.Internal
+public final class ActorPlan {
+  public final String actor;
+
+  final int partition;
+  /** Of its latest known turn. */
+  long number;
+  long position;
+  long timeMs;
+  long index = PastTurn.UNKNOWN;
+  /** Whether turns are missing after the known ones. */
+  boolean isBehind;
+  boolean missesFault;
+  /** Whether an earlier revert has undone its faulty changes. */
+  boolean wasRepaired;
+  /** The log may lack the end of an actor that had nothing. Then only the number of its state can be compared. */
+  boolean trustsPosition = true;
+
+  private final RevertChoice choice;
+  private final RunningForms forms;
+  private final LongSupplier clock;
+  private final Map<ActorPart, PartUndo> parts = new EnumMap<>(ActorPart.class); // empty until something goes back
+  private final List<ActorChange> undone = new ArrayList<>();
+  private final List<ActorChange> lost = new ArrayList<>();
+  private final Set<String> shortfalls = new LinkedHashSet<>();
+  private long readIndex = PastTurn.UNKNOWN;
+  private boolean hasFault;
+  private boolean hasFaultyData;
+  private boolean losesGoodChange;
+  private boolean isDeleted;
+
+  /** @param clock the cluster's */
+  ActorPlan(PastTurn first, int partition, RevertChoice choice, RunningForms forms, LongSupplier clock) {
+    actor = first.change().actor();
+    position = first.from();
+    this.partition = partition;
+    this.choice = choice;
+    this.forms = forms;
+    this.clock = clock;
+  }
+
+  private PartUndo undoOf(ActorPart part) {
+    return switch (part) {
+      case STATE -> choice.isWhole() ? new StateUndo(forms) : new FieldsUndo(forms, choice.beforeFirst());
+      case ENTRIES -> new EntriesUndo(choice);
+      case REMINDERS -> new ReminderUndo(choice, clock);
+      case MESSAGES, TASKS, FAILED_MESSAGES -> new OutboxUndo(part, choice);
+      case ANSWERS -> new KeyUndo(choice, clock);
+    };
+  }
+
+  // ---------------------------------------------------------------- its turns
+
+  /** Another reading of a log begins, which may repeat turns. */
+  void beginReading() {
+    readIndex = index;
+  }
+
+  /** @param mayBeErased whether the host's log has lost the turn, as it does in an erasure */
+  void add(PastTurn turn, boolean mayBeErased) {
+    boolean isFaulty = choice.isFaulty(turn);
+    if (turn.index() != PastTurn.UNKNOWN && turn.index() <= readIndex) {
+      return;
+    } else if (isBehind || turn.from() != position) {
+      isBehind = true;
+      missesFault |= isFaulty && turn.changesData();
+      return;
+    }
+    number = turn.change().number();
+    position = turn.to();
+    timeMs = turn.change().timeMs();
+    index = turn.index();
+    isDeleted = turn.changesData() ? turn.change().after().isEmpty() : isDeleted;
+    if (parts.isEmpty() && (!choice.beforeFirst() || isFaulty && (turn.changesData() || !turn.reminders().isEmpty()))) {
+      Stream.of(ActorPart.values()).forEach(part -> parts.put(part, undoOf(part)));
+    }
+    PartUndo.TurnFate fate = new PartUndo.TurnFate(turn, isFaulty,
+        isFaulty || choice.isWhole() || !choice.beforeFirst());
+    parts.values().forEach(part -> part.add(fate));
+    if (fate.isRevert() && hasFault && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())
+        && parts.values().stream().noneMatch(PartUndo::differsAfterRevert)) {
+      beginAnew();
+    } else if (fate.undoesSome) {
+      note(fate, mayBeErased);
+    }
+  }
+
+  private void beginAnew() {
+    Stream.of(parts.values(), undone, lost, shortfalls).forEach(Collection::clear);
+    wasRepaired = true;
+    hasFault = false;
+    hasFaultyData = false;
+    losesGoodChange = false;
+  }
+
+  private void note(PartUndo.TurnFate fate, boolean mayBeErased) {
+    PastTurn turn = fate.turn;
+    ActorChange change = turn.change();
+    String by = change.by().kind();
+    hasFault |= fate.isFaulty;
+    hasFaultyData |= fate.isFaulty && turn.changesData();
+    losesGoodChange |= !fate.isFaulty && !fate.followsFault && !fate.isRevert() && !by.equals("migration");
+    if (turn.changesData() || !change.operation().isEmpty() && !by.equals("reminder")) {
+      (fate.isFaulty && choice.narrows() ? undone : lost)
+          .add(turn.changesData() ? TurnText.brief(change, change.difference()) : TurnText.described(turn));
+    }
+    boolean isNamed = fate.isFaulty && !choice.changedBy().isEmpty();
+    if (mayBeErased && !isNamed && !fate.isRevert() && (by.equals("operator") || RevertChoice.deletes(turn))) {
+      shortfalls.add(change.operation() + " by " + change.by().text() + " has "
+          + (RevertChoice.deletes(turn) ? "deleted" : "edited") + " it, and the host's log no longer has that: if it "
+          + "was erased, the revert brings erased data back");
+    }
+    if (turn.index() == PastTurn.UNKNOWN) {
+      hasOldLeader();
+    }
+  }
+
+  void hasOldLeader() {
+    shortfalls.add("its host has an earlier version of Holdfast, which reverts neither reminders nor keys");
+  }
+
+  // ---------------------------------------------------------------- what follows from them
+
+  private boolean dataDiffers() {
+    return parts.get(ActorPart.STATE).differs() || parts.get(ActorPart.ENTRIES).differs();
+  }
+
+  /** A reset chooses its actors by their data, so a faulty reminder alone makes no state go back. */
+  boolean hasOnlyFaultyReminders() {
+    return choice.isReset() && hasFault && !hasFaultyData && dataDiffers();
+  }
+
+  boolean isChosen() {
+    return hasFault && !hasOnlyFaultyReminders();
+  }
+
+  boolean isNeeded() {
+    return isChosen() && parts.values().stream().anyMatch(PartUndo::differs);
+  }
+
+  /** Why it is left out, although it is needed. */
+  Optional<String> refusal() {
+    if (isDeleted && !choice.isWhole()) {
+      return Optional.of("it is deleted; to bring it back, revert it with --deleted and without --only");
+    }
+    Stream<String> losses = !losesGoodChange ? Stream.empty() : Stream.of("it would lose "
+        + (lost.isEmpty() ? "a change that is not faulty" : Differences.counted(lost.size(), "later change by ",
+            "later changes by ") + String.join(", ", lost.stream().map(ActorChange::operation).distinct().toList())));
+    return parts.values().stream().flatMap(part -> part.refusal().stream()).findFirst().or(() ->
+        Stream.concat(losses, shortfalls().stream()).filter(any -> choice.safe())
+            .reduce((one, other) -> one + "; " + other));
+  }
+
+  public List<String> difference() {
+    return parts.values().stream().flatMap(part -> part.difference().stream()).toList();
+  }
+
+  /** Why the actor will not be whole; empty if it will. */
+  public List<String> shortfalls() {
+    return TurnText.few(Stream.concat(shortfalls.stream(), parts.values().stream().flatMap(PartUndo::shortfalls)));
+  }
+
+  /** The faulty changes that the operator has named, without their values. */
+  public List<ActorChange> undone() {
+    return List.copyOf(undone);
+  }
+
+  /** The other changes that go with them. */
+  public List<ActorChange> lost() {
+    return List.copyOf(lost);
+  }
+
+  public List<ActorUndo> turns() {
+    UndoTurns turns = new UndoTurns(number,
+        Optional.of(position).filter(known -> trustsPosition && known != PastTurn.UNKNOWN));
+    parts.values().forEach(part -> part.writeTo(turns));
+    return turns.finish();
+  }
+}

@@ -1,0 +1,157 @@
+package io.holdfast.undo;
+
+import io.holdfast.actor.code.Effects;
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.overview.PastTurn;
+import io.holdfast.overview.PastTurn.KeyChange;
+import io.holdfast.overview.PastTurn.PastReminder;
+import io.holdfast.overview.PastTurn.ReminderChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The reminders become what they were, except that none runs a second time. One that has run since gives way to its
+ * successor: its next period, or the next reminder for the same operation.
+ */
+final class ReminderUndo implements PartUndo {
+  private final RevertChoice choice;
+  private final LongSupplier clock;
+  private final Map<String, FollowedReminder> reminders = new TreeMap<>();
+  /** By operation: the name of a reminder that has run, and has no successor yet. */
+  private final Map<String, String> unfollowed = new HashMap<>();
+  private final Set<String> shortfalls = new LinkedHashSet<>();
+
+  private static final class FollowedReminder {
+    private final String name;
+    private Optional<PastReminder> wanted;
+    private Optional<PastReminder> now;
+    /** Of the change that has set the present one. */
+    private boolean isOfFault;
+    private String keyOfCause;
+
+    FollowedReminder(ReminderChange first) {
+      name = first.name();
+      wanted = first.before();
+      now = first.before();
+    }
+  }
+
+  /** @param clock the cluster's */
+  ReminderUndo(RevertChoice choice, LongSupplier clock) {
+    this.choice = choice;
+    this.clock = clock;
+  }
+
+  static boolean isRunOf(ReminderChange change, PastTurn turn) {
+    return turn.change().by().kind().equals("reminder") && turn.change().by().name().equals(change.name());
+  }
+
+  /** The log does not name a reminder that has failed. Version 0.5 did not name one that changed no state either. */
+  private boolean mayBeRun(ReminderChange change, PastTurn turn) {
+    boolean isUnnamed = turn.change().operation().isEmpty();
+    return change.before().filter(due -> isRunOf(change, turn) || isUnnamed && due.atMs() <= clock.getAsLong()
+        || turn.change().by().kind().equals("refusal") && due.atMs() <= turn.change().timeMs()).isPresent();
+  }
+
+  @Override
+  public void add(TurnFate fate) {
+    List<ReminderChange> changes = new ArrayList<>();
+    for (ReminderChange change : fate.turn.reminders()) {
+      boolean isRun = mayBeRun(change, fate.turn);
+      boolean isChosen = choice.coversReminder(change.name());
+      boolean isFollowed = reminders.containsKey(change.name());
+      if (isRun && !fate.isFaulty ? isChosen && (fate.begins || isFollowed) : fate.undoes(isChosen, isFollowed)) {
+        reminders.putIfAbsent(change.name(), new FollowedReminder(change));
+        changes.add(change);
+      }
+      if (isRun) {
+        ran(change, fate);
+      }
+    }
+    changes.forEach(change -> set(reminders.get(change.name()), change.after(), fate));
+  }
+
+  private void ran(ReminderChange change, TurnFate fate) {
+    PastReminder run = change.before().orElseThrow();
+    FollowedReminder own = reminders.get(change.name());
+    FollowedReminder earlier = own == null ? null : earlierOf(own, run);
+    if (own != null) {
+      fate.keyOfCause = own.keyOfCause;
+      fate.followsFault = earlier == null && own.isOfFault;
+    }
+    if (earlier == null || choice.rerun()) {
+      return;
+    }
+    PastReminder due = earlier.wanted.orElseThrow();
+    if (due.everyMs() == 0) {
+      unfollowed.put(due.op(), earlier.name);
+      earlier.wanted = Optional.empty();
+    } else { // a slow operation ends after the time from which the host has counted
+      earlier.wanted = change.after().filter(next -> due.equals(run) && (next.atMs() - due.atMs()) % due.everyMs() == 0
+          && next.equals(new PastReminder(next.atMs(), due.everyMs(), due.op(), due.args())))
+          .or(() -> Optional.of(Effects.next(new ReminderSet(earlier.name, due.atMs(), due.everyMs(), due.op(),
+              due.args()), Math.max(due.atMs(), fate.turn.change().timeMs())).toPast()));
+    }
+    if (choice.isWhole() ? fate.turn.changesData() || due.everyMs() == 0 : fate.undoesSome && due.everyMs() == 0) {
+      shortfalls.add("its reminder " + earlier.name + (isRunOf(change, fate.turn) ? " has run" : " may have run")
+          + " since, and does not run again for the earlier state; --rerun repeats it");
+    }
+  }
+
+  /** Returns the reminder of the earlier state whose work this run has done, or null. It may have had another name. */
+  private FollowedReminder earlierOf(FollowedReminder own, PastReminder run) {
+    return own.wanted.filter(due -> due.op().equals(run.op())).isPresent() ? own
+        : reminders.values().stream().filter(each -> each.now.isEmpty() && each.wanted
+            .filter(due -> due.op().equals(run.op()) && due.args().equals(run.args())).isPresent()).findFirst()
+            .orElse(null);
+  }
+
+  private void set(FollowedReminder reminder, Optional<PastReminder> now, TurnFate fate) {
+    reminder.now = now;
+    reminder.isOfFault = fate.isFaulty || fate.followsFault;
+    reminder.keyOfCause = fate.turn.keys().stream().filter(KeyChange::isOwn).map(KeyChange::id).findAny()
+        .orElse(fate.keyOfCause);
+    String before = now.map(set -> unfollowed.get(set.op())).orElse(null);
+    if (before != null && reminder.wanted.isEmpty() && !fate.isRevert()
+        && (before.equals(reminder.name) || !fate.turn.change().by().kind().equals("client"))) {
+      unfollowed.remove(now.get().op());
+      reminder.wanted = now;
+    } else if (now.isEmpty() && reminder.wanted.isEmpty() && choice.isWhole()) {
+      reminders.remove(reminder.name); // an actor may use a new name each time
+    }
+  }
+
+  private Stream<ReminderChange> differing() {
+    return reminders.values().stream().filter(each -> !each.now.equals(each.wanted))
+        .map(each -> new ReminderChange(each.name, each.now, each.wanted));
+  }
+
+  @Override
+  public boolean differs() {
+    return differing().findAny().isPresent();
+  }
+
+  @Override
+  public List<String> difference() {
+    return TurnText.few(differing().map(TurnText::of));
+  }
+
+  @Override
+  public Stream<String> shortfalls() {
+    return shortfalls.stream();
+  }
+
+  @Override
+  public void writeTo(UndoTurns turns) {
+    differing().sorted(Comparator.comparing(change -> change.after().isPresent())).forEach(turns::reminder);
+  }
+}

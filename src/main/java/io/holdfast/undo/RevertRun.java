@@ -1,0 +1,175 @@
+package io.holdfast.undo;
+
+import io.holdfast.actor.history.HistoryQuery;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.overview.ActorChange;
+import io.holdfast.overview.ActorUndo;
+import io.holdfast.overview.PastTurn;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Carries out a {@link RevertPlan}. The host refuses the turn of an actor that has changed meanwhile. Then this reads
+ * the new turns and tries again, and the next time it lets the actor's calls wait while it does so. Blocks.
+ */
+@ApiStatus.Internal
+public final class RevertRun {
+  /** Why an actor is skipped. */
+  public static final String HAS_CHANGED = "it has changed since its history was read";
+
+  private static final int ROUNDS = 5;
+  private static final int HELD_AT_ONCE = 500;
+  private static final long SHORTEST_HOLD_MS = 5_000;
+  private static final long LONGEST_HOLD_MS = 60_000;
+  private static final long PROGRESS_EVERY_MS = 2_000;
+
+  /** These three are by the names of the actors. This has the reasons. */
+  public final Map<String, String> failed = new ConcurrentSkipListMap<>();
+  /** Of those that were reverted: why they are not whole. */
+  public final Map<String, List<String>> notWhole = new ConcurrentSkipListMap<>();
+  /** Of the same: the changes that are lost, although the plan did not have them yet. */
+  public final Map<String, List<ActorChange>> lostMeanwhile = new ConcurrentSkipListMap<>();
+
+  private final RevertPlan plan;
+  private final boolean takesUnseenChanges;
+  private final Map<ActorPlan, Previewed> shown = new HashMap<>();
+  private final Set<ActorPlan> stale = ConcurrentHashMap.newKeySet();
+  /** Those of which the first of several turns has run. */
+  private final Set<ActorPlan> begun = ConcurrentHashMap.newKeySet();
+  private final AtomicLong reverted = new AtomicLong();
+  private long readingMs;
+  private long toldMs;
+
+  private record Previewed(long number, int lost) {
+  }
+
+  /** @param takesUnseenChanges false if it skips an actor whose data has changed since the plan */
+  public RevertRun(RevertPlan plan, boolean takesUnseenChanges) {
+    this.plan = plan;
+    this.takesUnseenChanges = takesUnseenChanges;
+  }
+
+  /** Returns how many actors were reverted. */
+  public long apply(List<ActorPlan> actors) {
+    actors.forEach(actor -> shown.put(actor, new Previewed(actor.number, actor.lost().size())));
+    toldMs = plan.clock.getAsLong();
+    HostRetries.forEach(actors, this::attempt);
+    for (int round = 0; round < ROUNDS; round++) {
+      int most = round == 0 ? HistoryQuery.MOST_PATTERNS : HELD_AT_ONCE;
+      for (List<ActorPlan> all : actors.stream().filter(actor -> stale.contains(actor)
+          && actor.position != PastTurn.UNKNOWN).collect(Collectors.groupingBy(actor -> actor.partition)).values()) {
+        for (int from = 0; from < all.size(); from += most) {
+          retry(all.subList(from, Math.min(all.size(), from + most)), round > 0);
+        }
+      }
+    }
+    stale.forEach(actor -> giveUp(actor, HAS_CHANGED, plan.skipped));
+    return reverted.get();
+  }
+
+  private void retry(List<ActorPlan> actors, boolean holds) {
+    List<ActorPlan> held = holds ? actors : List.of();
+    HostRetries.forEach(held, actor -> hold(actor, Math.min(LONGEST_HOLD_MS, SHORTEST_HOLD_MS + 3 * readingMs)));
+    Map<ActorPlan, Long> known = actors.stream().collect(Collectors.toMap(actor -> actor, actor -> actor.index));
+    actors.forEach(stale::remove);
+    long beganMs = plan.clock.getAsLong();
+    try {
+      plan.catchUp(actors);
+    } catch (HoldfastException why) {
+      actors.forEach(actor -> giveUp(actor, why.getMessage(), failed));
+      HostRetries.forEach(held, actor -> hold(actor, 0));
+      return;
+    }
+    readingMs = Math.max(readingMs, plan.clock.getAsLong() - beganMs);
+    HostRetries.forEach(actors, actor -> decideAnew(actor, actor.index != known.get(actor))
+        .eventually(() -> holds ? hold(actor, 0) : Future.succeededFuture()));
+  }
+
+  /** Only progress depends on it, and it ends by itself. */
+  private Future<Void> hold(ActorPlan actor, long ms) {
+    return plan.host.holdActor(actor.actor, ms).otherwiseEmpty();
+  }
+
+  private Future<?> decideAnew(ActorPlan actor, boolean hasNews) {
+    if (!hasNews && !actor.trustsPosition
+        || !takesUnseenChanges && actor.number != shown.get(actor).number && actor.isNeeded()) {
+      giveUp(actor, HAS_CHANGED, plan.skipped);
+    } else if (!actor.isNeeded()) {
+      succeeded(actor);
+    } else if (actor.refusal().isPresent()) {
+      giveUp(actor, actor.refusal().get(), plan.skipped);
+    } else {
+      actor.trustsPosition = hasNews;
+      return attempt(actor);
+    }
+    return Future.succeededFuture();
+  }
+
+  private Future<?> attempt(ActorPlan actor) {
+    if (plan.clock.getAsLong() - toldMs > PROGRESS_EVERY_MS) {
+      toldMs = plan.clock.getAsLong();
+      plan.notes.accept(reverted + " of " + shown.size() + " actors");
+    }
+    List<ActorUndo> turns = actor.turns();
+    Future<Long> number = turns.size() == 1 ? send(actor, turns.get(0))
+        : hold(actor, LONGEST_HOLD_MS).compose(held -> send(actor, turns.get(0)));
+    for (ActorUndo turn : turns.subList(1, turns.size())) {
+      number = number.compose(seen -> {
+        begun.add(actor);
+        return send(actor, turn.after(seen));
+      });
+    }
+    return number.transform(done -> {
+      if (done.succeeded()) {
+        succeeded(actor);
+      } else if (done.cause() instanceof StaleToken) {
+        stale.add(actor);
+      } else {
+        giveUp(actor, done.cause().getMessage(), failed);
+      }
+      return turns.size() == 1 ? Future.succeededFuture() : hold(actor, 0);
+    });
+  }
+
+  /** Version 0.5 reverts only whole states and entries. */
+  private Future<Long> send(ActorPlan actor, ActorUndo turn) {
+    Supplier<Future<Long>> plain = () -> {
+      if (!turn.deletes() && turn.state().isEmpty() || plan.choice.safe()) {
+        return Future.failedFuture(new NoSuchOperation("its host has an earlier version of Holdfast, which reverts "
+            + "only whole states; upgrade it"));
+      }
+      actor.hasOldLeader();
+      return plan.host.revertActor(actor.actor, turn.number(), turn.state(), turn.entries());
+    };
+    return plan.retries.insist(actor.position == PastTurn.UNKNOWN ? plain : () -> plan.host
+        .undoActor(actor.actor, turn).recover(why -> why instanceof NoSuchOperation ? plain.get()
+            : Future.failedFuture(why)));
+  }
+
+  private void succeeded(ActorPlan actor) {
+    reverted.incrementAndGet();
+    List<ActorChange> later = actor.lost().stream().skip(shown.get(actor).lost).toList();
+    if (!later.isEmpty()) {
+      lostMeanwhile.put(actor.actor, later);
+    }
+    if (!actor.shortfalls().isEmpty()) {
+      notWhole.put(actor.actor, actor.shortfalls());
+    }
+  }
+
+  private void giveUp(ActorPlan actor, String why, Map<String, String> reasons) {
+    (begun.contains(actor) ? failed : reasons).put(actor.actor,
+        begun.contains(actor) ? "only a part of it is reverted: " + why : why);
+  }
+}
