@@ -142,7 +142,7 @@ public final class ReplayedActors {
     } else if (!unpacked.contains(actor)) {
       // a snapshot has all of one actor before the next
       packAllBut(record instanceof Kept ? 0
-          : Math.min(MOST_UNPACKED, file.disk().mostLoaded() / 4) / layout.get().count());
+          : Math.min(MOST_UNPACKED, file.disk().mostLoaded() / 4) / layout.get().count(), StoredActor::asksToStay);
       withdraw(actor);
       unpacked.add(actor);
     }
@@ -223,8 +223,15 @@ public final class ReplayedActors {
   }
 
   private void packAllBut(int latest) {
-    for (Iterator<StoredActor> eldest = unpacked.iterator(); unpacked.size() > latest;) {
+    packAllBut(latest, any -> false);
+  }
+
+  private void packAllBut(int latest, Predicate<StoredActor> stays) {
+    for (Iterator<StoredActor> eldest = unpacked.iterator(); unpacked.size() > latest && eldest.hasNext();) {
       StoredActor actor = eldest.next();
+      if (stays.test(actor)) {
+        continue;
+      }
       eldest.remove();
       Summary before = actor.summary();
       unpackedBytes -= actor.unpackedBytes();

@@ -28,6 +28,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StoredActor {
   private static final ObjectVerticle.ObjectServices NO_HOST = ObjectVerticle.ObjectServices.ofNoHost(Optional.empty());
+  private static final int ANSWERS_PER_STAY = 4;
   /** A broken actor is listed, too. */
   private static final Summary OF_BROKEN = new Summary(1, 0, ActorData.NEVER, Long.MIN_VALUE, 0, 0, 0);
 
@@ -39,6 +40,7 @@ public final class StoredActor {
   private HoldfastException whyBroken; // null if it is not
   private ObjectRuntime runtime;
   private FactObject object;
+  private int staysLeft;
 
   StoredActor(Made made) {
     this.made = made;
@@ -116,6 +118,7 @@ public final class StoredActor {
           true, NO_HOST).runtime();
       if (packed != null) {
         unpack(packed, runtime);
+        staysLeft = packed.answers().size() / ANSWERS_PER_STAY;
       }
       packed = null;
     }
@@ -126,6 +129,14 @@ public final class StoredActor {
     } else if (record instanceof StoredRecord.Turn turn) {
       runtime.replay(turn);
     }
+  }
+
+  /**
+   * Whether it keeps its runtime when one more actor needs room. A busy actor remembers thousands of answers, and a
+   * replay that packed all of them for each of its records would fall behind the leader for good.
+   */
+  boolean asksToStay() {
+    return staysLeft-- > 0;
   }
 
   /** Ends its runtime. @param lives as for {@link #withSessions} */
