@@ -33,8 +33,8 @@ public final class ActorPlan {
   boolean missesFault;
   /** Whether an earlier revert has undone its faulty changes. */
   boolean wasRepaired;
-  /** The log may lack the end of an actor that had nothing. Then only the number of its state can be compared. */
-  boolean trustsPosition = true;
+  /** Whether the host has refused its position, although the log has no further turn of it. */
+  boolean hasUnknownTurns;
 
   private final RevertChoice choice;
   private final RunningForms forms;
@@ -65,7 +65,7 @@ public final class ActorPlan {
       case ENTRIES -> new EntriesUndo(choice);
       case REMINDERS -> new ReminderUndo(choice, clock);
       case MESSAGES, TASKS, FAILED_MESSAGES -> new OutboxUndo(part, choice);
-      case ANSWERS -> new KeyUndo(choice, clock);
+      case ANSWERS -> new KeyUndo(clock);
     };
   }
 
@@ -83,7 +83,7 @@ public final class ActorPlan {
       return;
     } else if (isBehind || turn.from() != position) {
       isBehind = true;
-      missesFault |= isFaulty && turn.changesData();
+      missesFault |= isFaulty && turn.changesData() && turn.change().timeMs() > timeMs;
       return;
     }
     number = turn.change().number();
@@ -94,8 +94,7 @@ public final class ActorPlan {
     if (parts.isEmpty() && (!choice.beforeFirst() || isFaulty && (turn.changesData() || !turn.reminders().isEmpty()))) {
       Stream.of(ActorPart.values()).forEach(part -> parts.put(part, undoOf(part)));
     }
-    PartUndo.TurnFate fate = new PartUndo.TurnFate(turn, isFaulty,
-        isFaulty || choice.isWhole() || !choice.beforeFirst());
+    PartUndo.TurnFate fate = new PartUndo.TurnFate(turn, choice);
     parts.values().forEach(part -> part.add(fate));
     if (fate.isRevert() && hasFault && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())
         && parts.values().stream().noneMatch(PartUndo::differsAfterRevert)) {
@@ -190,9 +189,17 @@ public final class ActorPlan {
     return List.copyOf(lost);
   }
 
+  /**
+   * Unknown turns that have left the state alone do not matter, unless one may have run a reminder. Then it must have
+   * been the removal of an actor that had nothing, whose position is 0.
+   */
+  private Optional<Long> expectedPosition() {
+    return !hasUnknownTurns ? Optional.of(position).filter(known -> known != PastTurn.UNKNOWN)
+        : Optional.of(0L).filter(none -> parts.get(ActorPart.REMINDERS).differs());
+  }
+
   public List<ActorUndo> turns() {
-    UndoTurns turns = new UndoTurns(number,
-        Optional.of(position).filter(known -> trustsPosition && known != PastTurn.UNKNOWN));
+    UndoTurns turns = new UndoTurns(number, expectedPosition());
     parts.values().forEach(part -> part.writeTo(turns));
     return turns.finish();
   }

@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ final class EntriesUndo implements PartUndo {
   private final Map<String, Map<Value, EntryChange>> entries = new TreeMap<>(); // from now to then
   /** Those whose latest change is a revert. */
   private final Set<EntryChange> reverted = Collections.newSetFromMap(new IdentityHashMap<>(0));
+  private final Set<String> partlyKept = new HashSet<>(); // names
   private Boolean goesWithActor; // null until the data has changed
 
   EntriesUndo(RevertChoice choice) {
@@ -42,6 +44,8 @@ final class EntriesUndo implements PartUndo {
         if (fate.isRevert()) {
           reverted.add(back);
         }
+      } else {
+        partlyKept.add(entry.name());
       }
     }
   }
@@ -67,6 +71,12 @@ final class EntriesUndo implements PartUndo {
     Differences difference = new Differences();
     differing().forEach(difference::entry);
     return difference.lines(0);
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    return namesWithOtherKeys().stream().filter(partlyKept::contains).findFirst().map(name -> "the keys of its entries "
+        + name + " have changed between text and numbers, so they go back only as a whole; leave out --before-first");
   }
 
   @Override

@@ -42,7 +42,7 @@ final class FieldsUndo implements PartUndo {
       List<Value> was = before.map(form -> field.in(form.state())).orElse(List.of());
       List<Value> is = after.map(field::in).orElse(List.of());
       FieldUndo earlier = fields.get(path);
-      if (was.equals(is) || !fate.undoes(true, earlier != null)) {
+      if (was.equals(is) || !fate.undoes(true, earlier != null || fate.begins)) {
         return;
       } else if (earlier == null && before.isEmpty() && isBeforeFirst) {
         wasMadeFaulty = true;

@@ -3,6 +3,7 @@ package io.holdfast.undo;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.overview.PastTurn;
 import io.holdfast.overview.TurnPage;
 import io.vertx.core.Future;
@@ -51,7 +52,7 @@ public final class HostHistory extends HistorySource {
     return latest.stream().flatMap(List::stream).toList();
   }
 
-  /** A host of version 0.5 has only the changes. */
+  /** A host of version 0.5 has only the changes, and takes some other turns for changes. */
   private TurnPage page(HistoryQuery query, boolean all) {
     Supplier<Future<TurnPage>> changes = () -> host.actorHistory(query.actors(), query.sinceMs(), query.after(),
         query.limit(), query.reverse(), query.values()).map(TurnPage::of);
@@ -59,7 +60,8 @@ public final class HostHistory extends HistorySource {
         query.after(), query.limit(), query.reverse(), query.values())
         .recover(why -> why instanceof NoSuchOperation ? changes.get() : Future.failedFuture(why))).await();
     note(page);
-    return page;
+    return page.with(page.turns().stream().filter(turn -> !turn.change().operation().startsWith(TurnStamp.NO_DATA))
+        .toList(), page.next());
   }
 
   @Override

@@ -12,19 +12,19 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The idempotency keys. That of an undone call is free, unless the call has reached beyond its actor: then a repeat
- * would do that twice, so it is told that the call was undone.
+ * The idempotency keys. That of an undone call is free, unless the call has reached beyond its actor, or a part of
+ * it stays. A repeat would do that twice, so it is told that the call was undone.
  */
 final class KeyUndo implements PartUndo {
-  private final RevertChoice choice;
   private final LongSupplier clock;
   private final Map<String, FollowedKey> keys = new LinkedHashMap<>(); // by id
-  private boolean followsRevert;
+  private int reverts;
   private boolean wereDropped;
 
   private static final class FollowedKey {
     private KeyStatus wanted;
     private KeyChange now;
+    private int revertsBefore;
 
     boolean differs(long nowMs) {
       return switch (now.status()) {
@@ -36,14 +36,14 @@ final class KeyUndo implements PartUndo {
     }
   }
 
-  KeyUndo(RevertChoice choice, LongSupplier clock) {
-    this.choice = choice;
+  KeyUndo(LongSupplier clock) {
     this.clock = clock;
   }
 
   @Override
   public void add(TurnFate fate) {
-    boolean isUndone = fate.isUndone(choice);
+    boolean isPartlyLost = !fate.isUndone() && fate.undoesSome && !fate.isFaulty && !fate.isRevert();
+    boolean isUndone = fate.isUndone() || isPartlyLost;
     boolean sends = fate.turn.events().stream().anyMatch(event -> event.kind() == TurnEventKind.SENT);
     for (KeyChange change : fate.turn.keys()) {
       KeyStatus wanted = change.isOwn() ? change.status() == KeyStatus.DONE ? KeyStatus.FREE : null
@@ -53,20 +53,22 @@ final class KeyUndo implements PartUndo {
       } else if (!isUndone && change.isOwn()) {
         keys.remove(change.id()); // it was freed, and its new call stays
       }
-      Optional.ofNullable(keys.get(change.id())).ifPresent(key -> key.now = change);
-      if (sends && change.isOwn()) {
-        hasSent(change.id());
+      Optional.ofNullable(keys.get(change.id())).ifPresent(key -> {
+        key.now = change;
+        key.revertsBefore = reverts + (fate.isRevert() ? 1 : 0);
+      });
+      if ((sends || isPartlyLost) && change.isOwn()) {
+        mustNotRepeat(change.id());
       }
     }
     if (sends) {
-      hasSent(fate.keyOfCause);
+      mustNotRepeat(fate.keyOfCause);
     }
-    followsRevert = fate.isRevert() || followsRevert && !fate.undoesSome
-        && fate.turn.keys().stream().noneMatch(KeyChange::isOwn);
+    reverts += fate.isRevert() ? 1 : 0;
     wereDropped |= isUndone && fate.turn.events().stream().anyMatch(event -> event.part() == ActorPart.ANSWERS);
   }
 
-  private void hasSent(String id) {
+  private void mustNotRepeat(String id) {
     Optional.ofNullable(keys.get(id)).filter(key -> key.wanted == KeyStatus.FREE)
         .ifPresent(key -> key.wanted = KeyStatus.UNDONE);
   }
@@ -81,7 +83,8 @@ final class KeyUndo implements PartUndo {
   /** Calls whose changes add up to nothing are not undone. But a revert may have ended before their keys. */
   @Override
   public boolean differs() {
-    return followsRevert && !wereDropped && !differing().isEmpty();
+    return !wereDropped
+        && keys.values().stream().anyMatch(key -> key.revertsBefore < reverts && key.differs(clock.getAsLong()));
   }
 
   @Override

@@ -31,7 +31,7 @@ final class OutboxUndo implements PartUndo {
   @Override
   public void add(TurnFate fate) {
     ActorChange change = fate.turn.change();
-    boolean isUndone = fate.isUndone(choice);
+    boolean isUndone = fate.isUndone();
     if (part == ActorPart.MESSAGES && fate.undoesSome && isUndone
         && Set.of("actor", "refusal").contains(change.by().kind())) {
       shortfalls.add(change.operation() + " by " + change.by().text() + " is undone, and does not come again");

@@ -21,22 +21,29 @@ interface PartUndo {
     /** The key of the call that has set the reminder whose run it is; null for none. */
     String keyOfCause;
 
-    TurnFate(PastTurn turn, boolean isFaulty, boolean begins) {
+    private final boolean isWhole;
+
+    TurnFate(PastTurn turn, RevertChoice choice) {
       this.turn = turn;
-      this.isFaulty = isFaulty;
-      this.begins = begins;
+      isWhole = choice.isWhole();
+      isFaulty = choice.isFaulty(turn);
+      begins = isFaulty || isWhole || !choice.beforeFirst();
     }
 
-    /** Notes that the turn has changed something, and returns whether that goes back. */
+    /**
+     * Notes that the turn has changed something, and returns whether that goes back. What an actor was made with goes
+     * only with the whole actor.
+     */
     boolean undoes(boolean isChosen, boolean hasBegun) {
-      boolean undoes = isChosen && (begins || hasBegun);
+      boolean creates = turn.change().before().isEmpty() && turn.change().after().isPresent();
+      boolean undoes = isChosen && (hasBegun || begins && (isWhole || !creates));
       undoesSome |= undoes;
       keepsSome |= !undoes;
       return undoes;
     }
 
-    boolean isUndone(RevertChoice choice) {
-      return choice.isWhole() || undoesSome && !keepsSome;
+    boolean isUndone() {
+      return isWhole || undoesSome && !keepsSome;
     }
 
     boolean isRevert() {

@@ -92,16 +92,18 @@ final class ReminderUndo implements PartUndo {
       return;
     }
     PastReminder due = earlier.wanted.orElseThrow();
+    boolean repeats = change.after().filter(next -> run.everyMs() > 0 && (next.atMs() - run.atMs()) % run.everyMs() == 0
+        && next.equals(new PastReminder(next.atMs(), run.everyMs(), run.op(), run.args()))).isPresent();
     if (due.everyMs() == 0) {
       unfollowed.put(due.op(), earlier.name);
       earlier.wanted = Optional.empty();
-    } else { // a slow operation ends after the time from which the host has counted
-      earlier.wanted = change.after().filter(next -> due.equals(run) && (next.atMs() - due.atMs()) % due.everyMs() == 0
-          && next.equals(new PastReminder(next.atMs(), due.everyMs(), due.op(), due.args())))
-          .or(() -> Optional.of(Effects.next(new ReminderSet(earlier.name, due.atMs(), due.everyMs(), due.op(),
-              due.args()), Math.max(due.atMs(), fate.turn.change().timeMs())).toPast()));
+    } else if (repeats ? due.equals(run) : run.everyMs() > 0 && !choice.isWhole() && !fate.isFaulty) {
+      earlier.wanted = change.after(); // its next period, or what a run that stays has made of it
+    } else {
+      earlier.wanted = Optional.of(Effects.next(new ReminderSet(earlier.name, due.atMs(), due.everyMs(), due.op(),
+          due.args()), Math.max(due.atMs(), fate.turn.change().timeMs())).toPast());
     }
-    if (choice.isWhole() ? fate.turn.changesData() || due.everyMs() == 0 : fate.undoesSome && due.everyMs() == 0) {
+    if (choice.isWhole() ? fate.turn.changesData() || !repeats : fate.undoesSome && due.everyMs() == 0) {
       shortfalls.add("its reminder " + earlier.name + (isRunOf(change, fate.turn) ? " has run" : " may have run")
           + " since, and does not run again for the earlier state; --rerun repeats it");
     }
@@ -125,7 +127,7 @@ final class ReminderUndo implements PartUndo {
         && (before.equals(reminder.name) || !fate.turn.change().by().kind().equals("client"))) {
       unfollowed.remove(now.get().op());
       reminder.wanted = now;
-    } else if (now.isEmpty() && reminder.wanted.isEmpty() && choice.isWhole()) {
+    } else if (now.isEmpty() && reminder.wanted.isEmpty()) {
       reminders.remove(reminder.name); // an actor may use a new name each time
     }
   }

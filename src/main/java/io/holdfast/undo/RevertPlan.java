@@ -1,5 +1,7 @@
 package io.holdfast.undo;
 
+import io.holdfast.actor.history.HistoryLimits;
+import io.holdfast.actor.history.ScratchMap;
 import io.holdfast.archive.Archive;
 import io.holdfast.archive.ArchivedEntries;
 import io.holdfast.archive.RoundName;
@@ -12,10 +14,9 @@ import io.holdfast.overview.TurnPage;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -87,7 +89,9 @@ public final class RevertPlan {
       endTurn();
       requireComplete(logs);
     } else {
-      join(logs, opener);
+      try (ScratchMap later = new ScratchMap(HistoryLimits.ofCommand(Runtime.getRuntime().maxMemory()))) {
+        join(logs, opener, later);
+      }
     }
     tellOfUnchosen();
     plans.values().removeIf(plan -> skipped.containsKey(plan.actor) || !plan.isNeeded() || isRefused(plan));
@@ -145,10 +149,10 @@ public final class RevertPlan {
   // ---------------------------------------------------------------- an archive, and then the host's logs
 
   /** The host's logs are read first. They only lose their beginning meanwhile, and the archive only gains. */
-  private void join(HostHistory logs, ArchiveOpener opener) throws IOException {
-    Deque<byte[]> later = new ArrayDeque<>(); // as JSON, which takes far less heap
+  private void join(HostHistory logs, ArchiveOpener opener, ScratchMap later) throws IOException {
+    AtomicLong pages = new AtomicLong();
     logs.read(wanted(choice.actors(), choice.timeMs()), page -> {
-      later.add(ValueJson.toBytes(JavaValues.toValue(page)));
+      later.set(HexFormat.of().toHexDigits(pages.incrementAndGet()), ValueJson.toBytes(JavaValues.toValue(page)));
       if (!page.covers(choice.timeMs())) {
         shortLogs.put(page.partition(), page.with(List.of(), Optional.empty()));
       }
@@ -168,9 +172,7 @@ public final class RevertPlan {
     Map<String, Long> archivedIndexes = new HashMap<>();
     plans.forEach((actor, plan) -> archivedIndexes.put(actor, plan.index));
     plans.values().forEach(ActorPlan::beginReading);
-    for (byte[] page = later.poll(); page != null; page = later.poll()) {
-      take(JavaValues.toJava(ValueJson.fromBytes(page, 0, page.length), TurnPage.class));
-    }
+    later.drain("", (key, page) -> take(JavaValues.toJava(ValueJson.fromBytes(page, 0, page.length), TurnPage.class)));
     endTurn();
     if (!isJoined || plans.values().stream().anyMatch(plan -> plan.isBehind)) {
       skipChangedBetween(archivedIndexes);
@@ -207,7 +209,7 @@ public final class RevertPlan {
         + "between the two may be missing below");
     HostRetries.forEach(List.copyOf(plans.values()), plan -> {
       Long archived = archivedIndexes.get(plan.actor);
-      if (plan.isChosen() ? archived == null : plan.missesFault) {
+      if (plan.isChosen() && archived == null || plan.missesFault) {
         skipped.put(plan.actor, AFTER_ARCHIVE);
       } else if (plan.isChosen() && plan.index == archived && plan.turns().get(0).position().isPresent()) {
         return retries.insist(() -> host.actorState(plan.actor, Optional.empty(), Wait.none()))

@@ -102,15 +102,18 @@ public final class RevertRun {
   }
 
   private Future<?> decideAnew(ActorPlan actor, boolean hasNews) {
-    if (!hasNews && !actor.trustsPosition
+    if (!hasNews && actor.hasUnknownTurns
         || !takesUnseenChanges && actor.number != shown.get(actor).number && actor.isNeeded()) {
       giveUp(actor, HAS_CHANGED, plan.skipped);
-    } else if (!actor.isNeeded()) {
-      succeeded(actor);
+    } else if (actor.hasOnlyFaultyReminders()) {
+      giveUp(actor, "its state has changed meanwhile, and its faulty changes touch only reminders; revert those with "
+          + "--only 'reminder:*' --before-first", plan.skipped);
+    } else if (!actor.isNeeded()) { // somebody else has made it what the plan wanted
+      reverted.incrementAndGet();
     } else if (actor.refusal().isPresent()) {
       giveUp(actor, actor.refusal().get(), plan.skipped);
     } else {
-      actor.trustsPosition = hasNews;
+      actor.hasUnknownTurns = !hasNews;
       return attempt(actor);
     }
     return Future.succeededFuture();

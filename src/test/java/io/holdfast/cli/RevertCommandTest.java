@@ -238,6 +238,42 @@ class RevertCommandTest {
   }
 
   @Test
+  void aRevertOfPartsKeepsWhatLaterCallsAndTheCreationHaveDecided() throws Exception {
+    good(1, "city Bern, every bill" + HOUR + " read+cancel=bill");
+    bad(1, "city Be, every bill 100 read+cancel=bill");
+    await(1, site -> site.readings() == 1);
+    keyed(1, "move", "city Zug, read");
+    bad(2, "city Be, read, remind bill" + HOUR);
+
+    assertThat(revert(0, FAULTY + "--only reminder:bill --only log")).contains("No actor would change");
+    assertThat(revert(1, FAULTY + "--only city")).contains("locker/2 is skipped: a faulty change has made it");
+    assertThatThrownBy(() -> keyed(1, "move", "city Zug, read")).hasMessageContaining("free-keys");
+  }
+
+  @Test
+  void aReminderThatMayHaveRunInAGapStaysCancelled() throws Exception {
+    good(1, "city Bern, remind bill" + HOUR + " tell=2");
+    time = HistoryCommandTest.now();
+    bad(1, "city Be, cancel bill");
+    run(0, "backup run early --once");
+    good(1, "remind bill 1 tell=2");
+    await(2, Objects::nonNull);
+    replaceLog();
+    assertThat(revert(1, "--archive early")).contains("locker/1 is skipped");
+    assertThat(reminders(1)).isEmpty();
+  }
+
+  @Test
+  void moreKeysThanOneTurnTakesAreFreed() throws Exception {
+    good(1, "city Bern");
+    time = HistoryCommandTest.now();
+    Future.all(IntStream.rangeClosed(0, ActorUndo.MOST_KEYS)
+        .mapToObj(i -> objects.idempotent(locker(1), "event" + i).good("read")).toList()).await();
+    assertThat(revert(0, "")).contains("2001 keys freed", "in 2 turns");
+    assertThat(keyed(1, "event" + ActorUndo.MOST_KEYS, "read")).isEqualTo(1);
+  }
+
+  @Test
   void aCallWhoseReminderHasChargedIsNotRunAgain() throws Exception {
     bank.complete(5L);
     keyed(1, "order", "city Bern, remind bill 1 charge");

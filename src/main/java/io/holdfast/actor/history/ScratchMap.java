@@ -10,9 +10,11 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.StringDataType;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A sorted map that moves into a file when it outgrows its part of the heap. For one thread. */
-final class ScratchMap implements AutoCloseable {
+@ApiStatus.Internal
+public final class ScratchMap implements AutoCloseable {
   /** About what the heap takes for an item, beside the bytes of its key and value. */
   static final int AROUND = 100;
   private static final int SMALLEST_WRITE = 64 << 10;
@@ -22,7 +24,7 @@ final class ScratchMap implements AutoCloseable {
   private long bytes;
   private MapOnDisk onDisk; // null while the heap has all
 
-  ScratchMap(HistoryLimits limits) {
+  public ScratchMap(HistoryLimits limits) {
     this.limits = limits;
   }
 
@@ -31,7 +33,7 @@ final class ScratchMap implements AutoCloseable {
   }
 
   /** Returns the value before. Null stands for none. */
-  byte[] set(String key, byte[] value) {
+  public byte[] set(String key, byte[] value) {
     if (onDisk != null) {
       return onDisk.set(key, value);
     }
@@ -58,7 +60,7 @@ final class ScratchMap implements AutoCloseable {
   }
 
   /** As {@link #each}, and removes them. */
-  void drain(String prefix, BiConsumer<String, byte[]> taker) {
+  public void drain(String prefix, BiConsumer<String, byte[]> taker) {
     each(prefix, (rest, value) -> taker.accept(rest, set(prefix + rest, null)));
   }
 

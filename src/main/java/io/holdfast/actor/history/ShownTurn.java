@@ -65,7 +65,8 @@ final class ShownTurn {
     this.record = record;
     this.place = scan.cursor != null && scan.cursor.compareTo(place.index(), place.ordinal()) == 0
         ? place.from(scan.cursor.fromKey()) : place;
-    stamp = Objects.requireNonNullElse(RawFacts.stampOf(record), new TurnStamp(place.timeMs(), "", Author.UNKNOWN));
+    stamp = Objects.requireNonNullElse(RawFacts.stampOf(record), new TurnStamp(place.timeMs(), "", Author.UNKNOWN))
+        .unmarked();
     changesData = RawFacts.changesData(record);
     stateBefore = changesData ? actor.state() : null;
     from = actor.position();

@@ -25,6 +25,7 @@ import io.holdfast.actor.store.EntryFacts;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
@@ -165,9 +166,13 @@ final class Commit {
 
   /** Comes before the facts, so that no snapshot has a change whose time is later than its own end. */
   private void stamp(List<ActorFact> facts) {
+    boolean changesData = false;
+    for (ActorFact fact : facts) {
+      changesData |= isOfData(fact);
+    }
     if (operation != null && !operation.equals(Refusal.NOTICE)) {
-      home.object().stampTurn(home.stamp(operation, call.author()));
-    } else if (facts.stream().anyMatch(Commit::isOfData)) {
+      home.object().stampTurn(home.stamp(changesData ? operation : TurnStamp.NO_DATA + operation, call.author()));
+    } else if (changesData) {
       home.object().stampTurn(home.stamp(Refusal.HANDLER, Author.of(Author.AuthorKind.REFUSAL, "")));
     }
   }

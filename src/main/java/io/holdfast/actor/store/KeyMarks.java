@@ -90,8 +90,8 @@ public final class KeyMarks {
 
   private static Value undone(Value first) {
     Value error = new FirstAnswer(FirstAnswer.read(first).fingerprint(), null, new Failed(UNDONE, "the call with this "
-        + "idempotency key has run, and an operator has reverted its changes since. What it sent or started was not "
-        + "taken back, so nothing ran now; to let it run again, an operator frees the key with 'holdfast free-keys'"))
+        + "idempotency key has run, and an operator has reverted it since. Some of its effects remain, such as what it "
+        + "sent, so nothing ran now; to let it run again, an operator frees the key with 'holdfast free-keys'"))
         .storable();
     return new ListValue(Stream.of(error, first).flatMap(each -> ((ListValue) each).items().stream()).toList());
   }

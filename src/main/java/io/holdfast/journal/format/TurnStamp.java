@@ -12,4 +12,13 @@ import org.jetbrains.annotations.ApiStatus;
 public record TurnStamp(long timeMs, String operation, Author author) {
   /** The first {@link Protocol} that has stamps. */
   public static final int PROTOCOL = 5;
+  /**
+   * Before the operation of a turn that changes neither the state nor entries. Version 0.5 takes every stamp for such a
+   * change, and must not choose an actor for a revert by this one.
+   */
+  public static final String NO_DATA = "~";
+
+  public TurnStamp unmarked() {
+    return operation.startsWith(NO_DATA) ? new TurnStamp(timeMs, operation.substring(NO_DATA.length()), author) : this;
+  }
 }
