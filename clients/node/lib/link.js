@@ -12,6 +12,7 @@ const HANDSHAKE_MS = 5_000;
 const SILENCE_MS = 15_000;
 const MOST_UNSENT_BYTES = 16 << 20;
 const SILENT_HOST = ' before the host said anything; it may require TLS, or a client certificate: see the option tls';
+const NO_SESSION = ". In a cluster, a session needs the leader, or that of partition 0; see 'holdfast cluster status'";
 const NOBODY = { pong() {}, answered() {}, drained() {}, broken() {} };
 
 /**
@@ -102,7 +103,8 @@ class Link {
 
   async #begin(handshake) {
     const at = this.#at;
-    const late = setTimeout(() => this.close(`${at} did not answer within ${HANDSHAKE_MS} ms`), HANDSHAKE_MS);
+    const late = setTimeout(() => this.close(`${at} did not answer within ${HANDSHAKE_MS} ms`
+      + (this.#handshake.has('prove') ? NO_SESSION : '')), HANDSHAKE_MS);
     try {
       await handshake();
       if (this.#reason) throw new errors.Unavailable(this.#reason.message); // after the welcome, so no wrong key

@@ -350,7 +350,7 @@ class Connection:
             self._abort(stream)
             raise
         except (OSError, EOFError, ValueError, KeyError, TypeError, HoldfastError, asyncio.TimeoutError) as error:
-            self.trouble = str(error) or type(error).__name__
+            self.trouble = self.session.trouble_of(error)
             self._abort(stream)
             return
         except asyncio.CancelledError:

@@ -31,6 +31,7 @@ GOODBYE = "-3"  # the reply address
 
 WRONG_PORT = ("this is the port for %s. holdfast.Manager needs the one that 'holdfast serve' prints as \"bridge\", "
               "7870 by default")
+NO_SESSION = ". In a cluster, a session needs the leader, or that of partition 0; see 'holdfast cluster status'"
 
 _scan: Any = getattr(json.JSONDecoder(), "scan_once")  # without a look for white space
 _json = json.JSONEncoder(separators=(",", ":")).encode
@@ -222,6 +223,7 @@ class Session:
         self.ran_out = False  # whether the last one ended with its lease; otherwise its host has lost it
         self.begun = 0  # how many sessions this program has had: when one is lost, the next begins
         self.secret = b""
+        self.awaits_welcome = False  # whether the host has greeted, and has not answered the proof
         self.server = ""  # what the host calls itself
         self.node = ""  # the id of the host in its cluster; empty if it has none, or is too old to say
         self.misses_leader = False  # whether its last pong said so
@@ -417,7 +419,10 @@ class Session:
             wish["resume"] = {"session": self.id,
                               "proof": _base64(_proof(self.secret, b"holdfast resume 1", challenge, nonce))}
         asked = time.monotonic()
-        welcome = self._checked((yield _auth(2, wish)))
+        self.awaits_welcome = True
+        answer = yield _auth(2, wish)
+        self.awaits_welcome = False
+        welcome = self._checked(answer)
         if not hmac.compare_digest(base64.b64decode(welcome["proof"]),
                                    _proof(settings.key, b"holdfast server 1", challenge, nonce)):
             raise Denied("what listens at this address does not have the key: it is not your host")
@@ -430,6 +435,11 @@ class Session:
         self.most_calls, self.most_bytes = welcome["calls"], welcome["frame"]
         self.confirmed, self.doubted, self.pinged = asked, False, 0.0
         return resumed
+
+    def trouble_of(self, error: Exception) -> str:
+        """Why an attempt to connect has failed."""
+        has_greeted, self.awaits_welcome = self.awaits_welcome, False
+        return (str(error) or type(error).__name__) + (NO_SESSION if has_greeted else "")
 
     @staticmethod
     def _checked(answer: Dict[str, Any]) -> Dict[str, Any]:

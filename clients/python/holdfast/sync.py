@@ -539,7 +539,7 @@ class Connection:
                 made.close()
             return
         except (OSError, EOFError, ValueError, KeyError, TypeError, HoldfastError) as error:
-            self.trouble = str(error) or type(error).__name__
+            self.trouble = self.session.trouble_of(error)
             if made is not None:
                 made.close()
             return

@@ -48,6 +48,17 @@ def says(data, then_leaves=False):
     return script
 
 
+class NoSessionTest(unittest.TestCase):
+    def test_a_host_that_only_greets_may_lack_its_leader(self) -> None:
+        def greet(connection, frame) -> None:
+            if frame["body"]["op"] == "hello":
+                connection.sendall(answer(frame, host.welcome(frame["body"])))
+
+        with BadHost(greet, handshake=False) as host:
+            for connect in holdfast.Manager, lambda *args, **named: asyncio.run(aio.Manager(*args, **named).connect()):
+                self.assertRaisesRegex(holdfast.Unavailable, "partition 0", connect, host.address, KEY, patience=0.3)
+
+
 HALF = framed('{"type":"message","address":"3","headers":{},"body":{"result":1},"send":true}')[:-9]
 BAD = {
     "silent": silent,

@@ -120,7 +120,8 @@ final class BridgeLink implements FrameDecoder.Sink {
     flush();
     long deadline = context.setTimer(HANDSHAKE_MS, late -> abandon(
         new Unavailable(address + " did not answer the handshake within " + HANDSHAKE_MS
-            + " ms; is it the address of a bridge?")));
+            + (challenge == null ? " ms; is it the address of a bridge?" : " ms. In a cluster, a session needs the "
+                + "leader, or that of partition 0; see 'holdfast cluster status'"))));
     return ready.future().onComplete(done -> context.owner().cancelTimer(deadline));
   }
 

@@ -232,7 +232,9 @@ final class TurnQueue {
       if (deadline == null && call.deadlineMs() != Call.NO_DEADLINE) {
         deadline = live.host.clock().after(Math.max(1, call.deadlineMs() - live.host.clock().nowMs()), () -> {
           if (!begun) {
-            call.fail(passedBeforeItRan(call));
+            Timeout late = passedBeforeItRan(call);
+            String ahead = live.object instanceof UserObject<?> user ? user.awaitedLabel() : null;
+            call.fail(ahead == null ? late : new Timeout(late.getMessage() + ", behind the operation " + ahead));
           }
         });
       }

@@ -77,6 +77,11 @@ public abstract class UserObject<F> extends SharedObject<F> {
     return null;
   }
 
+  /** The operation that is awaited, for people; null if there is none. */
+  protected String awaitedLabel() {
+    return null;
+  }
+
   /** An operation that the host itself calls, and that the user's class does not have; null if there is none. */
   protected OperationModel ofHost(String operation) {
     return null;

@@ -53,6 +53,11 @@ public interface ActorHost {
     return PartitionLayout.UNDIVIDED;
   }
 
+  /** Whether no worker can be reached, because partition 0 has their pool, and has no leader. */
+  default boolean missesPool() {
+    return false;
+  }
+
   /** Whether a new actor may have this name here. Not while the cluster decides which partition gets it. */
   default boolean mayAdd(String name) {
     return true;

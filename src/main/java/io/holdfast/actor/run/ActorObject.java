@@ -241,6 +241,11 @@ final class ActorObject extends FactObject {
   }
 
   @Override
+  protected String awaitedLabel() {
+    return awaited() == null ? null : awaited().label();
+  }
+
+  @Override
   protected Who whoAwaits(int most) {
     return awaited() == null ? null : awaited().who(awaited().label(), most, queued());
   }

@@ -252,8 +252,9 @@ public final class WorkerClass implements ActorClass {
     }
 
     private Unavailable unchecked(String why) {
-      return new Unavailable("'" + home.name() + "' was not changed: no worker has checked the mended state (" + why
-          + "); start one that has the class, and try again");
+      return new Unavailable("'" + home.name() + "' was not changed: no worker has checked the mended state"
+          + (home.host().missesPool() ? ", because " + WorkerTurn.NO_POOL
+              : " (" + why + "); start one that has the class, and try again"));
     }
   }
 }

@@ -89,6 +89,8 @@ import java.util.stream.IntStream;
  * becomes the {@link Effects}. Nothing has changed before these are committed, so any attempt may be repeated.
  */
 final class WorkerTurn implements ActorCode.CodeTurn {
+  static final String NO_POOL = "workers attach to partition 0, which has no leader; 'holdfast cluster status' says "
+      + "why";
   private static final TypeModel POOL = TypeModel.of(SharedPool.class);
   private static final OperationModel ACT = POOL.operation("act");
   private static final OperationModel WORKER = POOL.operation("actor_worker");
@@ -183,7 +185,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   /** With an idempotency key, a method that has begun goes on. Otherwise each repeat would begin it again. */
   private void callerLeaves(HoldfastException why) {
-    if (call.idempotencyKey() == null || result.future().isComplete()) {
+    if (call.idempotencyKey() == null || result.future().isComplete() || home.host().missesPool()) {
       giveUp(why);
       return;
     }
@@ -198,7 +200,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private Timeout tooLate() {
     return new Timeout("the deadline of " + call + " passed before a worker answered, so it had no effect; "
-        + "'holdfast top' says if no worker offers the type " + type);
+        + (home.host().missesPool() ? NO_POOL : "'holdfast top' says if no worker offers the type " + type));
   }
 
   /** The caller is told at once. The actor runs nothing else until the method is over, as one in Java does. */
@@ -246,7 +248,9 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   /** The pool is asked now and then, so the answer may be some seconds old. */
   @Override
   public boolean looksTaken(long ageMs) {
-    if (ageMs >= nextLookMs) {
+    if (home.host().missesPool()) {
+      return false;
+    } else if (ageMs >= nextLookMs) {
       nextLookMs = ageMs + Math.min(ageMs, LONGEST_LOOK_PAUSE_MS);
       askForWorker(Value.of(0)).answer()
           .onSuccess(name -> worker = name instanceof StringValue text ? " at the worker " + text.value() : "");
@@ -256,6 +260,9 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   @Override
   public String where() {
+    if (home.host().missesPool()) {
+      return ", which waits because " + NO_POOL;
+    }
     String known = worker;
     return known == null ? " at a worker" : known.isEmpty() ? ", which waits for a worker" : known;
   }

@@ -241,6 +241,11 @@ public final class ClusterDirectory implements Directory {
   }
 
   @Override
+  public boolean missesPartitionZero() {
+    return control.isDivided() && !control.reachesLeader();
+  }
+
+  @Override
   public PartitionEvents events(int partition) {
     return cores.get(partition);
   }

@@ -416,7 +416,7 @@ final class Forwarder {
       String why = name == null || layouts.isSettled(name) ? whyNoLeader.get()
           : "partition 0 has not decided yet where '" + name + "' belongs; 'holdfast cluster status' says why";
       if (clock.nowMs() > call.deadlineMs()) {
-        fail(new Timeout("the deadline of " + call + " passed while it waited for a leader"), why);
+        fail(new Timeout("the deadline of " + call + " passed while it waited for a leader: " + why), why);
       } else {
         fail(new Unavailable(call + " did not run: " + why), why);
       }

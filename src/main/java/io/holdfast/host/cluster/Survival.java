@@ -81,7 +81,9 @@ final class Survival {
         sentence(stoppedOnes(one -> !begins(one) && one.spare() >= 0), "has", "have",
             " no leader now; try again in a moment."),
         sentence(stoppedOnes(this::begins), "has", "have",
-            " not begun yet; that takes a moment if all hosts are there."))
+            " not begun yet; that takes a moment if all hosts are there."),
+        Optional.of("Python actors and their tasks wait in all partitions, because workers attach to partition 0.")
+            .filter(text -> !running.isEmpty() && running.get(0).partition() > 0))
         .flatMap(Optional::stream).collect(Collectors.joining(" "));
   }
 

@@ -92,6 +92,7 @@ final class ClusterConverter implements BatchConverter {
 
   private <T> Future<T> within(long ms, Future<T> answer) {
     return clock.atMost(ms, answer).compose(over -> answer.isComplete() ? answer
-        : Future.failedFuture(new Unavailable("no class has converted it within " + ms / 1_000 + " seconds")));
+        : Future.failedFuture(new Unavailable("no class has converted it within " + ms / 1_000 + " seconds"
+            + (directory.missesPartitionZero() ? "; partition 0, to which workers attach, has no leader" : ""))));
   }
 }

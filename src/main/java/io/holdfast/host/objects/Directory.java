@@ -50,6 +50,11 @@ public interface Directory extends Messenger {
     return leads(0);
   }
 
+  /** Whether the cluster has partitions, and this node knows of no leader of partition 0. */
+  default boolean missesPartitionZero() {
+    return false;
+  }
+
   /** Whether this node leads the partition of this name. */
   default boolean decides(String name) {
     return isSettled(name) && leads(layout().partitionOf(name));

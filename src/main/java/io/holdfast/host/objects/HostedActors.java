@@ -294,6 +294,11 @@ public final class HostedActors {
     }
 
     @Override
+    public boolean missesPool() {
+      return directory.missesPartitionZero();
+    }
+
+    @Override
     public boolean mayAdd(String name) {
       return directory.isSettled(name) && layout().partitionOf(name) == partition;
     }
