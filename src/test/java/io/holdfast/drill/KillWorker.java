@@ -7,8 +7,8 @@ final class KillWorker implements Act {
   @Override
   public void perform(Drill drill, RandomGenerator random) throws Exception {
     WalletWorkers.Running victim = drill.workers.freeze(drill.hosts.client(), random);
-    victim.process().kill().ended();
+    victim.signal("KILL");
     drill.customers.awaitProgress();
-    drill.workers.replace(victim);
+    drill.workers.awaitReplacement(victim);
   }
 }

@@ -3,7 +3,6 @@ package io.holdfast.drill;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.function.Supplier;
 
 /** Counts the customers' calls for the act during which they began. Thread-safe. */
 final class Logbook {
-  private static final String UNEXPECTED = "UNEXPECTED";
   private static final String ROW = "%-16s %8s %7s %7s %13s%n";
 
   private static final class Page {
@@ -30,21 +28,10 @@ final class Logbook {
   }
 
   private final List<Page> pages = new ArrayList<>();
-  private final Map<KnownGap, Long> openUntilNs = new EnumMap<>(KnownGap.class);
 
   synchronized void begin(String act) {
     System.out.println(Instant.now() + " the drill comes to " + act);
     pages.add(new Page(act));
-  }
-
-  /** From now on, failures with this cause are counted and printed, but do not fail the drill. */
-  synchronized void open(KnownGap gap) {
-    openUntilNs.put(gap, Long.MAX_VALUE);
-  }
-
-  /** The gap does not excuse calls that begin from now on. */
-  synchronized void close(KnownGap gap) {
-    openUntilNs.put(gap, System.nanoTime());
   }
 
   /** Makes a call, and checks its answer. Returns false if it got an error. */
@@ -69,17 +56,16 @@ final class Logbook {
     page.longestNs = Math.max(page.longestNs, System.nanoTime() - beganNs);
     if (error != null) {
       String line = kind + ": " + error.replaceAll("\\s+", " ");
-      String cause = openUntilNs.keySet().stream().filter(gap -> beganNs < openUntilNs.get(gap) && gap.explains(line))
-          .findFirst().map(gap -> gap + " " + kind).orElse(UNEXPECTED + " " + line.replaceAll("[\\d, ]+", " "));
+      String cause = line.replaceAll("[\\d, ]+", " ");
       if (!page.failures.containsKey(cause)) { // with its time, to find it in the hosts' logs
-        System.out.printf("%s %s %.500s%n", Instant.now(), cause.split(" ")[0], line);
+        System.out.printf("%s UNEXPECTED %.500s%n", Instant.now(), line);
       }
       page.failures.computeIfAbsent(cause, first -> new ArrayList<>()).add(line);
     }
   }
 
   synchronized List<String> unexpected() {
-    return pages.stream().flatMap(page -> page.failures.keySet().stream().filter(cause -> cause.startsWith(UNEXPECTED))
+    return pages.stream().flatMap(page -> page.failures.keySet().stream()
         .map(cause -> page.act + ", " + page.failures.get(cause).get(0))).toList();
   }
 
@@ -91,7 +77,7 @@ final class Logbook {
       table.append(ROW.formatted(page.act, seconds(endNs - page.beganNs), page.calls,
           page.failures.values().stream().mapToInt(List::size).sum(), seconds(page.longestNs)));
       page.failures.forEach((cause, errors) ->
-          table.append("  %4d %s, such as %.500s%n".formatted(errors.size(), cause.split(" ")[0], errors.get(0))));
+          table.append("  %4d UNEXPECTED, such as %.500s%n".formatted(errors.size(), errors.get(0))));
     }
     return table.toString();
   }

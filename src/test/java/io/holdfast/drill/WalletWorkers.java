@@ -5,16 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.HostJvm;
 import io.holdfast.overview.ActorUse.Stall;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
-/** Two Python workers. They are programs with {@code run_actors}, because {@code holdfast worker} has no TLS. */
+/** Two commands {@code holdfast worker}, each with one process for actors. */
 final class WalletWorkers {
-  /** One process, and the name under which the hosts show it. */
-  record Running(String name, HoldfastProcess process) {
+  /** One command, and the name under which the hosts show its process. */
+  record Running(String name, HoldfastProcess command) {
+    ProcessHandle process() {
+      return ProcessHandle.of(Long.parseLong(name.substring(name.lastIndexOf('-') + 1))).orElseThrow();
+    }
+
+    /** Also for the process that watches it, as when their machine is paused. */
+    void signal(String signal) throws IOException {
+      List<String> kill = new ArrayList<>(List.of("kill", "-" + signal));
+      Stream.concat(Stream.of(process()), process().children()).forEach(each -> kill.add(String.valueOf(each.pid())));
+      new ProcessBuilder(kill).start().onExit().join();
+    }
   }
 
   private final Operator operator;
@@ -41,26 +53,30 @@ final class WalletWorkers {
 
   void stop() throws Exception {
     for (Running worker : running) {
-      worker.process.endInput();
-      Ended ended = worker.process.ended();
+      Ended ended = worker.command.terminate().ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
     running.clear();
   }
 
-  void replace(Running dead) throws Exception {
-    running.set(running.indexOf(dead), start());
+  /** The command starts another process by itself. */
+  void awaitReplacement(Running lost) throws Exception {
+    running.set(running.indexOf(lost), ready(lost.command));
   }
 
   private Running start() throws Exception {
-    HoldfastProcess process = operator.start(List.of(operator.python.toString()), "-m", "run_wallets", module, bridges);
-    return new Running("actors-" + process.awaitLine("READY ").split(" ")[1], process);
+    return ready(operator.start(HostJvm.command("-Xmx64m"), ("worker " + module + " --processes 1 --at " + bridges
+        + " --trust host.pem --user wallets --authkey-file wallets.key").split(" ")));
+  }
+
+  private static Running ready(HoldfastProcess command) throws Exception {
+    return new Running(command.awaitLine("READY ").split(" ")[1], command);
   }
 
   /** Freezes a drawn worker, and returns it when it holds up a call. */
   Running freeze(SharedObjects client, RandomGenerator random) throws IOException {
     Running victim = running.get(random.nextInt(running.size()));
-    victim.process.signal("STOP");
+    victim.signal("STOP");
     Patience.until(() -> assertThat(stalls(client, victim)).as("the calls of %s", victim.name).isNotEmpty());
     return victim;
   }
