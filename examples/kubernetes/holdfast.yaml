@@ -1,6 +1,5 @@
-# Three Holdfast hosts that keep one set of objects. docs/cluster.md explains the parts.
-# Before you apply this: enter your image below, and create the secret 'holdfast' with the keys 'authkey' and 'cluster'.
-# Further keys, such as 'users.json' or those of TLS, appear in /etc/holdfast, too: name them in the ConfigMap.
+# Three Holdfast hosts with TLS and users, their backups, and Python workers. docs/cluster.md explains the parts.
+# Before you apply this: enter your images below, and create the secret 'holdfast' as that page shows.
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,8 +10,6 @@ spec:
   ports:
     - name: bridge
       port: 7870
-    - name: python
-      port: 7871
 ---
 # Gives each host a name, also before it is ready.
 apiVersion: v1
@@ -28,8 +25,8 @@ spec:
     - name: cluster
       port: 7880
 ---
-# Probes come from outside the pod, so HTTP listens on all addresses. It has no TLS: the proxy that browsers use is
-# 'kubectl port-forward holdfast-0 7872', and the NetworkPolicy lets only Prometheus reach the port besides.
+# Probes come from outside the pod, so HTTP listens on all addresses. The NetworkPolicy lets only Prometheus reach
+# the port besides. The Python listener is off, because it has no TLS.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -39,9 +36,11 @@ data:
     {
       "http": {
         "address": "0.0.0.0:7872",
-        "behindProxy": "http://localhost:7872",
         "metrics": {"open": true}
-      }
+      },
+      "python": "off",
+      "tls": {"certificate": "/etc/holdfast/host.pem", "key": "/etc/holdfast/host-key.pem"},
+      "access": {"users": "/etc/holdfast/users.json"}
     }
 ---
 apiVersion: policy/v1
@@ -54,7 +53,7 @@ spec:
     matchLabels:
       app: holdfast
 ---
-# Hosts reach each other at the three ports of the cluster, clients at two others, and Prometheus at that of HTTP.
+# Hosts reach each other at the three ports of the cluster, clients at the bridge, and Prometheus at that of HTTP.
 # Hosts of version 0.2 listen at any ports: when you upgrade from it, apply this policy last.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -76,7 +75,6 @@ spec:
         - port: 8540
     - ports:
         - port: 7870
-        - port: 7871
     - from:
         - namespaceSelector:
             matchLabels:
@@ -124,7 +122,6 @@ spec:
             - --authkey-file=/etc/holdfast/authkey
             - --data=/var/lib/holdfast/data
             - --bridge=0.0.0.0:7870 # all addresses, also those of IPv6
-            - --python=0.0.0.0:7871
           env:
             - name: POD_IP
               valueFrom:
@@ -135,8 +132,6 @@ spec:
           ports:
             - name: bridge
               containerPort: 7870
-            - name: python
-              containerPort: 7871
             - name: http
               containerPort: 7872
             - name: cluster
@@ -149,17 +144,20 @@ spec:
             httpGet:
               path: /health/live
               port: http
+              scheme: HTTPS
             periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
             httpGet:
               path: /health/live
               port: http
+              scheme: HTTPS
             timeoutSeconds: 6 # the host waits 5 s for its event loops
           readinessProbe:
             httpGet:
               path: /health/ready
               port: http
+              scheme: HTTPS
             periodSeconds: 2
           resources:
             requests:
@@ -225,6 +223,7 @@ spec:
             - --every=1m
             - --keep=7d
             - --at=holdfast:7870
+            - --trust=/etc/holdfast/ca.pem
             - --authkey-file=/etc/holdfast/authkey
           env:
             - name: JDK_JAVA_OPTIONS
@@ -250,3 +249,66 @@ spec:
             items:
               - key: authkey
                 path: authkey
+              - key: ca.pem
+                path: ca.pem
+---
+# Runs the Python actors of the module shop, as docs/python-actors.md explains. Remove this if you have none. The image
+# needs Python with the client, and the module in its working directory.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: holdfast-worker
+spec:
+  replicas: 2
+  minReadySeconds: 10 # an old worker stops only when a new one has had the time to attach
+  strategy:
+    rollingUpdate:
+      maxUnavailable: 0
+  selector:
+    matchLabels:
+      app: holdfast-worker
+  template:
+    metadata:
+      labels:
+        app: holdfast-worker
+    spec:
+      terminationGracePeriodSeconds: 40 # above --grace
+      shareProcessNamespace: true # so the pod reaps the children of a process that has crashed
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
+      containers:
+        - name: worker
+          image: shop:1
+          command:
+            - python3
+            - -m
+            - holdfast.worker
+            - shop
+            - --at=holdfast-0.holdfast-hosts:7870,holdfast-1.holdfast-hosts:7870,holdfast-2.holdfast-hosts:7870
+            - --trust=/etc/holdfast/ca.pem
+            - --user=shop
+            - --authkey-file=/etc/holdfast/shop.key
+            - --processes=1 # the default would count the processors of the machine
+            - --grace=30
+          resources:
+            requests:
+              cpu: "1"
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          volumeMounts:
+            - name: secrets
+              mountPath: /etc/holdfast
+              readOnly: true
+      volumes:
+        - name: secrets
+          secret:
+            secretName: holdfast
+            defaultMode: 0440
+            items:
+              - key: shop.key
+                path: shop.key
+              - key: ca.pem
+                path: ca.pem

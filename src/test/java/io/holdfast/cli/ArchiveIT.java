@@ -184,11 +184,11 @@ class ArchiveIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"holdfast.service", "holdfast-backup.service"})
+  @ValueSource(strings = {"holdfast.service", "holdfast-backup.service", "holdfast-worker.service"})
   void systemdAcceptsTheUnit(String name) throws Exception {
     assumeTrue(Terminal.ofProcess().program("systemd-analyze").isPresent(), "systemd-analyze is not installed");
     String unit = Files.readString(release.resolve("examples/systemd/" + name));
-    assertThat(unit).contains("ExecStart=/opt/holdfast/holdfast ");
+    assertThat(unit).containsAnyOf("ExecStart=/opt/holdfast/holdfast ", "python3 -m holdfast.worker ");
     Path installed = Files.writeString(directory.resolve(name),
         unit.replace("/opt/holdfast/", release + "/"));
     Ended ended = HoldfastProcess.startCommand(directory, Map.of(), List.of("systemd-analyze", "verify",

@@ -103,7 +103,7 @@ class ClusterGuideIT {
 
   @Test
   void aHostWithTheSettingsOfTheKubernetesExampleAnswersProbesAndPrometheusWhileItWaits() throws Exception {
-    Files.writeString(directory.resolve("holdfast.json"), KubernetesManifest.settings());
+    Files.writeString(directory.resolve("holdfast.json"), KubernetesManifest.settingsWithoutSecrets());
     try (HoldfastProcess host = oneOfThree("--config", "holdfast.json", "--http", address(HTTP, 1))) {
       assertWaits(address(HTTP, 1));
       assertThat(host.kill().ended().out()).isEmpty();

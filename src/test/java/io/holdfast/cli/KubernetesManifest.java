@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.shaded.org.snakeyaml.engine.v2.api.Load;
 import com.hazelcast.shaded.org.snakeyaml.engine.v2.api.LoadSettings;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,6 +48,14 @@ final class KubernetesManifest {
   /** The hosts' file of settings. */
   static String settings() {
     return (String) at(resource("ConfigMap", "holdfast"), "data", "holdfast.json");
+  }
+
+  /** The same for a host without the files of the secret. A proxy stands in for TLS. */
+  static String settingsWithoutSecrets() {
+    JsonObject settings = new JsonObject(settings());
+    List.of("tls", "access").forEach(settings::remove);
+    settings.getJsonObject("http").put("behindProxy", "http://localhost:7872");
+    return settings.encode();
   }
 
   /** The path that a probe asks for. @param probe such as {@code livenessProbe} */

@@ -103,7 +103,7 @@ class KubernetesManifestTest {
 
   @Test
   void clientsReachTheEntrancesButNotTheCluster() {
-    List<Object> entrances = List.of(port("--bridge"), port("--python"));
+    List<Object> entrances = List.of(port("--bridge"));
     assertThat(each(at(resource("Service", "holdfast"), "spec", "ports"), "port")).isEqualTo(entrances);
     assertThat(each(at(resource("NetworkPolicy", "holdfast"), "spec", "ingress", 1, "ports"), "port"))
         .isEqualTo(entrances);
@@ -120,14 +120,14 @@ class KubernetesManifestTest {
 
   @Test
   void probesAskTheHttpListenerWhichOnlyMonitoringReachesBesides(@TempDir Path directory) throws Exception {
-    String settings = KubernetesManifest.settings();
+    String settings = KubernetesManifest.settingsWithoutSecrets();
     Files.writeString(directory.resolve("holdfast.json"), settings);
     Ended checked = CommandRun.run(directory, Map.of(), "serve", "--check", "--config", "holdfast.json");
     assertThat(checked.code()).as("%s", checked).isZero();
     String address = new JsonObject(settings).getJsonObject("http").getString("address");
     assertThat(address).startsWith("0.0.0.0:");
     int http = Integer.parseInt(address.substring("0.0.0.0:".length()));
-    assertThat(at(container(), "ports", 2)).isEqualTo(Map.of("name", "http", "containerPort", http));
+    assertThat(at(container(), "ports", 1)).isEqualTo(Map.of("name", "http", "containerPort", http));
     assertThat(List.of("startupProbe", "livenessProbe", "readinessProbe")).allSatisfy(probe ->
         assertThat(at(container(), probe, "httpGet", "port")).isEqualTo("http"));
     Object monitoring = at(resource("NetworkPolicy", "holdfast"), "spec", "ingress", 2);
