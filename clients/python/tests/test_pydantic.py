@@ -4,7 +4,7 @@ import pickle
 import sys
 import unittest
 import uuid
-from datetime import datetime
+from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 from typing import Any, Generic, Literal, TypeVar, Union
 from unittest import mock
@@ -20,11 +20,12 @@ from holdfast.values import Opener
 from .attached import attached
 from .deployments import DeployingCase
 from .holders import HolderCase, holder
-from .host import starts_hosts
+from .host import slow, starts_hosts
 from .programs import LATEST_S
 from .seeds import SEED
 from .test_actor_arguments import PLACES, REFUSED, TYPES, ArgumentsCase, Case, cases
 from .test_actor_columns import ChanceOfModels, ColumnsCase
+from .test_guide import DOCS
 
 HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
@@ -450,3 +451,34 @@ class ColumnsOfModelsTest(ColumnsCase):
     def test_unchanged_models_keep_their_data(self) -> None:
         self.compare_calls(create_model("Line", count=(int, 0), price=(Decimal, ...)),
                            create_model("Tagged", tags=(list[int], ...)))
+
+
+@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+class AgeingTest(DeployingCase):
+    def assert_the_guide_cures(self, deploy: Any) -> None:
+        """@param deploy: runs a class, and gives the proxy of always the same actor"""
+        right = (DOCS / "python-actors.md").read_text(encoding="utf-8").split("```py\n")[1].split("```")[0]
+        wrong = self.load("import pydantic", right.replace("    at: AwareDatetime", """    at: AwareDatetime
+    check = pydantic.model_validator(mode="after")(lambda self: fresh(self))"""))
+        first = datetime.now(timezone.utc)
+        later = first + timedelta(hours=2)
+        sensor = deploy(wrong.Sensor)
+        sensor.record({"at": first.isoformat()})
+        wrong.datetime = mock.Mock(now=lambda zone: later)
+        self.assertRaisesRegex(holdfast.Unavailable, r"older than an hour.*Annotated\[Reading, AfterValidator\(rule",
+                               sensor.record, {"at": later.isoformat()})
+        module = self.load(right)
+        module.datetime, sensor = wrong.datetime, deploy(module.Sensor)
+        for count, form in enumerate((dict, module.Reading), 2):
+            self.assertRaisesRegex(TypeError, "older than an hour", sensor.record, form(at=first.isoformat()))
+            self.assertEqual(count, sensor.record(form(at=later.isoformat())))
+
+    def test_in_a_kit(self) -> None:
+        kit = holdfast.ActorKit(self.load("class Sensor(holdfast.Actor, type='sensor'): ...").Sensor, 1)
+        self.assert_the_guide_cures(lambda kind: kit.restart(kind).actor)
+
+    @slow
+    @starts_hosts
+    def test_on_a_host(self) -> None:
+        with holdfast.Manager() as m:
+            self.assert_the_guide_cures(lambda kind: m.actor(kind, 1))

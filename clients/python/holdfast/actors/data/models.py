@@ -19,6 +19,7 @@ from .forms import PLAIN, Convert, Form, LeftOut, lost, must_fit
 from .pickles import StandIn
 
 _DEEPEST = 64  # of a host's JSON
+_RULES = "value_error", "assertion_error", "datetime_future", "date_future"  # among the types of pydantic's errors
 _FIELDS_SET = operator.attrgetter("__pydantic_fields_set__")
 # Models that are equal in these are equal for pydantic, whose own comparison takes several times as long.
 _COMPARED = operator.attrgetter("__class__", "__dict__", "__pydantic_private__", "__pydantic_extra__")
@@ -28,6 +29,7 @@ class Invalid(TypeError):
     """What pydantic has refused, without the input, which may be secret."""
 
     problems: List[Tuple[List[str], str]] = []  # the path of each part, and why it was refused
+    may_have_aged = False  # whether a rule has refused it that may have accepted it earlier
 
 
 @contextlib.contextmanager
@@ -40,8 +42,9 @@ def invalid_if_refused(name: str) -> Iterator[None]:
 
 def _invalid(name: str, error: Any) -> Invalid:
     problems = [(list(map(str, each["loc"])), each["msg"]) for each in error.errors()[:5]]
-    invalid = Invalid("%s: %s" % (name, "; ".join("%s: %s" % (".".join(path), why) for path, why in problems)))
+    invalid = Invalid("%s: %s" % (name, "; ".join(".".join(path) + ": " * bool(path) + why for path, why in problems)))
     invalid.problems = problems
+    invalid.may_have_aged = any(each["type"] in _RULES for each in error.errors())
     return invalid
 
 
@@ -211,7 +214,14 @@ class _Model:
 
     def load(self, data: Any, _: Convert) -> Any:
         """By default a model ignores what it does not know, such as a field of its next version. It also coerces."""
-        value, data = self._validated(data), without_notes(data)
+        try:
+            value, data = self._validated(data), without_notes(data)
+        except Invalid as invalid:
+            if invalid.may_have_aged:
+                invalid.args = ("%s. A model's validators also check stored values; move a rule for input to the "
+                                "parameter of a strict class, as Annotated[%s, AfterValidator(rule)]"
+                                % (invalid, self._kind.__name__),)
+            raise
         try:
             kept = self.write(value, _)
         except TypeError:  # a strict class leaves out a default that its validators refuse
