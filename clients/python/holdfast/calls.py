@@ -28,6 +28,8 @@ def idempotent(actor: P, key: str) -> P:
     repeat gets the first answer, also in another process: `idempotent(account, event.id).pay(20)`"""
     if not isinstance(key, str):
         raise TypeError("an idempotency key is a str, not %s" % type(key).__name__)
+    if of_kit := getattr(type(actor), "_with_idempotency_key", None):
+        return of_kit(actor, key)  # type: ignore[no-any-return]
     others = re.sub(IDEMPOTENCY_KEY + r'"(\\.|[^"\\])*"', "", actor._tail)  # type: ignore[attr-defined]
     return actor._with(_tail=others + IDEMPOTENCY_KEY + json.dumps(key))  # type: ignore[attr-defined,no-any-return]
 

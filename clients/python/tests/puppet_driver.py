@@ -52,6 +52,9 @@ class Driver:
         kind, key = actor.split("/")
         return getattr(self._kit.other(self._classes[kind], key), operation)(actions)
 
+    def call_with_key(self, key: str, operation: str, actions: Any) -> Any:
+        return getattr(self._kit.idempotent(key), operation)(actions)
+
     def is_deleted(self) -> bool:
         return self._kit.is_deleted()
 

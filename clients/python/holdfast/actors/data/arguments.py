@@ -57,6 +57,18 @@ def argument(reader: Reader, data: Any, hint: Any, place: Place, is_own: bool = 
     return value
 
 
+def duration_in(text: str) -> Optional[datetime.timedelta]:
+    """Reads text such as "PT30S"."""
+    found = _DURATION.fullmatch(text)
+    with contextlib.suppress(OverflowError):
+        if found:
+            sign, days, hours, minutes, seconds = found.groups("0")
+            span = datetime.timedelta(int(days), hours=int(hours), minutes=int(minutes),
+                                      microseconds=round(decimal.Decimal(seconds) * 1_000_000))
+            return -span if sign else span
+    return None
+
+
 def _is_plainly_right(data: Any, shape: Shape) -> bool:
     """The fast path, for a plain value or a list or dict of those."""
     if type(data) is list and type(shape) is Items and shape.kind is list:
@@ -159,14 +171,9 @@ class _Input(Fitting):
         return super()._scalar(data, shape, place)
 
     def _duration(self, text: str, place: Place) -> datetime.timedelta:
-        found = _DURATION.fullmatch(text)
-        with contextlib.suppress(OverflowError):
-            if found:
-                sign, days, hours, minutes, seconds = found.groups("0")
-                span = datetime.timedelta(int(days), hours=int(hours), minutes=int(minutes),
-                                          microseconds=round(decimal.Decimal(seconds) * 1_000_000))
-                return -span if sign else span
-        raise self._misfit(place, "must be " + _EXAMPLES["duration"])
+        if (span := duration_in(text)) is None:
+            raise self._misfit(place, "must be " + _EXAMPLES["duration"])
+        return span
 
     def _constant(self, data: Any, shape: Constants, place: Place) -> Any:
         if type(data) in (bool, int, float) and not shape.in_model and data in shape.values and not any(

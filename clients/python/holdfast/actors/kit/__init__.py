@@ -14,6 +14,7 @@ from uuid import NAMESPACE_OID, UUID, uuid3
 
 from ..._operations import ObjectOperations
 from ...actor_names import Key, actor_at
+from ...calls import idempotent
 from ...errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperation, Timeout, TooLarge, Unavailable,
                       Unknown)
 from ...notes import without_notes
@@ -34,6 +35,7 @@ from ..own_errors import ORIGIN, origin_of
 from ..states import changed
 from ..tasks import Task
 from . import kit_migration
+from .kit_answers import DEEPEST, KitAnswers, is_too_deep
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
 from .kit_loads import Load, weight
 from .kit_preflight import KitPreflight
@@ -58,6 +60,13 @@ PAUSES_MS = 1_000, 2_000, 4_000, 8_000  # between the attempts of a reminder
 
 class _Change(Message):
     """The message to the queue of changes_to."""
+
+
+class _KitProxy(Recorder):
+    def _with_idempotency_key(self, key: str) -> "_KitProxy":
+        keyed = copy.copy(self)
+        keyed._take = functools.partial(cast(Any, self._take), key=key)
+        return keyed
 
 
 class ActorKit(Generic[A]):
@@ -88,6 +97,7 @@ class ActorKit(Generic[A]):
         self._running: List[str] = []
         self._tasks = KitTasks(self._deliver, self._run, self._reader)
         self._schemas = KitSchemas()
+        self._answers = KitAnswers()
         self._downgraded_to: Dict[str, int] = defaultdict(int)  # by type
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters that may yet continue or be cancelled
@@ -102,18 +112,30 @@ class ActorKit(Generic[A]):
 
     def other(self, kind: Type[B], key: Key) -> B:
         """Calls another actor of the kit."""
-        return cast(B, Recorder(kind, key, functools.partial(self._call, kind)))
+        return cast(B, _KitProxy(kind, key, functools.partial(self._call, kind)))
+
+    def idempotent(self, key: str) -> A:
+        """Calls the actor under test with an idempotency key, whose answer it keeps for 24 hours of the kit's time.
+        `holdfast.idempotent` takes the proxies of a kit, too."""
+        return idempotent(self.actor, key)
 
     @property
     def state(self) -> A:
         """A copy of the actor under test, to look at its attributes and its entries."""
-        made = object.__new__(self._classes[self._type])
-        reader = self._reader(self._name, only_looks=True)
-        actor_turns.load(made, *copy.deepcopy(self._states.get(self._name, (0, {}))), reader)
-        stored = self._entries[self._name].snapshot()
+        return cast(A, self.state_of(self._classes[self._type], self._key))
+
+    def state_of(self, kind: Type[B], key: Key) -> B:
+        """The same for another actor of the kit. One that has stored nothing has its defaults."""
+        actor = actor_at(kind, key).name
+        if kind._type not in self._classes:
+            raise NoSuchObject("the kit has no '%s'; give it the class" % actor)
+        made = object.__new__(self._classes[kind._type])
+        reader = self._reader(actor, only_looks=True)
+        actor_turns.load(made, *copy.deepcopy(self._states.get(actor, (0, {}))), reader)
+        stored = self._entries[actor].snapshot()
         known = {name: each for name, each in stored.described().items() if name in declared(type(made))}
         actor_turns.give_entries(made, known, stored.page, reader, "kit.state is a copy; use kit.mend()")
-        return cast(A, made)
+        return cast(B, made)
 
     def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":
         """Mends the state of the actor under test, as `m.mend()` does: the function changes it in place. Unlike
@@ -309,8 +331,16 @@ class ActorKit(Generic[A]):
             own[name] = dict(due, letter=letter, failures=failures + 1, next_ms=next_ms)
         return True
 
-    def _call(self, kind: Type[Actor], call: Message, method: Optional[Method]) -> Any:
-        result = self._run(_checked(kind, call, method))
+    def _call(self, kind: Type[Actor], call: Message, method: Optional[Method], key: Optional[str] = None) -> Any:
+        _checked(kind, call, method)
+        running = key is not None and (actor_turns.method_for(call.op, self._reader(call.object))
+                                       if self._class_of(call.object) else method)
+        if key is None or not running:
+            result = self._run(call)
+        else:
+            keeps = not actor_turns.only_reads(kind._methods.get(call.op))
+            result = self._answers.answer(key, call, running, self._now_ms, keeps,
+                                          lambda: self._run(call, is_kept=keeps))
         self._deliver()
         return result if method is None else method.result_of(result, self._other_schemas(kind))
 
@@ -469,8 +499,8 @@ class ActorKit(Generic[A]):
         except Exception as error:
             raise actor_turns.error_of_question(_reply(error)) from error
 
-    def _run(self, call: Message, letter: Optional[Letter] = None) -> Any:
-        """@param letter: None for a call of the test, or a question"""
+    def _run(self, call: Message, letter: Optional[Letter] = None, is_kept: bool = False) -> Any:
+        """@param letter: None for a call of the test, or a question; @param is_kept: for an idempotency key"""
         name, kind = call.object, self._class_of(call.object)
         if name in self._stubs:
             return self._stubs[name](call)
@@ -507,6 +537,10 @@ class ActorKit(Generic[A]):
         result = copy.deepcopy(outcome.result) if travels else outcome.result
         if letter is not None and (refusal := _refusal_of(result, letter, "had no effect:")):
             raise refusal
+        if is_kept and (is_too_deep(result) or _least_bytes(result) > MOST_BYTES):
+            raise TooLarge("the call had no effect: its result cannot be kept for its idempotency key, because it has "
+                           "more than %d bytes as JSON or more than %d levels; return less, and read the rest with "
+                           "another operation" % (MOST_BYTES, DEEPEST))
         if outcome.effects is not None and self._has_effect(name, outcome.effects):
             if actor_turns.only_reads(self._function(call)) and not (letter and letter.reminder):
                 raise TypeError("%s.%s is marked reads, but has changed or sent something; remove the mark" % call[:2])

@@ -76,7 +76,8 @@ final class ActorCaseRun {
     Object error = isPython && inPython != null ? inPython : inAll;
     Object result;
     try {
-      result = target.call(actor(), operation, actions);
+      result = fields.remove("key") instanceof String key ? target.callWithKey(key, operation, actions)
+          : target.call(actor(), operation, actions);
     } catch (HoldfastException refusal) {
       require(refusal.code().label().equals(error) && Pattern.says(field("says", ""), refusal.getMessage()),
           "the call has failed with", PuppetActor.shown(refusal));

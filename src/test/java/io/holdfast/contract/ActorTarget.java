@@ -10,6 +10,9 @@ import java.util.Map;
 interface ActorTarget extends AutoCloseable {
   Object call(String actor, String operation, List<Object> actions);
 
+  /** Calls the case's own actor with an idempotency key. */
+  Object callWithKey(String key, String operation, List<Object> actions);
+
   /** Whether the case's own actor has neither a state nor a reminder. */
   boolean isDeleted();
 

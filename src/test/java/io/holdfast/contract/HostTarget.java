@@ -75,6 +75,12 @@ final class HostTarget implements ActorTarget {
     return await(Puppet.call(proxy, operation, actions));
   }
 
+  @Override
+  public Object callWithKey(String key, String operation, List<Object> actions) {
+    Puppet proxy = objects.idempotent(objects.actor(Puppet.typeOf(actor), Puppet.keyOf(actor)), key);
+    return await(Puppet.call(proxy, operation, actions));
+  }
+
   private StoredState state() {
     return await(objects.host().actorState(actor, Optional.empty(), Wait.none()));
   }

@@ -27,7 +27,15 @@ final class JavaKitTarget implements ActorTarget {
 
   @Override
   public Object call(String actor, String operation, List<Object> actions) {
-    Future<Object> answer = Puppet.call(kit.actor(Puppet.typeOf(actor), Puppet.keyOf(actor)), operation, actions);
+    return await(Puppet.call(kit.actor(Puppet.typeOf(actor), Puppet.keyOf(actor)), operation, actions));
+  }
+
+  @Override
+  public Object callWithKey(String key, String operation, List<Object> actions) {
+    return await(Puppet.call(kit.idempotent(key), operation, actions));
+  }
+
+  private Object await(Future<Object> answer) {
     for (int polls = 0; !answer.isComplete(); polls++) {
       if (!pause(polls)) {
         throw new AssertionError("the call has no answer");

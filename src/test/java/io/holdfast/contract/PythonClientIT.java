@@ -38,7 +38,8 @@ class PythonClientIT extends ContractHost {
       "tests.test_bridge_workers");
   /** These are marked {@code slow}, and the rest of their modules is quick. */
   private static final List<String> SLOW_PARTS = List.of("tests.test_migration.WorkerTest",
-      "tests.test_contract.ContractTest.test_asyncio",
+      "tests.test_contract.ContractTest.test_asyncio", "tests.test_kit_keys.KitKeysTest.test_a_host_agrees",
+      "tests.test_pydantic.AgeingTest.test_on_a_host",
       "tests.test_actors.PrivateHostTest.test_a_type_beyond_the_limit_is_refused",
       "tests.test_actors.PrivateHostTest.test_calls_beyond_the_threads_of_a_worker_wait");
 

@@ -17,6 +17,11 @@ final class PythonKitTarget implements ActorTarget {
   }
 
   @Override
+  public Object callWithKey(String key, String operation, List<Object> actions) {
+    return python.call("call_with_key", key, operation, actions);
+  }
+
+  @Override
   public boolean isDeleted() {
     return (Boolean) python.call("is_deleted");
   }
