@@ -25,31 +25,12 @@ _forking = threading.local()
 
 def stops(loop: Loop) -> None:
     """Only the main thread can set the handler, which then stops the loops of all threads."""
-    if not _loops or signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
-        _install()
-    _loops.append(weakref.ref(loop, _remove))
-
-
-def awaits(drain: Callable[[], None]) -> None:
-    """Has this called on another thread before the signal ends the program. One with a handler ends by itself."""
-    if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
-        _install()
-    if drain not in _drains:
-        _drains.append(drain)
-
-
-def drained(drain: Callable[[], None]) -> None:
-    """Takes that back."""
-    with contextlib.suppress(ValueError):
-        _drains.remove(drain)
-        _restore_if_unused()
-
-
-def _install() -> None:
     global _earlier
-    with contextlib.suppress(ValueError):
-        if signal.getsignal(signal.SIGTERM) not in (_handle, None):  # None: not Python's, so it cannot be put back
-            _earlier = signal.signal(signal.SIGTERM, _handle)
+    if not _loops or signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+        with contextlib.suppress(ValueError):
+            if signal.getsignal(signal.SIGTERM) not in (_handle, None):  # None: not Python's, so it cannot be put back
+                _earlier = signal.signal(signal.SIGTERM, _handle)
+    _loops.append(weakref.ref(loop, _remove))
 
 
 def forget(loop: Loop) -> None:
@@ -60,12 +41,10 @@ def forget(loop: Loop) -> None:
 def _remove(loop: "weakref.ref[Loop]") -> None:
     with contextlib.suppress(ValueError):
         _loops.remove(loop)
-    _restore_if_unused()
-
-
-def _restore_if_unused() -> None:
-    if not _loops and not (_drains and _earlier == signal.SIG_DFL):
+    if not _loops:
         _restore()
+        if _drains:
+            _set_default(_DRAINING)
 
 
 def _restore() -> None:
@@ -82,10 +61,46 @@ def _handle(number: int, frame: Any) -> None:
     if callable(_earlier):
         _earlier(number, frame)
     elif not loops and signal.getsignal(number) == signal.SIG_DFL:
+        _DRAINING(number, frame)
+
+
+class _Draining(int):
+    """The default action, after the drains. The module signal shows it as SIG_DFL, whose number it has, because a
+    program may set a handler only if there is none, or may call the earlier one in place of ending."""
+
+    def __int__(self) -> int:
+        raise TypeError("or signal.signal would take it for SIG_DFL")
+
+    def __call__(self, number: int, frame: Any) -> None:
+        signal.signal(number, signal.SIG_DFL)
         if _drains:
             _thread.start_new_thread(_end_after_drains, ())  # threading has locks, which this thread may hold
         else:
             signal.raise_signal(number)
+
+
+_DRAINING = _Draining(signal.SIG_DFL)
+
+
+def awaits(drain: Callable[[], None]) -> None:
+    """Has this called on another thread before the signal ends the program. One with a handler ends by itself."""
+    if drain not in _drains:
+        _drains.append(drain)
+    _set_default(_DRAINING)
+
+
+def drained(drain: Callable[[], None]) -> None:
+    """Takes that back."""
+    with contextlib.suppress(ValueError):
+        _drains.remove(drain)
+        if not _drains:
+            _set_default(signal.SIG_DFL)
+
+
+def _set_default(action: Any) -> None:
+    if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
+        with contextlib.suppress(ValueError):  # in another thread
+            signal.signal(signal.SIGTERM, action)
 
 
 def _end_after_drains() -> None:
@@ -110,8 +125,9 @@ def _release() -> None:
 def _in_child() -> None:
     """A process that a job forks must end at terminate()."""
     _loops.clear()
-    _drains.clear()
     _restore()
+    for drain in _drains[:]:
+        drained(drain)
     _release()
 
 

@@ -205,6 +205,8 @@ class BridgeWorkersTest(unittest.TestCase):
                 (RUN + "wait(); m.shutdown(); os._exit(0)", end_input, 0), (RUN + "wait()", end_input, 0),
                 (RUN + "wait()", term, -signal.SIGTERM), ("asyncio.run(main()); os._exit(0)", end_input, 0),
                 ("asyncio.run(main())", term, -signal.SIGTERM),
+                (RUN + "old = signal.signal(15, lambda *args: old(*args) if callable(old) else sys.exit(8)); wait()",
+                 term, 8),
                 ("signal.signal(signal.SIGTERM, lambda *_: sys.exit(7)); " + RUN + "wait()", term, 7)):
             with self.subTest(ending=ending, code=code):
                 self.begin_again()
