@@ -129,8 +129,8 @@ def _meaning(value: Any, shape: Shape, depth: int = 0) -> Any:
     value = _scalar(value, shape)
     if type(value) in (int, float, decimal.Decimal) and value == value:
         return decimal.Decimal(repr(value) if type(value) is float else value)
-    is_own = type(value).__repr__ is object.__repr__ and hasattr(value, "__dict__")
-    return type(value).__name__, inner(vars(value), ANYTHING) if is_own else str(value)
+    has_no_text = repr(value) == object.__repr__(value) and hasattr(value, "__dict__")
+    return type(value).__name__, inner(vars(value), ANYTHING) if has_no_text else str(value)
 
 
 def _scalar(value: Any, shape: Shape) -> Any:
