@@ -42,9 +42,6 @@ class Wallet(holdfast.Actor, type="wallet", strict=True):
     def thank(self, euros: int) -> None:
         self.thanks += euros
 
-    def charge_fee(self) -> None:
-        """Wallets are free."""
-
     @holdfast.reads
     def sums(self) -> list[int]:
         """In euros. All four are equal when nothing is under way."""

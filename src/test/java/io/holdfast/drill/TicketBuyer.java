@@ -39,8 +39,6 @@ final class TicketBuyer extends Visitor {
   interface Event {
     Future<Object> reserve(String order, List<Integer> seats);
 
-    Future<Void> release(String order, List<Integer> seats);
-
     Future<Long> sold();
 
     Future<Map<Integer, String>> block(int first);

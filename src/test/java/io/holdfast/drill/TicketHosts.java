@@ -58,8 +58,10 @@ final class TicketHosts {
           .put("http", JsonObject.of("address", "off")).put("jar", file("tickets.jar").toString())
           .put("cluster", JsonObject.of("address", place.cluster(), "expect", 3, "partitions", PARTITIONS, "join",
               places.stream().map(ClusterOfHosts.Place::cluster).toList(), "secretFile", file("secret").toString()))
-          .put("actors", List.of((ACTORS + "," + PatientActor.class.getName()).split(",")))
-          .put("tasks", List.of("tickets.HttpPayments:20")).put("declare", List.of("mail=queue"));
+          .put("actors", List.of((ACTORS + "," + PatientActor.class.getName() + ","
+              + ParcelLocker.RightLocker.class.getName()).split(",")))
+          .put("tasks", List.of("tickets.HttpPayments:20", ParcelLocker.CardsInFile.class.getName()))
+          .put("declare", List.of("mail=queue"));
       place.host().runAs(TicketService.class,
           Files.writeString(file(place.host() + ".json"), config.encode()).toString());
     }

@@ -1,5 +1,6 @@
 package io.holdfast.drill;
 
+import io.holdfast.actor.Actors;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
@@ -26,7 +27,12 @@ public final class TicketService {
   /** Begins a line that says that the list page has got a right answer. */
   static final String LOOKED = "LOOKED ";
   static final String WRONG = "WRONG ";
+  /** While a file of this name is beside the config, the faulty lockers are deployed. A line says so. */
+  static final String FAULTY = "faulty-lockers";
+  static final String CORRECTED = "corrected-lockers";
   private static final long PACE_MS = 1_500;
+
+  private static String faultyDeployment; // null unless there is one
 
   private TicketService() {
   }
@@ -40,6 +46,8 @@ public final class TicketService {
     SharedObjects objects = SharedObjects.connect(vertx).await();
     ScheduledExecutorService page = Executors.newSingleThreadScheduledExecutor();
     page.scheduleWithFixedDelay(() -> look(objects, jar), 0, PACE_MS, TimeUnit.MILLISECONDS);
+    Path flag = Path.of(arguments[0]).resolveSibling(FAULTY);
+    page.scheduleWithFixedDelay(() -> deployLockers(vertx, Files.exists(flag)), 0, PACE_MS, TimeUnit.MILLISECONDS);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       CompletableFuture.runAsync(page::shutdown, page).join(); // after its last look
       Patience.await(vertx.close());
@@ -51,6 +59,17 @@ public final class TicketService {
       });
     });
     System.out.println("READY {}"); // as a load balancer would find
+  }
+
+  private static void deployLockers(Vertx vertx, boolean areFaulty) {
+    if (areFaulty && faultyDeployment == null) {
+      faultyDeployment = vertx.deployVerticle(Actors.of(ParcelLocker.FaultyLocker.class)).await();
+      System.out.println(FAULTY);
+    } else if (!areFaulty && faultyDeployment != null) {
+      vertx.undeploy(faultyDeployment).await();
+      faultyDeployment = null;
+      System.out.println(CORRECTED);
+    }
   }
 
   /** Searches with the records of its jar, by the fields that the second version converts, adds and renames. */

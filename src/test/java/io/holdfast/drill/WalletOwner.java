@@ -23,8 +23,6 @@ final class WalletOwner extends Visitor {
   interface Wallet {
     Future<Integer> topUp(String kiosk, int euros);
 
-    Future<Void> chargeFee();
-
     Future<List<Integer>> sums();
   }
 
