@@ -4,7 +4,8 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The parts of an actor. What acts on a whole actor switches over these without a default, so a new part does not
- * compile until each has decided about it. {@code docs/reference/actors.md} has the table.
+ * compile until each has decided about it. {@code docs/reference/actors.md} has the table. A snapshot stores the
+ * parts in this order.
  */
 @ApiStatus.Internal
 public enum ActorPart {

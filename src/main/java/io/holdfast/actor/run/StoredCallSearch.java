@@ -18,6 +18,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ParameterNames;
+import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
@@ -155,9 +156,18 @@ public final class StoredCallSearch {
     }
     BiFunction<Long, ActorFact, Candidate> numbered = (number, fact) ->
         new Candidate(actor, incarnation, number.toString(), fact, data.outcomes().of(number));
-    take(data.outbox(), sent -> numbered.apply(sent.number(), sent));
-    take(data.failed(), failed -> numbered.apply(failed.number(), failed));
-    take(data.reminders().values(), set -> new Candidate(actor, incarnation, REMINDER + set.name(), set, null));
+    for (ActorPart part : ActorPart.values()) {
+      Runnable search = switch (part) {
+        case STATE, ENTRIES -> () -> { }; // a preflight reads them in pages of their own
+        case REMINDERS -> () -> take(data.reminders().values(),
+            set -> new Candidate(actor, incarnation, REMINDER + set.name(), set, null));
+        case MESSAGES -> () -> take(data.outbox(), sent -> numbered.apply(sent.number(), sent));
+        case TASKS -> () -> { }; // the outbox has them
+        case FAILED_MESSAGES -> () -> take(data.failed(), failed -> numbered.apply(failed.number(), failed));
+        case ANSWERS -> () -> { }; // a repeat runs no code of the class
+      };
+      search.run();
+    }
   }
 
   /** @param facts in the order of their positions */

@@ -22,6 +22,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.Call;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.StoredEntry;
@@ -226,16 +227,27 @@ public final class ActorMigration {
   }
 
   private Future<StateEdit> store(StoredValues converted) {
-    List<ActorFact> facts = isDowngraded(home.data().state().version()) ? new ArrayList<>()
+    List<ActorFact> ofState = isDowngraded(home.data().state().version()) ? List.of()
         : StateEdit.factsOfState(home, converted);
-    boolean stateChanged = !facts.isEmpty();
     EntryEffects entries = changesOf(converted);
     return StateEdit.onLoop(home, entries.settle()).map(settled -> {
-      facts.addAll(entries.facts());
-      converted.entries().keySet().stream().filter(name -> next == null || !next.name.equals(name))
-          .forEach(name -> finish(home.data().entries().get(name), facts));
-      return edit(facts, stateChanged);
+      List<ActorFact> facts = new ArrayList<>();
+      for (ActorPart part : ActorPart.values()) {
+        facts.addAll(switch (part) {
+          case STATE -> ofState;
+          case ENTRIES -> factsOf(entries, converted);
+          case REMINDERS, MESSAGES, TASKS, FAILED_MESSAGES, ANSWERS -> List.of(); // they have no version
+        });
+      }
+      return edit(facts, !ofState.isEmpty());
     });
+  }
+
+  private List<ActorFact> factsOf(EntryEffects settled, StoredValues converted) {
+    List<ActorFact> facts = new ArrayList<>(settled.facts());
+    converted.entries().keySet().stream().filter(name -> next == null || !next.name.equals(name))
+        .forEach(name -> finish(home.data().entries().get(name), facts));
+    return facts;
   }
 
   /** Adds the facts which say that all entries of this name have the version now. */

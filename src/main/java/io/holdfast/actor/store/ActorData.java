@@ -14,6 +14,7 @@ import io.holdfast.actor.store.ActorFact.StateNumbered;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.SortedParts;
+import io.holdfast.overview.ActorPart;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +36,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ActorData {
   /** The time of a reminder that is not there. */
   public static final long NEVER = Long.MAX_VALUE;
+  /** {@code values()} makes a copy each time. */
+  static final ActorPart[] PARTS = ActorPart.values();
   private static final long HEAVIEST_FACT = 1L << 30;
   /** Values take between one and six times their weight of the heap. */
   private static final int HEAP_PER_BYTE = 3;
@@ -175,15 +177,30 @@ public final class ActorData {
       stubBytes -= weighIfStub(failed.get(ended.number()));
       failedBytes -= weigh(failed.remove(ended.number()));
     } else if (fact instanceof Deleted) {
-      state = null;
-      sorted = null;
-      numbered = null;
-      stateBytes = 0;
-      entries = Map.of();
-      mixedEntries = Set.of();
-      reminders.clear();
-      reminderBytes = 0;
+      Stream.of(PARTS).forEach(part -> deletionOf(part).run());
     }
+  }
+
+  private Runnable deletionOf(ActorPart part) {
+    return switch (part) {
+      case STATE -> () -> {
+        state = null;
+        sorted = null;
+        numbered = null;
+        stateBytes = 0;
+      };
+      case ENTRIES -> () -> {
+        entries = Map.of(); // EntryFacts has freed their values
+        mixedEntries = Set.of();
+      };
+      case REMINDERS -> () -> {
+        reminders.clear();
+        reminderBytes = 0;
+        traces.endReminders();
+      };
+      case MESSAGES, TASKS, FAILED_MESSAGES -> () -> outcomes.drop(part);
+      case ANSWERS -> () -> { }; // or a late repeat would bring the actor back
+    };
   }
 
   /** Puts a stub in the place of its whole fact. */
@@ -218,14 +235,40 @@ public final class ActorData {
 
   public Stream<ActorFact> snapshot() {
     List<ActorFact> facts = new ArrayList<>();
-    facts.add(sorted != null ? sorted : state);
-    facts.addAll(entries.values());
-    mixedEntries.forEach(name -> facts.add(new EntriesMixed(name, true)));
-    facts.add(numbered); // behind all that ends it
-    Stream.of(reminders, outbox, failed).forEach(more -> facts.addAll(more.values()));
-    facts.addAll(answers.generations());
-    facts.removeIf(Objects::isNull);
+    for (ActorPart part : PARTS) {
+      factsOf(part).forEach(facts::add);
+      if (part == ActorPart.ENTRIES && numbered != null) {
+        facts.add(numbered); // behind all that ends it
+      }
+    }
     return Stream.concat(facts.stream(), Stream.concat(traces.snapshot(), outcomes.snapshot()));
+  }
+
+  /** What a snapshot has of a part, except the traces and outcomes, which must follow all that they refer to. */
+  Collection<? extends ActorFact> factsOf(ActorPart part) {
+    return switch (part) {
+      case STATE -> state == null ? List.of() : List.of(sorted != null ? sorted : state);
+      case ENTRIES -> mixedEntries.isEmpty() ? entries.values() : Stream.<ActorFact>concat(entries.values().stream(),
+          mixedEntries.stream().map(name -> new EntriesMixed(name, true))).toList();
+      case REMINDERS -> reminders.values();
+      case MESSAGES -> outbox.values();
+      case TASKS -> List.of(); // they are in the outbox, in one order with the messages
+      case FAILED_MESSAGES -> failed.values();
+      case ANSWERS -> answers.generations();
+    };
+  }
+
+  /** While any part has such bytes, the actor is listed, and an erasure leaves its name and its answers. */
+  private long visibleBytes(ActorPart part) {
+    return switch (part) {
+      case STATE -> stateBytes;
+      case ENTRIES -> entryBytes();
+      case REMINDERS -> reminderBytes;
+      case MESSAGES -> outboxBytes();
+      case TASKS -> 0; // the outbox counts them
+      case FAILED_MESSAGES -> failedBytes();
+      case ANSWERS -> 0;
+    };
   }
 
   /** @param otherBytes of the facts that every object can have */
@@ -236,7 +279,10 @@ public final class ActorData {
       reminderMs = Math.min(reminderMs, reminder.atMs());
       earliestMs = Math.max(earliestMs, reminder.earliestMs());
     }
-    long bytes = stateBytes + entryBytes() + reminderBytes + outboxBytes() + failedBytes() + traces.bytes();
+    long bytes = traces.bytes();
+    for (ActorPart part : PARTS) {
+      bytes += visibleBytes(part);
+    }
     return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size(),
         entriesVersion(), outbox.size(), answers.bytes(), answers.expiryMs());
   }

@@ -1,6 +1,5 @@
 package io.holdfast.actor.store;
 
-import io.holdfast.actor.store.ActorFact.Deleted;
 import io.holdfast.actor.store.ActorFact.MessageDelivered;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.ReminderEnded;
@@ -36,11 +35,13 @@ public final class ActorTraces {
   void apply(ActorFact fact) {
     if (fact instanceof Traced traced) {
       bytes += ActorData.weigh(traced) - ActorData.weigh(byId.put(traced.id(), traced));
-    } else if (!byId.isEmpty() && fact instanceof Deleted) {
-      byId.keySet().stream().filter(id -> id.startsWith(REMINDER)).toList().forEach(this::remove);
     } else if (!byId.isEmpty() && idOf(fact) != null) {
       remove(idOf(fact));
     }
+  }
+
+  void endReminders() {
+    byId.keySet().stream().filter(id -> id.startsWith(REMINDER)).toList().forEach(this::remove);
   }
 
   private void remove(String id) {

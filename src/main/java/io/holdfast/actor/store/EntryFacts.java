@@ -9,6 +9,7 @@ import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Replica.FactSink;
 import io.holdfast.journal.Replica.StreamedFacts;
+import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.ValueJson;
@@ -86,9 +87,16 @@ public final class EntryFacts {
   /** The packed actor as a snapshot or an export has it. */
   public static Captured withEntries(Captured actor, EntryStore store) {
     Captured packed = MessageBodies.whole(actor, store);
-    Stream<StreamedFacts> entries = countsIn(actor).stream().map(counted ->
-        sink -> give(new Space(packed.made().incarnation(), counted.space()), store, sink));
-    List<StreamedFacts> stored = Stream.concat(entries, KeptAnswers.streamed(actor, store)).toList();
+    List<StreamedFacts> stored = new ArrayList<>();
+    for (ActorPart part : ActorData.PARTS) {
+      stored.addAll(switch (part) {
+        case STATE, REMINDERS -> List.of(); // the packed actor has all of them
+        case ENTRIES -> countsIn(actor).stream().<StreamedFacts>map(counted ->
+            sink -> give(new Space(packed.made().incarnation(), counted.space()), store, sink)).toList();
+        case MESSAGES, TASKS, FAILED_MESSAGES -> List.of(); // their bodies have taken the places of their stubs
+        case ANSWERS -> KeptAnswers.streamed(actor, store).toList();
+      });
+    }
     if (stored.isEmpty()) {
       return packed;
     }

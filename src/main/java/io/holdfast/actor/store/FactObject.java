@@ -54,9 +54,7 @@ public class FactObject extends UserObject<ActorFact> implements AnyActor {
 
   /** Frees what the store has of the actor, which was dropped. */
   public void forgetStored() {
-    EntryFacts.forget(data.entries().values(), incarnation, store);
-    MessageBodies.forget(summary(), incarnation, store);
-    KeptAnswers.forget(data.answers().generations(), incarnation, store);
+    StoredActor.forget(data.entries().values(), data.answers().generations(), summary(), incarnation, store);
   }
 
   /** Returns the stubs that have to be read before a watcher can get a present state of at most so many bytes. */

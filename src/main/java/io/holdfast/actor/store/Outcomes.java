@@ -1,11 +1,11 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
-import io.holdfast.actor.store.ActorFact.Deleted;
 import io.holdfast.actor.store.ActorFact.FailureEnded;
 import io.holdfast.actor.store.ActorFact.MessageDelivered;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.overview.ActorPart;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
@@ -52,9 +52,17 @@ public final class Outcomes {
       bytes -= ActorData.weigh(failures.remove(delivered.number()));
     } else if (fact instanceof FailureEnded ended) {
       forget(expected.remove(ended.number()));
-    } else if (fact instanceof Deleted) {
-      List.copyOf(expected.values()).forEach(one -> apply(one.drop()));
     }
+  }
+
+  /** No continuation of this part will run. */
+  void drop(ActorPart part) {
+    expected.values().stream().filter(one -> partOf(one) == part).toList().forEach(one -> apply(one.drop()));
+  }
+
+  private ActorPart partOf(OutcomeExpected one) {
+    return hasFailed.test(one.number()) ? ActorPart.FAILED_MESSAGES
+        : one.task().isPresent() ? ActorPart.TASKS : ActorPart.MESSAGES;
   }
 
   private void forget(OutcomeExpected gone) {

@@ -1,6 +1,8 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
+import io.holdfast.actor.store.ActorFact.AnswersCounted;
+import io.holdfast.actor.store.ActorFact.EntriesCounted;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -10,8 +12,10 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
+import io.holdfast.overview.ActorPart;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,9 +94,21 @@ public final class StoredActor {
 
   /** The same for a packed actor, which may be null. */
   public static void forget(Captured packed, Summary summary, long incarnation, EntryStore store) {
-    EntryFacts.forget(EntryFacts.countsIn(packed), incarnation, store);
-    MessageBodies.forget(summary, incarnation, store);
-    KeptAnswers.forget(KeptAnswers.generationsIn(packed), incarnation, store);
+    forget(EntryFacts.countsIn(packed), KeptAnswers.generationsIn(packed), summary, incarnation, store);
+  }
+
+  static void forget(Collection<EntriesCounted> entries, Collection<AnswersCounted> answers, Summary summary,
+      long incarnation, EntryStore store) {
+    for (ActorPart part : ActorData.PARTS) {
+      Runnable drop = switch (part) {
+        case STATE, REMINDERS -> () -> { }; // only the actor's own facts have them
+        case ENTRIES -> () -> EntryFacts.forget(entries, incarnation, store);
+        case MESSAGES -> () -> MessageBodies.forget(summary, incarnation, store);
+        case TASKS, FAILED_MESSAGES -> () -> { }; // they share the space of the messages
+        case ANSWERS -> () -> KeptAnswers.forget(answers, incarnation, store);
+      };
+      drop.run();
+    }
   }
 
   /** Hands over the data of the packed actor, if it has an outbox. It is read again, so that followers keep less. */
