@@ -49,6 +49,10 @@ record Book(String actor, int index, Stored state, SortedMap<String, Stored> lin
     return state != null;
   }
 
+  boolean hasNote(String note) {
+    return exists() && state.sum.note().equals(note);
+  }
+
   Book deleted() {
     return new Book(actor, index, null, new TreeMap<>());
   }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,12 +26,8 @@ import java.util.stream.Stream;
  * be one booking, a closing, a migration that changes no meaning, or an edit that an operator has asked for.
  */
 final class Books {
-  private record Asked(String id, Book seen, Book wanted) {
-    /** All absent states have the number 0, so a host cannot tell them apart (docs/reference/states.md). */
-    boolean fits(Book before, Book after) {
-      return seen.actor().equals(before.actor()) && (seen == before || !seen.exists() && !before.exists())
-          && wanted.meansTheSameAs(after);
-    }
+  /** An edit, which accepts the books before and after it. */
+  private record Asked(String id, BiPredicate<Book, Book> fits) {
   }
 
   private final World world;
@@ -72,12 +69,26 @@ final class Books {
 
   /** Allows an operator's edit. Returns false if an equal edit is allowed already, so that ids would be ambiguous. */
   boolean allow(String id, Book seen, Book wanted) {
-    return edits.stream().noneMatch(edit -> edit.fits(seen, wanted)) && edits.add(new Asked(id, seen, wanted));
+    // All absent states have the number 0, so a host cannot tell them apart (docs/reference/states.md).
+    return edits.stream().noneMatch(edit -> edit.fits.test(seen, wanted)) && edits.add(new Asked(id, (before, after) ->
+        seen.actor().equals(before.actor()) && (seen == before || !seen.exists() && !before.exists())
+            && wanted.meansTheSameAs(after)));
+  }
+
+  /** Allows an edit that turns this note of the state into the id, whatever else the customer has by then. */
+  void allowNote(String id, String actor, String seen) {
+    edits.add(new Asked(id, (before, after) -> before.actor().equals(actor) && before.hasNote(seen)
+        && after.meansTheSameAs(before.withState(before.state().withNote(id)))));
   }
 
   /** Returns true if no customer has a message, request, task or reminder that has yet to end. */
   boolean areAtRest() {
     return waiting.isEmpty();
+  }
+
+  /** The same for one customer. */
+  boolean isAtRest(String actor) {
+    return waiting.stream().noneMatch(call -> call.startsWith(actor + " "));
   }
 
   private void committed(StoredRecord record) {
@@ -90,12 +101,14 @@ final class Books {
     } else if (actor != null && record instanceof StoredRecord.Turn turn) {
       Book before = of(actor);
       Book after = before;
+      boolean marksOnlyKeys = true;
       for (byte[] bytes : turn.facts()) {
         Object fact = FactObject.STORED.facts().decode(bytes);
         after = apply(after, fact);
         noteWaiting(actor, fact);
+        marksOnlyKeys &= fact instanceof ActorFact.AnswersStored || fact instanceof ActorFact.StateNumbered;
       }
-      if (turn.stamp() != null) {
+      if (turn.stamp() != null && !marksOnlyKeys) {
         changed(turn.stamp(), before, new Book(actor, before.index() + 1, after.state(), after.lines()));
       } else {
         world.require(after == before, () -> actor + " has a change that its history would not show");
@@ -152,7 +165,7 @@ final class Books {
       case "close" -> Optional.of("").filter(none -> after.meansTheSameAs(before.deleted()));
       case StateCalls.MIGRATE -> Optional.of("").filter(none -> after.meansTheSameAs(before));
       case StateCalls.MEND, StateCalls.MEND_ENTRY, StateCalls.REVERT ->
-          edits.stream().filter(edit -> edit.fits(before, after)).map(Asked::id).findFirst();
+          edits.stream().filter(edit -> edit.fits.test(before, after)).map(Asked::id).findFirst();
       default -> after.lines().keySet().stream() // also an id that is booked again, which Promises then reports
           .filter(id -> after.lines().get(id) != before.lines().get(id))
           .filter(id -> after.meansTheSameAs(before.withBooking(id))).findFirst();

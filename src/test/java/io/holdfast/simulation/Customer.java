@@ -39,6 +39,8 @@ public interface Customer {
   String THEN = " then";
   String OR_ELSE = " else";
   String RANG = " rang ";
+  String RUN = " run ";
+  String STEP = " step ";
 
   /** Tasks. */
   interface Work {
@@ -54,6 +56,12 @@ public interface Customer {
 
   /** Returns the new total. Throws if the number of bookings leaves this remainder when divided by 4. */
   Future<Long> pay(String id, int declinedAt);
+
+  /** Books another id each time that it runs, and returns that id. */
+  Future<String> charge(String id);
+
+  /** Sends the other customer so many payments, one after the other. */
+  Future<Boolean> payInSteps(String id, String other, int steps);
 
   /** Sends the id to the ledger, through so many other customers. */
   Future<Boolean> bring(String id, String ledger, int hops);
@@ -150,6 +158,20 @@ public interface Customer {
     public Future<Long> pay(String id, int declinedAt) {
       return state().bookings() % 4 == declinedAt ? Future.failedFuture(new Failed("Declined", "at " + now()))
           : book(id).map(state().amount() / unitsPerEuro());
+    }
+
+    @Override
+    public Future<String> charge(String id) {
+      String run = id + RUN + state().bookings() + " " + now().toEpochMilli();
+      return book(run).map(run);
+    }
+
+    @Override
+    public Future<Boolean> payInSteps(String id, String other, int steps) {
+      for (int step = 0; step < steps; step++) {
+        send(Customer.class, other, Customer::pay, id + STEP + step, -1);
+      }
+      return book(id);
     }
 
     @Override

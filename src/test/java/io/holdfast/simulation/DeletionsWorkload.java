@@ -18,8 +18,10 @@ final class DeletionsWorkload extends Workload {
 
   @Override
   Future<?> step(SimulatedClient client, String id) {
-    Book seen = books.of(anyCustomer());
-    Future<?> act = switch (seen.exists() ? world.random.nextInt(6) : -1) {
+    // A customer with stored calls comes first, because a deletion has more to get wrong there.
+    List<String> busy = Customer.NAMES.stream().filter(actor -> !books.isAtRest(actor)).toList();
+    Book seen = books.of(busy.isEmpty() ? anyCustomer() : world.any(busy));
+    Future<?> act = switch (seen.exists() ? world.random.nextInt(busy.isEmpty() ? 6 : 4) : -1) {
       case 0 -> close(client, id, seen);
       case 1 -> edit(client, id, seen, seen.deleted(), "mend_state", List.of(), null, null, true);
       default -> book(client, id, seen.actor());

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Operators edit states and entries, and revert customers to earlier books. Each command takes effect as a whole, once,
- * and only on the state that its operator has seen. So it is refused if the customer has changed meanwhile
- * (docs/history.md). The books stand in for the history, which needs the log's files.
+ * Operators edit states and entries, and give customers earlier books with {@code revert_actor}. Each command takes
+ * effect as a whole, once, and only on the state that its operator has seen. So it is refused if the customer has
+ * changed meanwhile (docs/operations.md). The books stand in for the history, which needs the log's files.
  */
 final class EditsWorkload extends Workload {
   private final Goal state = new Goal("a state is edited");
@@ -71,7 +71,7 @@ final class EditsWorkload extends Workload {
 
   @Override
   void changed(BookChange change) {
-    if (change.deletes()) {
+    if (change.deletes() || change.operation().equals(StateCalls.REVERT) && !targets.containsKey(change.id())) {
       return;
     }
     switch (change.operation()) {

@@ -12,8 +12,8 @@ import java.util.Map;
 
 /**
  * Clients pay with idempotency keys, and repeat each other's calls, also while those run. A payment is booked at most
- * once, and every repeat gets the first result or exception. That also holds when a deletion or a revert has removed
- * the booking: only dropping an actor ends its keys early (docs/idempotency.md).
+ * once, and every repeat gets the first result or exception. That also holds when a deletion or {@code revert_actor}
+ * has removed the booking, because neither touches a key (docs/idempotency.md).
  */
 final class KeysWorkload extends Workload {
   private record Payment(String actor, String id, int declinedAt) {

@@ -18,6 +18,8 @@ record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads,
     int longestFaultMs, int patienceMs) {
   /** Each fifth seed has all workloads and begins with the next fault, so that few seeds bring all pairs together. */
   private static final int ALL_EVERY = 5;
+  /** Not left to chance, so that one seed in 35 has files and all workloads. */
+  private static final int FILES_EVERY = 7;
 
   static Mix of(long seed) {
     World dice = new World(~seed);
@@ -33,7 +35,7 @@ record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads,
       faults.add(Fault.SNAPSHOT); // a wrong snapshot shows only if another fault follows
     }
     return new Mix(dice.any(List.of(1, 1, 1, 5)),
-        dice.random.nextInt(7) == 0 ? OptionalInt.of(dice.any(List.of(0, 0, 40_000))) : OptionalInt.empty(),
+        seed % FILES_EVERY == 0 ? OptionalInt.of(dice.any(List.of(0, 0, 40_000))) : OptionalInt.empty(),
         kinds.stream().limit(seed % ALL_EVERY == 0 ? kinds.size() : 1 + dice.random.nextInt(4)).sorted().toList(),
         faults,
         dice.any(List.of(500, 2_500, 2_500, 2_500, 2_500, 15_000)), // after 15 s, hosts take each other for dead

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * Customers make requests and tasks. Exactly one continuation of each takes effect, and it tells the truth about its
- * request. After a deletion, none does (docs/requests-and-tasks.md), even if a revert brings the customer back.
+ * request. After a deletion, none does (docs/requests-and-tasks.md), even if {@code revert_actor} undoes it.
  */
 final class OrdersWorkload extends Workload {
   private final Goal succeeded = new Goal("then runs");

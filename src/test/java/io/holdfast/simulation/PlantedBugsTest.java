@@ -9,6 +9,7 @@ import static io.holdfast.simulation.Workload.Kind.ORDERS;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
 import static io.holdfast.simulation.Workload.Kind.REMINDERS;
 import static io.holdfast.simulation.Workload.Kind.SEARCHES;
+import static io.holdfast.simulation.Workload.Kind.UNDOS;
 import static io.holdfast.simulation.Workload.Kind.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,15 +92,15 @@ class PlantedBugsTest {
     COMMITS_WHILE_AN_OPERATION_RUNS(ORDERS, "actor.run.ActorObject",
         "last = become(IDLE);", "last = phase;", "broke"),
     FORGETS_KEYS_IN_A_SNAPSHOT(KEYS, "actor.store.ActorData",
-        "facts.addAll(answers.generations());", "", "ran"),
+        "answers.generations()", "List.of()", "ran"),
     KEEPS_NO_EXCEPTION_FOR_A_KEY(KEYS, "actor.run.ActorObject",
         "KeyedCall.isKept(failure)", "false", "ran"),
     KEEPS_THE_ENTRIES_OF_A_DELETED_ACTOR(DELETIONS, "actor.store.ActorData",
-        "stateBytes = 0;\n      entries = Map.of();", "stateBytes = 0;", "the books"),
+        "  entries = Map.of();", "", "the books"),
     KEEPS_THE_REMINDERS_OF_A_DELETED_ACTOR(REMINDERS, "actor.store.ActorData",
         "reminders.clear();", "", "its reminder had ended"),
     FORGETS_REMINDERS_IN_A_SNAPSHOT(REMINDERS, "actor.store.ActorData",
-        "Stream.of(reminders, outbox, failed)", "Stream.of(outbox, failed)", "reminder has ended"),
+        "-> reminders.values()", "-> List.of()", "reminder has ended"),
     SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "host.routing.StateService",
         "Optional.of(partition + 1 + \":\")))\n", "Optional.empty()))\n", "a search has found"),
     COMPARES_CENTS_WITH_EUROS(SEARCHES, "actor.state.StateFilter",
@@ -109,9 +110,11 @@ class PlantedBugsTest {
     ENDS_A_ROLLBACK_WITH_THE_FIRST_RESTART(VERSIONS, "host.objects.Migrations",
         "one != null && one.version() > stored", "false", "the rollback has ended"),
     REVERTS_WHAT_HAS_CHANGED_MEANWHILE(EDITS, "actor.state.ActorRevert",
-        "asked.number() != number", "false", "$revert has changed the books wrongly"),
+        "else if (asked.number() != number", "else if (false", "$revert has changed the books wrongly"),
     REVERTS_ENTRIES_WITHOUT_CONVERTING(EDITS, "actor.state.ActorRevert",
         "values.entries().get(name)", "page.get(name)", "$revert has changed the books wrongly"),
+    REVERTS_A_FIELD_THAT_HAS_CHANGED_MEANWHILE(UNDOS, "actor.state.ActorRevert",
+        "!field.in(seen).equals(each.seen())", "false", "$revert has changed the books wrongly"),
     GIVES_UP_A_READ_WITH_ITS_LEADER(SEARCHES, "host.routing.StateService",
         "tries > 1", "false", "a failover"),
     FOUNDS_WITH_ANY_HOSTS(null, "host.cluster.Founders",

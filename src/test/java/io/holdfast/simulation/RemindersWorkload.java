@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /**
  * Customers set, replace and cancel reminders. A reminder comes once for each of its times, never early, and never
- * after it was replaced, cancelled or deleted. A revert neither restores nor removes reminders, unless it deletes the
- * customer (docs/history.md).
+ * after it was replaced, cancelled or deleted. Unlike {@code holdfast revert}, the operation {@code revert_actor}
+ * neither restores nor removes reminders, unless it deletes the customer.
  */
 final class RemindersWorkload extends Workload {
   private record Plan(String id, String actor, String name, long periodMs, int periods, long earliestMs) {

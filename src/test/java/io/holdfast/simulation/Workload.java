@@ -30,7 +30,8 @@ abstract class Workload {
     REMINDERS(RemindersWorkload::new),
     SEARCHES(SearchesWorkload::new),
     VERSIONS(VersionsWorkload::new),
-    EDITS(EditsWorkload::new);
+    EDITS(EditsWorkload::new),
+    UNDOS(UndosWorkload::new);
 
     final Function<Scene, Workload> factory;
 
