@@ -1,0 +1,238 @@
+package io.holdfast.cli.checklist;
+
+import static io.holdfast.cli.checklist.ChecklistShell.HOSTS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.client.BridgeAddress;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.StartsCluster;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows docs/production.md with all its commands, in their order, while clients call Java and Python actors. After a
+ * failure, {@code commands.log} in the printed directory has each command with its output.
+ */
+@ReleaseTest
+@StartsCluster
+class ChecklistIT {
+  private static final String BRIDGES = "db-1:7870,db-2:7870,db-3:7870";
+  private static final String CALM = "Nothing is stuck.";
+
+  private final Vertx vertx = Vertx.vertx();
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+  private ChecklistPage page;
+  private ChecklistShell shell;
+  private HoldfastProcess worker;
+  private List<ChecklistCaller> application = List.of();
+  private long sold;
+
+  @AfterEach
+  void end() throws Exception {
+    if (shell != null) {
+      shell.killAll();
+    }
+    vertx.close().await(1, TimeUnit.MINUTES);
+  }
+
+  @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void noCallFailsWhileAnOperatorFollowsTheChecklist() throws Exception {
+    assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
+    System.out.println("the checklist runs in " + directory);
+    page = new ChecklistPage();
+    shell = new ChecklistShell(directory);
+    tryOnTestHost();
+    runThreeHosts();
+    turnOnTlsAndUsers();
+    backUpAndRestore();
+    setUpMetrics();
+    deploy();
+    rollBack();
+    page.assertAllTaken();
+  }
+
+  private void tryOnTestHost() throws Exception {
+    ChecklistShop.checkOut(directory, 1);
+    List<String> starts = page.commands("serve", 2);
+    final HoldfastProcess host = ready(starts.get(0));
+    HoldfastProcess itsWorker = ready(starts.get(1));
+    assertThat(shell.run(page.commands("types"))).contains("cart\ttrue", "stock\ttrue");
+    assertThat(shell.run(page.commands("top"))).contains(CALM);
+    shell.stop(itsWorker);
+    shell.stop(host);
+  }
+
+  private void runThreeHosts() throws Exception {
+    shell.run(page.commands("openssl rand"));
+    String settings = page.block("\"cluster\"");
+    List<String> start = page.commands("systemctl start");
+    for (String host : HOSTS) {
+      shell.addSettings(host, settings);
+      shell.runFor(host, start);
+    }
+    worker = ready(page.commands("worker", 1).get(0));
+    for (String host : HOSTS) {
+      shell.awaitReady(host);
+    }
+    replaceApplication(BridgeAddress.of(shell.local(BRIDGES, ""), directory.resolve("authkey")), "42");
+    List<String> checks = page.commands("cluster status", 2);
+    awaitOutput(checks.get(0), "survives the loss of");
+    onEach(leaderLast().subList(2, 3), checks.subList(1, 2));
+  }
+
+  private void turnOnTlsAndUsers() throws Exception {
+    shell.run(page.commands("users add"));
+    shell.run(page.commands("openssl req"));
+    String settings = page.block("\"tls\"");
+    List<String> change = page.commands("systemctl restart");
+    for (String host : HOSTS.subList(0, 2)) {
+      shell.addSettings(host, settings);
+      onEach(List.of(host), change);
+    }
+    replaceWorker();
+    // It begins at the host that it must skip.
+    replaceApplication(BridgeAddress.of(shell.local("db-3:7870,db-1:7870,db-2:7870", ""), directory.resolve("shop.key"))
+        .withUser("shop").withTrust(directory.resolve("ca.pem").toString()), "43");
+    List<String> left = page.commands("clients", 2);
+    assertThat(shell.run(left.subList(0, 1))).contains(" shop ", " stock ");
+    assertThat(shell.attempt(left.get(1)).toString()).containsOnlyOnce("NO USERS")
+        .contains(shell.local("db-3:7880 does not check users", ""));
+    shell.addSettings("db-3", settings);
+    onEach(List.of("db-3"), change);
+
+    List<String> checks = page.commands("top", 4);
+    awaitOutput(checks.get(0), CALM);
+    shell.run(checks.subList(1, 2));
+    assertThat(shell.attempt(checks.get(2)).toString()).contains("exit code 3", "TLS");
+    assertThat(shell.attempt(checks.get(3)).toString()).contains("exit code 1", "denied");
+  }
+
+  private void backUpAndRestore() throws Exception {
+    shell.background(page.commands("backup run", 1).get(0));
+    List<String> restore = page.commands("backup restore", 4);
+    awaitOutput(restore.get(0), "the last good one is");
+    shell.run(restore.subList(1, 3));
+    HoldfastProcess trial = ready(restore.get(3));
+    assertThat(shell.run(page.commands("state"))).contains("items")
+        .contains(shell.attempt("holdfast state @production cart/42").out());
+    shell.stop(trial);
+  }
+
+  private void setUpMetrics() throws Exception {
+    shell.run(page.commands("users token"));
+    List<String> read = page.commands("curl");
+    for (String host : HOSTS) {
+      assertThat(shell.runFor(host, read)).contains("holdfast_heap_limit_bytes");
+    }
+  }
+
+  private void deploy() throws Exception {
+    ChecklistShop.checkOut(directory, 2);
+    preflight();
+    onEach(leaderLast(), page.commands("systemctl restart"));
+    replaceWorker();
+    assertThat(shell.run(page.commands("migrate"))).contains(CALM);
+    assertStoredVersion(2);
+  }
+
+  private void rollBack() throws Exception {
+    shell.run(page.commands("--to 1"));
+    ChecklistShop.checkOut(directory, 1);
+    preflight();
+    replaceWorker();
+    onEach(leaderLast(), page.commands("systemctl restart"));
+    assertStoredVersion(1);
+    stopApplication();
+    awaitOutput("holdfast state @production cart/sold", "{\"items\":" + sold + "}");
+    awaitOutput(page.commands("failed", 1).get(0), "No message has failed or waits.");
+  }
+
+  private void preflight() throws Exception {
+    for (String command : page.commands("preflight")) {
+      assertThat(shell.run(List.of(command))).contains("Found no problems.");
+    }
+  }
+
+  private void assertStoredVersion(int version) throws Exception {
+    for (String actor : List.of("cart/42", "cart/43", "stock/42", "stock/43")) {
+      assertThat(shell.run(List.of("holdfast state @production --json " + actor))).contains("\"version\":" + version);
+    }
+  }
+
+  private HoldfastProcess ready(String command) throws Exception {
+    HoldfastProcess process = shell.background(command);
+    process.awaitLine("READY");
+    return process;
+  }
+
+  /** The last command of the next block starts the new worker. */
+  private void replaceWorker() throws Exception {
+    List<String> commands = page.commands("holdfast worker");
+    shell.run(commands.subList(0, commands.size() - 1));
+    HoldfastProcess old = worker;
+    worker = ready(commands.get(commands.size() - 1));
+    shell.stop(old);
+    awaitAnswers();
+  }
+
+  private void replaceApplication(BridgeAddress address, String key) throws Exception {
+    List<ChecklistCaller> next = List.of(new ChecklistCaller(vertx, address, "cart/" + key),
+        new ChecklistCaller(vertx, address, "stock/" + key));
+    stopApplication();
+    application = next;
+    awaitAnswers();
+  }
+
+  private void stopApplication() throws Exception {
+    for (ChecklistCaller caller : application) {
+      long calls = caller.stop();
+      sold += caller.actor.startsWith("stock/") ? calls : 0;
+    }
+  }
+
+  private void onEach(List<String> hosts, List<String> commands) throws Exception {
+    for (String host : hosts) {
+      shell.runFor(host, commands);
+      awaitAnswers();
+    }
+  }
+
+  private void awaitAnswers() throws Exception {
+    for (ChecklistCaller caller : application) {
+      caller.awaitAnswer();
+    }
+  }
+
+  private List<String> leaderLast() throws Exception {
+    String leader = awaitOutput("holdfast cluster status @production", "survives the loss of").lines()
+        .filter(line -> line.matches(".*:\\d+ .*\\b(leader|owner)\\b.*")).findFirst().orElseThrow();
+    return HOSTS.stream().sorted(Comparator.comparing(host -> leader.contains(shell.local("$HOST:7880", host))))
+        .toList();
+  }
+
+  /** Repeats a command that only looks, as an operator does. */
+  private String awaitOutput(String command, String wanted) throws Exception {
+    long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    String output = shell.attempt(command).toString();
+    while (!output.contains(wanted) && System.nanoTime() < endNs) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
+      output = shell.attempt(command).toString();
+    }
+    assertThat(output).as(command).contains(wanted);
+    return output;
+  }
+}

@@ -1,0 +1,43 @@
+package io.holdfast.cli.checklist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The code blocks of docs/production.md. A test can take them only in their order. */
+final class ChecklistPage {
+  private final Deque<String> blocks = new ArrayDeque<>();
+
+  ChecklistPage() throws IOException {
+    Pattern.compile("```\\w*\\n(.*?) *```", Pattern.DOTALL).matcher(Files.readString(Path.of("docs/production.md")))
+        .results().forEach(block -> blocks.add(block.group(1)));
+  }
+
+  /** The next block, which must contain this text. */
+  String block(String part) {
+    assertThat(blocks.peek()).as("the next block of the page").contains(part);
+    return blocks.remove();
+  }
+
+  /** The commands of the next block, without their comments. */
+  List<String> commands(String part) {
+    return block(part).replace("\\\n", "").lines().map(line -> line.replaceFirst(" # .*", "").strip()).toList();
+  }
+
+  /** The same for a caller that takes each command by its position, and would skip a further one. */
+  List<String> commands(String part, int count) {
+    List<String> commands = commands(part);
+    assertThat(commands).hasSize(count);
+    return commands;
+  }
+
+  void assertAllTaken() {
+    assertThat(blocks).as("blocks that the test has not run").isEmpty();
+  }
+}
