@@ -44,6 +44,7 @@ public final class FrameDecoder {
 
   /** Bytes of the length in front of every frame. */
   public static final int HEADER = 4;
+  private static final int TLS_RECORD = 0x1603; // the first two bytes of a handshake
   /** Longest frame, in bytes, that is read without asking the sink. */
   public static final int LARGE = 64 << 10;
   /** After -1 the length follows in eight bytes. */
@@ -212,7 +213,8 @@ public final class FrameDecoder {
       if (length < 0 || length > limit && !skipsLonger) {
         throw new BadLength("a frame of " + (header == HEADER ? Integer.toUnsignedString((int) length)
             : Long.toUnsignedString(length)) + " bytes was announced; at most " + limit
-            + " are allowed here. Is the length sent as four bytes, big-endian?");
+            + " are allowed here. " + (length >> 16 == TLS_RECORD ? "The other side uses TLS, but this side does not"
+                : "Is the length sent as four bytes, big-endian?"));
       }
       int count = (int) Math.min(length, to - at - header);
       boolean wanted = length <= limit;

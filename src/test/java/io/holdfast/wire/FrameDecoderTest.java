@@ -198,4 +198,10 @@ class FrameDecoderTest {
     large.feed(new byte[] {0x7f, -1, -1, -1, 1, 2, 3}, 0, 7);
     assertThat(large.heldBytes()).isEqualTo(7);
   }
+
+  @Test
+  void aHandshakeOfTlsIsNamed() {
+    FrameDecoder plain = new FrameDecoder(4096, (bytes, offset, length) -> true);
+    assertThatThrownBy(() -> plain.feed(new byte[] {0x16, 3, 1, 2, 0}, 0, 5)).hasMessageContaining("uses TLS");
+  }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * failure, {@code commands.log} in the printed directory has each command with its output.
  */
 @ReleaseTest
-@StartsCluster
+@StartsCluster(electionTimeoutMs = 2_000) // the leader must stay until its turn
 class ChecklistIT {
   private static final String BRIDGES = "db-1:7870,db-2:7870,db-3:7870";
   private static final String CALM = "Nothing is stuck.";
