@@ -50,6 +50,11 @@ public final class ReplayedActors {
   private static final int NAMES_AT_ONCE = 1_024;
   /** After a failed write, the next is tried when the heap has so much more to write. */
   private static final int RETRY_BYTES = 64 << 10;
+  /**
+   * After so many writes, each has that much, too, however low the threshold is. A leader gathers actors while its disk
+   * is busy, so a replay that waited for a write after each record would never catch up.
+   */
+  private static final int MOST_TINY_WRITES = 1_000;
 
   public final ActorFile file;
   public final ActorTotals totals = new ActorTotals();
@@ -64,6 +69,7 @@ public final class ReplayedActors {
   private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
   private final PostponedTurns postponed = new PostponedTurns();
+  private long writes;
   private long restingBytes;
   private long unpackedBytes;
   private boolean isOfCheckpoint;
@@ -254,12 +260,14 @@ public final class ReplayedActors {
   /** If the disk takes nothing, the actors stay in the heap for as long as they fit. */
   private void writeIfDue() {
     long dueBytes = file.disk().idleBytes() / layout.get().count();
-    if (restingBytes > (file.trouble() == null ? dueBytes : Math.max(dueBytes, RETRY_BYTES))) {
+    if (restingBytes > (file.trouble() == null && writes < MOST_TINY_WRITES ? dueBytes
+        : Math.max(dueBytes, RETRY_BYTES))) {
       write();
     }
   }
 
   private void write() {
+    writes++;
     for (StoredActor actor : resting) {
       file.put(new IdleActor(actor.packed(), actor.summary()));
       actor.onDisk = true;
