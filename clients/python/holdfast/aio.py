@@ -235,6 +235,7 @@ class Manager(Registry, States, _Objects):
         """Ends the session: the host releases what this program held."""
         if self._actors.are_running():
             await asyncio.to_thread(self._actors.close)
+            self._actors.close()  # only the main thread can give SIGTERM its default action back
         await self._line.close()
         if self._host is not None:
             host, self._host = self._host, None

@@ -259,7 +259,8 @@ class Manager(Registry, States, _Objects):
     def shutdown(self) -> None:
         """Ends the session: the host releases what this program held. Ends a private host."""
         try:
-            self._actors.close()
+            with self._line.leaving_to_others():  # the calls and tasks that finish may use this manager
+                self._actors.close()
         finally:
             self._line.close()
         if self._host is not None:

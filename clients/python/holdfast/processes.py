@@ -33,6 +33,7 @@ class _Ending:
     handlers when all have run, and so this object ends last."""
 
     pid = 0  # the process that has one
+    has_begun = False
     beforehand: List[Callable[[], None]] = []
     afterwards: List[Callable[[], None]] = []
 
@@ -100,7 +101,13 @@ def _close_after_threads() -> None:
         _close_all()
 
 
+def is_ending() -> bool:
+    """Whether all the program's own code has run, apart from its daemon threads."""
+    return _Ending.has_begun
+
+
 def _close_all() -> None:
+    _Ending.has_begun = True
     while _Ending.beforehand:
         with contextlib.suppress(KeyboardInterrupt):  # which ends only the wait
             _Ending.beforehand.pop()()

@@ -20,6 +20,7 @@ class Loop(Protocol):
 _loops: List["weakref.ref[Loop]"] = []  # unlike a WeakSet, it can be copied while other threads change it
 _drains: List[Callable[[], None]] = []
 _earlier: Any = signal.SIG_DFL
+_is_draining = False  # whether that handler was set last. Only the main thread can take it back
 _forking = threading.local()
 
 
@@ -93,14 +94,16 @@ def drained(drain: Callable[[], None]) -> None:
     """Takes that back."""
     with contextlib.suppress(ValueError):
         _drains.remove(drain)
-        if not _drains:
-            _set_default(signal.SIG_DFL)
+    if not _drains and _is_draining:
+        _set_default(signal.SIG_DFL)
 
 
 def _set_default(action: Any) -> None:
+    global _is_draining
     if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
         with contextlib.suppress(ValueError):  # in another thread
             signal.signal(signal.SIGTERM, action)
+            _is_draining = action is _DRAINING
 
 
 def _end_after_drains() -> None:
@@ -114,7 +117,7 @@ def _end_after_drains() -> None:
 
 def _hold() -> None:
     """Python would drop a signal that reaches the child before its handler is reset."""
-    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM] if _loops or _drains else [])
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM] if _loops or _is_draining else [])
 
 
 def _release() -> None:
@@ -126,8 +129,9 @@ def _in_child() -> None:
     """A process that a job forks must end at terminate()."""
     _loops.clear()
     _restore()
-    for drain in _drains[:]:
-        drained(drain)
+    _drains.clear()
+    if _is_draining:
+        _set_default(signal.SIG_DFL)
     _release()
 
 

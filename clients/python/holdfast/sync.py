@@ -57,6 +57,7 @@ class Connection:
         self.reading: Any = threading.RLock()  # who has it reads for all
         # Not None while the thread that reads is between two frames: in a callback, or in recv(), which fills the list
         self.pause: Optional[List[bytes]] = None
+        self.is_stalled = False  # whether a signal handler waits for other threads, and so keeps them from reading
         self.spare: Optional[Connection] = None  # for calls that interrupt another one
         self.waiting: Deque[Call] = deque()  # of those who would read next
         self.dropped: Deque[Tuple[int, str]] = deque()  # objects whose last proxy has gone
@@ -90,7 +91,7 @@ class Connection:
 
     def call(self, prefix: str, op: str, rest: str, timeout: Optional[float] = None, life: int = 0) -> Any:
         """Calls an operation and waits for its result."""
-        if self._is_interrupted():
+        if self.is_stalled and ',"holder":' not in rest or self._is_interrupted():
             return self._spare_for(rest).call(prefix, op, rest, timeout, life)
         call = Call(prefix, op, rest, timeout, life)
         try:
@@ -281,6 +282,15 @@ class Connection:
         if not self.reading._is_owned() or self.pause is TELLING:
             return False
         return self.pause != [] or self.stream is None or not self.stream.waits
+
+    @contextlib.contextmanager
+    def leaving_to_others(self) -> Iterator[None]:
+        """For a wait for other threads. If it has interrupted the thread that reads, they use the spare connection."""
+        self.is_stalled = self.reading._is_owned() or self._is_interrupted()
+        try:
+            yield
+        finally:
+            self.is_stalled = False
 
     def _refuse_if_interrupted(self) -> None:
         if self._is_interrupted():

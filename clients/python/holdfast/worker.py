@@ -1797,7 +1797,7 @@ def actors_of(module: str, name: str, host: Host, bridge):
     client = importlib.import_module("holdfast.actor_worker")
     if bridge and hasattr(client, "over_bridge"):
         return client.over_bridge(module, name, host.authkey, **bridge)
-    if bridge and (bridge.keys() != {"at", "user"} or "," in bridge["at"]):
+    if bridge and (bridge.keys() - {"idle"} != {"at", "user"} or "," in bridge["at"]):
         raise ValueError("the package holdfast of %s is too old for these options; upgrade it" % sys.executable)
     return client.of_module(module, name, host, bridge and bridge["user"])
 
@@ -1913,7 +1913,8 @@ def bridge_of(options: argparse.Namespace, parser: argparse.ArgumentParser):
         parser.error("--idle: use a number of seconds from 1 to 86400")
     given = dict(files, **{name: getattr(options, name) for name in ("user", "idle") if getattr(options, name)})
     at = options.at or "127.0.0.1:7870"
-    return dict(given, at=at) if given or options.bridge or "," in at else None
+    debugged = {"idle": 86_400} if options.dev else {}  # a debugger may stop the process for long
+    return {**debugged, **given, "at": at} if given or options.bridge or "," in at else None
 
 
 def main():

@@ -24,7 +24,8 @@ from .host import PACKAGES, PYTHONPATH, starts_hosts
 from .programs import LATEST_S
 
 SHOP = '''
-import ctypes, os, time, holdfast
+import asyncio, ctypes, os, time, holdfast
+before_sending = list
 
 def await_file(name):
     print("begun", flush=True)
@@ -34,6 +35,7 @@ def await_file(name):
 @holdfast.task
 def sms() -> None:
     await_file("go")
+    before_sending()
     with open("sent", "a") as file:
         print(os.getpid(), file=file)
 
@@ -50,6 +52,10 @@ class Shop(holdfast.Actor, type="shop"):
     def slowly(self) -> None:
         await_file("go")
         self.note()
+
+    async def on_threads(self) -> int:
+        await_file("go")
+        return await asyncio.to_thread(os.getpid)
 
     def hold_gil(self, seconds: int) -> int:
         os.mkdir("once")
@@ -211,6 +217,25 @@ class BridgeWorkersTest(unittest.TestCase):
             with self.subTest(ending=ending, code=code):
                 self.begin_again()
                 self.assert_drains(self.program(ending), stop, code)
+
+    def test_a_task_can_use_the_manager_that_a_signal_handler_shuts_down(self) -> None:
+        worker = self.program(
+            "m = holdfast.Manager(**dict(how, user=None, authkey=open('../authkey').read())); q = m.Queue(); "
+            "m.run_actors(shop.Shop, grace=5); shop.before_sending = q.qsize; "
+            "signal.signal(15, lambda *_: (m.shutdown(), os._exit(6))); "
+            "print('READY actors-%d' % os.getpid(), flush=True); q.get()")
+        self.assert_drains(worker, subprocess.Popen.terminate, 6)
+
+    def test_a_call_that_needs_a_thread_of_an_ending_program_goes_to_another(self) -> None:
+        worker = self.program(RUN + "wait()")
+        ready(worker)
+        answer = self.stack.enter_context(ThreadPoolExecutor(1)).submit(self.shop.on_threads)
+        worker.until("begun")
+        worker.process.stdin.close()
+        self.until(lambda: not self.is_offered())
+        healthy = ready(self.command())
+        self.go()
+        self.assertEqual(healthy, answer.result(LATEST_S))
 
     def test_a_program_waits_only_for_its_grace(self) -> None:
         worker = self.program("holdfast.Manager(**how).run_actors(shop.Shop, grace=0.2); wait()")

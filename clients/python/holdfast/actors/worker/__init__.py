@@ -5,6 +5,7 @@ import asyncio
 import contextlib
 import functools
 import gc
+import math
 import os
 import threading
 import time
@@ -31,7 +32,7 @@ from .crews import Crew
 from .failure_log import FailureLog
 from .known_schemas import KnownSchemas
 from .lanes import Answer, Done, Lane, Watchdog
-from .links import REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, worker
+from .links import ENDING, REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, is_of_ending, worker
 from .task_runner import TaskRunner
 
 MOST_THREADS = 256  # for each type, beside those that wait in ask. The host gives a worker no more calls of one type
@@ -93,13 +94,18 @@ class ActorWorker:
     def retire(self, wait_ms: Optional[int]) -> None:
         """Takes no more calls, and waits so long for those that run."""
         self._is_leaving = True
-        if self._crew.over.is_set():
-            return
-        with contextlib.suppress(Exception), self._link() as link:  # if it is not attached, nobody waits for it
+        until = time.monotonic() + (math.inf if wait_ms is None else wait_ms / 1_000)
+        while not self._crew.over.is_set():
             try:
-                link.call("leave", self._crew.id, wait_ms)
+                with self._link() as link:
+                    link.call("leave", self._crew.id, wait_ms and max(0, int((until - time.monotonic()) * 1_000)))
+                return
             except Denied as error:
-                tell("the worker %s cannot finish its calls and tasks before it stops: %s", self._name, error)
+                return tell("the worker %s cannot finish its calls and tasks before it stops: %s", self._name, error)
+            except Exception:  # the host may be back before the lease ends, and a task would run twice
+                if not self._runner.is_busy() or time.monotonic() >= until:
+                    return
+                self._crew.over.wait(0.2)
 
     def leave(self, grace_s: Optional[float] = None) -> None:
         """Finishes the calls and tasks that run, and closes. Without a limit, a supervisor has to end the process."""
@@ -265,7 +271,7 @@ class ActorWorker:
             if not turn.get("waits_for_code"):
                 answer.update(failed(link, TypeError(str(mismatch)), unfit="call"))
         except BaseException as error:  # sys.exit() too: the caller has to know
-            answer = failure(error)
+            answer = declined(ENDING) if is_of_ending(error) else failure(error)
         if troubles:
             raise troubles[0]
         return Done(answer, messages, failure)

@@ -9,6 +9,7 @@ from typing import Any, Dict, Optional, Protocol, Sequence, Tuple
 
 from ... import workers
 from ...errors import BY_CODE, Denied
+from ...processes import is_ending
 from ...protocol import Settings, prefix_of
 from ...proxy import pinned, proxy_of
 from ...sync import Connection
@@ -17,8 +18,10 @@ from ...witness import LEASE_S as LEASE_S, line_of_worker
 from ..data.pickles import WithAttributes, opened
 
 worker: Any = workers  # which has no types
+ENDING = "a worker whose program is not ending"
 # The host has understood the request and said no, or it could not be written. Another attempt would not help.
 REFUSALS = (ValueError, TypeError, AttributeError, pickle.PicklingError, Denied, AuthenticationError)
+_last_reached: Dict[Any, int] = {}  # among these hosts. Otherwise each new thread would wait for a dead first one
 
 
 def is_trouble(error: BaseException) -> bool:
@@ -65,6 +68,11 @@ def with_verdict(error: Dict[str, Any], **verdict: Any) -> Dict[str, Any]:
 def declined(lacks: str, unfit: str = "call") -> Dict[str, Any]:
     """Hosts up to version 0.5 blame the actor, unless what a method lacks begins with "code that can read"."""
     return {"lacks": lacks, "verdict": {"unfit": unfit}}
+
+
+def is_of_ending(error: BaseException) -> bool:
+    """Whether Python may have refused a thread or an executor, as it does while a program ends."""
+    return type(error) is RuntimeError and is_ending()
 
 
 class _Reader(pickle.Unpickler):
@@ -136,8 +144,11 @@ class BridgeLink:
         opener = _Opener(lambda at: pinned(proxy_of(self._line, at)), settings.instances)
         opener.classes = classes
         self._line: Connection = line_of_worker(settings._replace(idle=idle), opener)
+        hosts = tuple(settings.addresses)
+        self._line.turn = _last_reached.get(hosts, 0)
         try:
             self._line.open()
+            _last_reached[hosts] = self._line.turn - 1
         except BaseException:
             self.close()
             raise

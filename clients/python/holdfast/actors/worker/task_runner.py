@@ -12,7 +12,7 @@ from ..calls import Mismatch
 from ..data.reading import Reader
 from ..data.rules import rules_of
 from .failure_log import FailureLog
-from .links import REFUSALS, Link, declined, failed, with_verdict, worker
+from .links import ENDING, REFUSALS, Link, declined, failed, is_of_ending, with_verdict, worker
 from ..tasks import (MOST_AT_ONCE, Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done,
                     result_sent)
 from ..turns import by_any_name
@@ -72,6 +72,9 @@ class TaskRunner:
             for attempt in left:
                 self._stop(attempt)
             answers.put(None)
+
+    def is_busy(self) -> bool:
+        return bool(self._open)
 
     def close(self) -> None:
         with self._lock:
@@ -140,6 +143,8 @@ class TaskRunner:
                 asyncio.run_coroutine_threadsafe(run(), self._loop)
 
     def _raised(self, attempt: _Attempt, error: BaseException) -> Dict[str, Any]:
+        if is_of_ending(error):
+            return declined(ENDING)
         if not attempt.is_stopped:
             self._failures.raised(attempt.turn, error)
         pause_ms = named_pause_ms(error) if attempt.turn["task"].get("token") is not None else None  # else a 0.4 host
