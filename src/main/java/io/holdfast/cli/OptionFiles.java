@@ -96,7 +96,8 @@ final class OptionFiles {
     Optional<List<String>> inFile = read(file);
     Optional<List<String>> options = inFile.filter(words -> !fits || holdsOptions(words, given));
     if (options.isEmpty()) { // no error, because a name or a value may begin with @
-      terminal.say("note: " + UsageException.shown("@" + file) + " is taken as an argument, because that file "
+      String word = positionals == 0 ? UsageException.shown("@" + file) : "a word with @"; // a value may be a secret
+      terminal.say("note: " + word + " is taken as an argument, because that file "
           + (inFile.isPresent() ? "has no options of this command" : exists(file) ? "cannot be read" : "does not exist")
           + "; check the file and its name, or begin an argument with @@");
     }

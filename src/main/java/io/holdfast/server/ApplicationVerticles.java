@@ -1,6 +1,7 @@
 package io.holdfast.server;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.host.Host;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.server.settings.LogLevels;
 import io.holdfast.system.HostPart;
@@ -40,6 +41,7 @@ final class ApplicationVerticles {
         orphans.add(each);
       }
     }
+    Host.of(context.owner()).ifPresent(host -> host.router().parkOutsideCalls());
     undeployed = undeploy(callers.stream().filter(each -> !each.isChild()).toList());
     return undeployed.timeout(LONGEST_STOP_S, TimeUnit.SECONDS).onFailure(late -> log.warn("the application's "
         + "verticles have not stopped within {} s, so the host stops now and their calls fail; undeploy slow verticles "

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.actor.Actors;
+import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
@@ -182,6 +183,24 @@ class HostVerticleTest {
     } finally {
       await(application.close());
     }
+  }
+
+  @Test
+  void aCallFromOutsideWaitsForTheNextHostWhileTheVerticlesStop() {
+    Vertx application = Vertx.vertx();
+    await(application.deployVerticle(Actors.of(DebtActor.class)).compose(id -> deploy(application, config)));
+    SharedObjects outside = await(SharedObjects.connect(vertx,
+        BridgeAddress.of(config.getString("bridge"), Path.of(config.getString("authkeyFile")))));
+    Promise<Object> late = Promise.promise();
+    await(application.deployVerticle(VerticleHost.savingAtStop("one", Future::succeededFuture, objects -> {
+      outside.actor(Debt.class, "one").write("late").mapEmpty().onComplete(late);
+      return outside.counter("behind").add(1);
+    })));
+    await(application.close());
+
+    await(vertx.deployVerticle(Actors.of(DebtActor.class)).compose(id -> deploy(vertx, config)));
+    await(late.future());
+    assertThat(await(objects().actor(Debt.class, "one").read())).isEqualTo(Debt.answerFor("late"));
   }
 
   @ParameterizedTest

@@ -95,10 +95,16 @@ class OptionFilesTest {
 
   @ParameterizedTest
   @CsvSource({"ls @prodution, does not exist", "top @prodution, does not exist", "ls @., cannot be read",
-      "call q put 1 @prodution, does not exist", "ls @ann, has no options of this command"})
+      "ls @ann, has no options of this command"})
   void aWordThatIsNoFileOfOptionsIsNamedWithTheCause(String line, String cause) {
     assertThat(expanded(line)).isEqualTo(line);
     assertThat(notes.toString()).contains(line.substring(line.indexOf('@')), cause).doesNotContain("letter");
+  }
+
+  @Test
+  void aValueIsNotRepeated() {
+    expanded("call q put @hunter2");
+    assertThat(notes.toString()).contains("does not exist").doesNotContain("hunter2");
   }
 
   @ParameterizedTest

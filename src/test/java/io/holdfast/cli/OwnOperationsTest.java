@@ -18,6 +18,7 @@ import io.holdfast.model.SharedType;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.SharedObject;
 import io.holdfast.types.pool.WorkerReports;
+import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -164,6 +165,10 @@ class OwnOperationsTest {
       }
     }
     SharedObjects client = connect("shop");
+    for (String ofOwnCall : List.of("cancel", "put_back")) {
+      builtIn.remove(ofOwnCall);
+      assertThat(await(client.call("purse/1", ofOwnCall, 1_000))).isEqualTo(Value.of(false));
+    }
     for (String operation : builtIn) {
       assertThatThrownBy(() -> await(client.call("purse/1", operation, List.of())), operation)
           .isInstanceOf(Denied.class).hasMessageContaining("may not call");

@@ -4,6 +4,7 @@ import io.holdfast.access.Decision;
 import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
 import io.holdfast.object.ObjectOperations;
+import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -12,15 +13,19 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class OwnOperations {
+  /** Clients take their own calls back with these, by themselves. Without them, an item that nobody gets is lost. */
+  private static final Set<String> OF_OWN_CALLS = Set.of("cancel", "put_back");
+
   private OwnOperations() {
   }
 
   /**
-   * Whether only the object's class can answer this operation. The name decides, because this host may lack the class.
+   * Whether the permission covers this operation. The name decides, because this host may lack the class.
    * Whatever Holdfast adds to an object is either in {@link ObjectOperations}, or begins with a dollar sign.
    */
   public static boolean include(String operation) {
-    return !operation.startsWith("$") && ObjectOperations.MODEL.find(operation) == null;
+    return !operation.startsWith("$") && ObjectOperations.MODEL.find(operation) == null
+        || OF_OWN_CALLS.contains(operation);
   }
 
   /** Whether this permission lets the user call the operation on an object with this name and type. */

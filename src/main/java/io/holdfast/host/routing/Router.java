@@ -39,6 +39,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -61,6 +62,8 @@ public final class Router implements Routes {
   private final AuditLog audit;
   private volatile boolean opened;
   private volatile boolean closed;
+  private volatile boolean parksOutsideCalls;
+  private final List<Call> parked = new ArrayList<>(); // guarded by itself
 
   public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
       Connections sessions, Ledgers ledgers, AuditLog audit) {
@@ -80,7 +83,9 @@ public final class Router implements Routes {
    * permissions are checked, so every entrance for untrusted callers must use it.
    */
   public void call(Call call, Principal who) {
-    if (who == Principal.TRUSTED) {
+    if (parksOutsideCalls && parks(call)) {
+      return;
+    } else if (who == Principal.TRUSTED) {
       call(call);
       return;
     }
@@ -366,8 +371,29 @@ public final class Router implements Routes {
     opened = true;
   }
 
+  /**
+   * From now on, what listeners bring for the Java actors here waits for the stop, after which its clients repeat it.
+   * The application stops meanwhile, and may close what these actors use.
+   */
+  public void parkOutsideCalls() {
+    parksOutsideCalls = true;
+  }
+
+  private boolean parks(Call call) {
+    String name = call.target().name();
+    String type = ActorNames.type(name);
+    boolean runsHere = type != null && directory.decides(name) && actors.classes().deployed().containsKey(type);
+    synchronized (parked) {
+      return runsHere && !closed && parked.add(call);
+    }
+  }
+
   public void close() {
-    closed = true;
+    synchronized (parked) {
+      closed = true;
+      parked.forEach(call -> call.fail(new Unavailable(call + " did not run: this host has stopped, or is stopping")));
+      parked.clear();
+    }
     audit.endPeriod();
   }
 
