@@ -5,6 +5,7 @@ import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.PastTurn;
+import io.holdfast.overview.PastValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -44,6 +45,8 @@ public final class ActorPlan {
   private final List<ActorChange> lost = new ArrayList<>();
   private final Set<String> shortfalls = new LinkedHashSet<>();
   private long readIndex = PastTurn.UNKNOWN;
+  private PastValue formerLife; // its state before a deletion that no revert has undone; else null
+  private boolean hasUndone;
   private boolean hasFault;
   private boolean hasFaultyData;
   private boolean losesGoodChange;
@@ -90,12 +93,14 @@ public final class ActorPlan {
     position = turn.to();
     timeMs = turn.change().timeMs();
     index = turn.index();
-    isDeleted = turn.changesData() ? turn.change().after().isEmpty() : isDeleted;
     if (parts.isEmpty() && (!choice.beforeFirst() || isFaulty && (turn.changesData() || !turn.reminders().isEmpty()))) {
       Stream.of(ActorPart.values()).forEach(part -> parts.put(part, undoOf(part)));
     }
     PartUndo.TurnFate fate = new PartUndo.TurnFate(turn, choice);
     parts.values().forEach(part -> part.add(fate));
+    if (turn.changesData()) {
+      followDeletion(fate);
+    }
     if (fate.isRevert() && hasFault && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())
         && parts.values().stream().noneMatch(PartUndo::differsAfterRevert)) {
       beginAnew();
@@ -104,7 +109,21 @@ public final class ActorPlan {
     }
   }
 
+  /** Single parts of its former life do not fit an actor that a call has made anew. */
+  private void followDeletion(PartUndo.TurnFate fate) {
+    ActorChange change = fate.turn.change();
+    if (RevertChoice.deletes(fate.turn) && formerLife == null && !choice.isWhole() && (fate.undoesSome || hasUndone)) {
+      formerLife = change.before().orElseThrow();
+    } else if (formerLife != null && fate.isRevert() && change.after()
+        .filter(now -> isDeleted || forms.of(actor, now).equals(forms.of(actor, formerLife))).isPresent()) {
+      formerLife = null;
+    }
+    isDeleted = change.after().isEmpty();
+  }
+
   private void beginAnew() {
+    formerLife = null;
+    hasUndone = false;
     Stream.of(parts.values(), undone, lost, shortfalls).forEach(Collection::clear);
     wasRepaired = true;
     hasFault = false;
@@ -116,6 +135,7 @@ public final class ActorPlan {
     PastTurn turn = fate.turn;
     ActorChange change = turn.change();
     String by = change.by().kind();
+    hasUndone = true;
     hasFault |= fate.isFaulty;
     hasFaultyData |= fate.isFaulty && turn.changesData();
     losesGoodChange |= !fate.isFaulty && !fate.followsFault && !fate.isRevert() && !by.equals("migration");
@@ -176,7 +196,10 @@ public final class ActorPlan {
 
   /** Why the actor will not be whole; empty if it will. */
   public List<String> shortfalls() {
-    return TurnText.few(Stream.concat(shortfalls.stream(), parts.values().stream().flatMap(PartUndo::shortfalls)));
+    Stream<String> ofLife = Stream.ofNullable(formerLife).map(any -> "it was deleted, and a later call has made it "
+        + "anew, so its other parts have begun again; revert it with --deleted and without --only");
+    return TurnText.few(Stream.of(ofLife, shortfalls.stream(), parts.values().stream().flatMap(PartUndo::shortfalls))
+        .flatMap(each -> each));
   }
 
   /** The faulty changes that the operator has named, without their values. */

@@ -63,7 +63,7 @@ final class EntriesUndo implements PartUndo {
   @Override
   public boolean differsAfterRevert() {
     return differing().anyMatch(entry -> !reverted.contains(entry) || entry.before().isEmpty()
-        || entry.after().isEmpty() || entry.before().get().version() == entry.after().get().version());
+        || entry.after().isEmpty());
   }
 
   @Override

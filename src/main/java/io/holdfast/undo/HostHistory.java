@@ -56,7 +56,7 @@ public final class HostHistory extends HistorySource {
   private TurnPage page(HistoryQuery query, boolean all) {
     Supplier<Future<TurnPage>> changes = () -> host.actorHistory(query.actors(), query.sinceMs(), query.after(),
         query.limit(), query.reverse(), query.values()).map(TurnPage::of);
-    TurnPage page = retries.insist(!all ? changes : () -> host.actorTurns(query.actors(), query.sinceMs(),
+    TurnPage page = retries.read(!all ? changes : () -> host.actorTurns(query.actors(), query.sinceMs(),
         query.after(), query.limit(), query.reverse(), query.values())
         .recover(why -> why instanceof NoSuchOperation ? changes.get() : Future.failedFuture(why))).await();
     note(page);

@@ -1,6 +1,7 @@
 package io.holdfast.undo;
 
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.system.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -27,6 +28,12 @@ public final class HostRetries {
 
   public <T> Future<T> insist(Supplier<Future<T>> call) {
     return insist(call, 0);
+  }
+
+  /** A call that only reads is also repeated if its outcome is unknown. */
+  <T> Future<T> read(Supplier<Future<T>> call) {
+    return insist(() -> call.get().recover(why -> Future.failedFuture(why instanceof Unknown
+        ? new Unavailable("the host has not answered a read; check that it runs, and repeat the command") : why)));
   }
 
   private <T> Future<T> insist(Supplier<Future<T>> call, int pauses) {

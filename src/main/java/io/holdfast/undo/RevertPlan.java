@@ -212,7 +212,7 @@ public final class RevertPlan {
       if (plan.isChosen() && archived == null || plan.missesFault) {
         skipped.put(plan.actor, AFTER_ARCHIVE);
       } else if (plan.isChosen() && plan.index == archived && plan.turns().get(0).position().isPresent()) {
-        return retries.insist(() -> host.actorState(plan.actor, Optional.empty(), Wait.none()))
+        return retries.read(() -> host.actorState(plan.actor, Optional.empty(), Wait.none()))
             .map(stored -> stored.number() == plan.number ? null : skipped.put(plan.actor, AFTER_ARCHIVE));
       }
       return Future.succeededFuture();

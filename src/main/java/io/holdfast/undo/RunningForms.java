@@ -64,7 +64,7 @@ final class RunningForms {
   /** Null if no class is known. */
   ClassSchema running(String type) {
     List<ClassSchema> all = schemas.computeIfAbsent(type, first -> {
-      ActorSchemas said = retries.insist(() -> host.actorSchemas(type)).await();
+      ActorSchemas said = retries.read(() -> host.actorSchemas(type)).await();
       return Stream.concat(said.remembered().stream(), said.running().stream()).map(ClassSchema::parse).toList();
     });
     return all.isEmpty() ? null : all.get(all.size() - 1);
@@ -90,7 +90,7 @@ final class RunningForms {
     for (int from = 0; from < all.size(); from += AT_ONCE) {
       List<StoredState> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
       long version = running(ActorNames.type(some.get(0).actor())).version();
-      Iterator<Value> values = retries.insist(() -> host.convertStates(some, version)).await().iterator();
+      Iterator<Value> values = retries.read(() -> host.convertStates(some, version)).await().iterator();
       some.forEach(each -> converted.put(each, values.next()));
     }
   }

@@ -251,6 +251,21 @@ class RevertCommandTest {
   }
 
   @Test
+  void anActorThatWasMadeAnewGetsNoSinglePartsAndIsRevertedOnce() throws Exception {
+    good(1, "city Bern, read, fee 3, remind bill" + HOUR);
+    host.vertx().undeploy(deployment).await();
+    host.vertx().deployVerticle(Actors.of(Locker.LockerInCents.class)).await();
+    bad(1, "delete");
+    bad(1, "read");
+
+    assertThat(revert(0, FAULTY + "--only city --dry-run")).contains("not whole: ", "made it anew");
+    assertThat(revert(1, FAULTY + "--only reminder:bill --safe")).contains("locker/1 is skipped");
+    assertThat(revert(0, FAULTY + "--deleted")).contains("Reverted 1 of 1");
+    good(1, "read");
+    assertThat(revert(0, FAULTY + "--deleted")).contains("No actor would change");
+  }
+
+  @Test
   void aReminderThatMayHaveRunInAGapStaysCancelled() throws Exception {
     good(1, "city Bern, remind bill" + HOUR + " tell=2");
     time = HistoryCommandTest.now();

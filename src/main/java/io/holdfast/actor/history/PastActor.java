@@ -55,7 +55,7 @@ final class PastActor {
     this.incarnation = incarnation;
     scratch = scan.scratch;
     own = PREFIX + Long.toHexString(incarnation) + " ";
-    outbox = new PastOutbox(scan, own + "o");
+    outbox = new PastOutbox(scan, own + "o", () -> name);
     byte[] head = scratch.get(own + HEAD);
     if (head != null) {
       ByteBuffer in = ByteBuffer.wrap(head);

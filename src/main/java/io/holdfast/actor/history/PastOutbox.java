@@ -13,6 +13,7 @@ import io.holdfast.overview.PastTurn.TurnEvent;
 import io.holdfast.overview.PastTurn.TurnEventKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The messages, requests and tasks of a {@link PastActor}. */
 final class PastOutbox {
@@ -26,6 +27,7 @@ final class PastOutbox {
   private final HistoryScan scan;
   private final ScratchMap scratch;
   private final String own;
+  private final Supplier<String> actor;
   private AwaitedCall ended; // by the fact before; null for none
 
   /**
@@ -57,7 +59,8 @@ final class PastOutbox {
     }
   }
 
-  PastOutbox(HistoryScan scan, String own) {
+  PastOutbox(HistoryScan scan, String own, Supplier<String> actor) {
+    this.actor = actor;
     this.scan = scan;
     this.own = own;
     scratch = scan.scratch;
@@ -133,7 +136,8 @@ final class PastOutbox {
     long number = expected.number();
     AwaitedCall before = awaited(number);
     AwaitedCall call = before != null ? before : !expected.isOutcome()
-        ? new AwaitedCall(expected.task().isPresent() ? "task" : "request", number, text(callOf(number)), false)
+        ? new AwaitedCall(expected.task().isPresent() ? "task" : "request", number, text(callOf(number))
+            + expected.task().map(terms -> " (id " + terms.id(actor.get()) + ")").orElse(""), false)
         : continued != null ? continued : new AwaitedCall("", number, "", false);
     scratch.set(own + AWAITED + number, call.encode(!expected.dropped()
         && (expected.isOutcome() || expected.then().isPresent() || expected.orElse().isPresent())));

@@ -102,10 +102,13 @@ final class ShownTurn {
   /** Call this when the record is replayed. */
   void giveTo(Consumer<TurnPiece> taker) {
     sent.forEach(number -> actor.outbox.note(number, ActorPart.MESSAGES, TurnEventKind.SENT, this));
+    // So that a later revert knows that this one has restored an entry, even if its class made the same of it.
+    boolean showsRewritten = scan.showsAll && stamp.operation().equals(StateCalls.REVERT);
     scan.scratch.drain(BEFORE, (key, stored) -> {
       byte[] before = stored.length == 0 ? null : stored;
       byte[] after = actor.takeItem(key);
-      if (Arrays.equals(before, after) || key.compareTo(place.fromKey()) < 0
+      if (Arrays.equals(before, after) && !(showsRewritten && after != null && !key.startsWith(PastActor.REMINDER))
+          || key.compareTo(place.fromKey()) < 0
           || after == null && !scan.query.values() && isCleared(key)) {
         return;
       } else if (bytes >= scan.limits.pageBytes()) {
@@ -164,6 +167,7 @@ final class ShownTurn {
     Differences difference = new Differences().state(before, after);
     cleared.forEach(counted -> difference.cleared(counted.name(), counted.size()));
     List<EntryChange> written = entries.stream()
+        .filter(entry -> !scan.showsAll || !entry.before().equals(entry.after()))
         .filter(entry -> entry.after().isPresent() || !isCleared(RawFacts.keyOf(entry.name(), null))).toList();
     written.forEach(difference::entry);
     return difference.lines(Math.max(0, entriesWritten - (hasMore ? written.size() : scan.mostEntriesOfChange())));

@@ -225,7 +225,8 @@ public final class RevertCommand implements CliCommand {
     out.println((wasWanted ? "Reverted " + summary.reverted + " of "
         + Differences.counted(summary.planned, "actor", "actors") + "." : "Nothing was changed.")
         + (summary.notWhole.isEmpty() ? "" : " Not whole: " + summary.notWhole.size() + ".")
-        + (summary.skipped.isEmpty() ? "" : " Skipped: " + summary.skipped.size() + "."));
+        + (summary.skipped.isEmpty() ? "" : " Skipped: " + summary.skipped.size() + ".")
+        + (summary.failed.isEmpty() ? "" : " Failed: " + summary.failed.size() + "."));
     if (summary.skipped.containsValue(RevertPlan.AFTER_ARCHIVE)) {
       out.println("Repeat the command for those that were skipped or have failed, after the next backup. If that does "
           + "not help, the archive is of another cluster, such as the one before a restore.");
