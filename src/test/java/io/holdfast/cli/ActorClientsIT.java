@@ -11,6 +11,7 @@ import io.holdfast.client.Watch;
 import io.holdfast.client.WatchEvent;
 import io.holdfast.http.Program;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -164,6 +165,7 @@ class ActorClientsIT {
   // ---------------------------------------------------------------- permissions
 
   @Test
+  @ReleaseTest
   void usersDoWhatTheirPermissionsSayOfTheNames() throws Exception {
     assertThat(allowed("all")).containsExactly("cart/500 add", "cart/501 add", "cart/500 items", "cart/500 facts");
     assertThat(allowed("one")).containsExactly("cart/500 add");
@@ -206,6 +208,7 @@ class ActorClientsIT {
 
   /** A watch that waits keeps its actor. These pause, so they meet another actor, whose facts begin at 1 again. */
   @Test
+  @ReleaseTest
   void proxiesAndWatchesGoOnAtTheNextActorOfTheName() throws Exception {
     shop.call("cart/removed", "add", "tea", "1");
     SharedObjects java = Program.await(SharedObjects.connect(vertx, BridgeAddress.of(shop.at("bridge"),

@@ -48,6 +48,7 @@ class ReleasedPastIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"java", "python"})
+  @ReleaseTest
   void theUsualChangesUnder04GiveItsAnswers(String language) throws Exception {
     compare(V04, language, "", USUAL);
   }

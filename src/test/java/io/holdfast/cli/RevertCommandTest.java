@@ -16,6 +16,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorUndo;
@@ -279,6 +280,7 @@ class RevertCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void moreKeysThanOneTurnTakesAreFreed() throws Exception {
     good(1, "city Bern");
     time = HistoryCommandTest.now();

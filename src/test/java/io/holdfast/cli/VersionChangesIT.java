@@ -88,6 +88,7 @@ class VersionChangesIT {
   }
 
   @Test
+  @ReleaseTest
   void javaReadsTheRightValueOrDeclinesAndPreflightHasSaidWhich() throws Exception {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-parameters", "-proc:none", "-cp",
         System.getProperty("java.class.path"), VersionSources.writeJava(directory, 1).toString(),

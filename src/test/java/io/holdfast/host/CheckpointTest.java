@@ -246,6 +246,7 @@ class CheckpointTest {
   }
 
   @Test
+  @ReleaseTest
   void aCheckpointThatCannotBeTrustedIsDeletedWithOneLine() throws IOException {
     fill();
     stop();
