@@ -45,12 +45,16 @@ public final class ActorPlan {
   private final List<ActorChange> lost = new ArrayList<>();
   private final Set<String> shortfalls = new LinkedHashSet<>();
   private long readIndex = PastTurn.UNKNOWN;
-  private PastValue formerLife; // its state before a deletion that no revert has undone; else null
+  private FormerLife formerLife; // null unless a deletion is not undone
   private boolean hasUndone;
   private boolean hasFault;
   private boolean hasFaultyData;
   private boolean losesGoodChange;
   private boolean isDeleted;
+
+  /** The actor's state, and what the plan had lost, just before a deletion. */
+  private record FormerLife(PastValue state, int lost, boolean losesGoodChange) {
+  }
 
   /** @param clock the cluster's */
   ActorPlan(PastTurn first, int partition, RevertChoice choice, RunningForms forms, LongSupplier clock) {
@@ -113,9 +117,11 @@ public final class ActorPlan {
   private void followDeletion(PartUndo.TurnFate fate) {
     ActorChange change = fate.turn.change();
     if (RevertChoice.deletes(fate.turn) && formerLife == null && !choice.isWhole() && (fate.undoesSome || hasUndone)) {
-      formerLife = change.before().orElseThrow();
+      formerLife = new FormerLife(change.before().orElseThrow(), lost.size(), losesGoodChange);
     } else if (formerLife != null && fate.isRevert() && change.after()
-        .filter(now -> isDeleted || forms.of(actor, now).equals(forms.of(actor, formerLife))).isPresent()) {
+        .filter(now -> isDeleted || forms.of(actor, now).equals(forms.of(actor, formerLife.state))).isPresent()) {
+      lost.subList(formerLife.lost, lost.size()).clear(); // that revert has undone them
+      losesGoodChange = formerLife.losesGoodChange;
       formerLife = null;
     }
     isDeleted = change.after().isEmpty();
@@ -139,7 +145,8 @@ public final class ActorPlan {
     hasFault |= fate.isFaulty;
     hasFaultyData |= fate.isFaulty && turn.changesData();
     losesGoodChange |= !fate.isFaulty && !fate.followsFault && !fate.isRevert() && !by.equals("migration");
-    if (turn.changesData() || !change.operation().isEmpty() && !by.equals("reminder")) {
+    boolean isListed = turn.changesData() || !change.operation().isEmpty() && !by.equals("reminder");
+    if (isListed && (choice.isWhole() || fate.isFaulty || !fate.isRevert())) {
       (fate.isFaulty && choice.narrows() ? undone : lost)
           .add(turn.changesData() ? TurnText.brief(change, change.difference()) : TurnText.described(turn));
     }

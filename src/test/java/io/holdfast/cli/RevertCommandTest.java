@@ -264,6 +264,23 @@ class RevertCommandTest {
     assertThat(revert(0, FAULTY + "--deleted")).contains("Reverted 1 of 1");
     good(1, "read");
     assertThat(revert(0, FAULTY + "--deleted")).contains("No actor would change");
+
+    bad(1, "city Be");
+    bad(1, "delete");
+    good(1, "read");
+    revert(0, FAULTY + "--deleted");
+    assertThat(revert(0, FAULTY + "--only city --safe")).contains("0 later changes", "Reverted 1 of 1");
+    assertThat(site(1)).isEqualTo(new Locker.Site("Bern", 2, 300, ""));
+  }
+
+  @Test
+  @ReleaseTest
+  @Timeout(50)
+  void moreCallsThanMayWaitEndTheHold() {
+    objects.host().holdActor("locker/1", 60_000).await();
+    Locker own = SharedObjects.connect(host.vertx()).await().actor(Locker.class, "1");
+    Future.all(IntStream.rangeClosed(0, 10_000).mapToObj(any -> own.good("read")).toList()).await();
+    assertThat(site(1).readings()).isEqualTo(10_001);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Passbook;
+import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.client.SharedObjects;
@@ -287,6 +288,25 @@ class HistoryReaderTest {
     for (boolean reverse : List.of(false, true)) {
       assertThat(reading(200, reverse)).isEqualTo(10 * reading(20, reverse));
     }
+  }
+
+  @Test
+  void aHistoryThatFitsNeitherHeapNorDiskIsRefusedAndLeavesNoFile(@TempDir Path directory) {
+    WrittenLog log = new WrittenLog().add(false, WrittenLog.MADE).turn(1, "x".repeat(100_000), 1);
+    HistoryLimits full = new HistoryLimits(1_500, 8_000, 78, new ActorDisk.Space() {
+      @Override
+      public Path newFile() {
+        return directory.resolve("scratch");
+      }
+
+      @Override
+      public void takeRoom(long bytes) throws IOException {
+        throw new IOException("the disk is full");
+      }
+    });
+    assertThatThrownBy(() -> pages(log, "a/1", false, 1, full)).isInstanceOf(TooLarge.class)
+        .hasMessageContaining("the disk is full");
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
