@@ -10,7 +10,6 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
 import io.holdfast.client.WatchEvent;
 import io.holdfast.http.Program;
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every listener and client calls the actors of one served host. */
-@LongTest
+@ReleaseTest
 class ActorClientsIT {
   @TempDir
   static Path directory;
@@ -165,7 +164,6 @@ class ActorClientsIT {
   // ---------------------------------------------------------------- permissions
 
   @Test
-  @ReleaseTest
   void usersDoWhatTheirPermissionsSayOfTheNames() throws Exception {
     assertThat(allowed("all")).containsExactly("cart/500 add", "cart/501 add", "cart/500 items", "cart/500 facts");
     assertThat(allowed("one")).containsExactly("cart/500 add");
@@ -208,7 +206,6 @@ class ActorClientsIT {
 
   /** A watch that waits keeps its actor. These pause, so they meet another actor, whose facts begin at 1 again. */
   @Test
-  @ReleaseTest
   void proxiesAndWatchesGoOnAtTheNextActorOfTheName() throws Exception {
     shop.call("cart/removed", "add", "tea", "1");
     SharedObjects java = Program.await(SharedObjects.connect(vertx, BridgeAddress.of(shop.at("bridge"),

@@ -3,7 +3,6 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.ActorPart;
 import java.io.IOException;
@@ -27,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs each cell of the manual's table of parts. Version 1 fills a {@link Dossier} twice, "early" and "late". The act
  * then meets version 1 or 2, and each part must have the texts that the word in its cell promises.
  */
-@LongTest
 @Timeout(60)
+@ReleaseTest
 class ActorPartsTest {
   /** In these, the late text replaces the early one. */
   private static final Set<ActorPart> OVERWRITTEN = Set.of(ActorPart.STATE, ActorPart.ENTRIES, ActorPart.REMINDERS);
@@ -68,7 +67,6 @@ class ActorPartsTest {
     checkRow(act, running, cells);
   }
 
-  @ReleaseTest
   @ParameterizedTest(name = "{0} in version {1}")
   @MethodSource("rows")
   void aPythonActorFaresAsTheTableSays(WholeAct act, int running, List<String> cells) throws Exception {

@@ -17,7 +17,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.DeployedClasses;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What commands say about actors, and do with them. */
 @Timeout(60)
-@LongTest
+@ReleaseTest
 class ActorViewsTest {
   @TempDir
   private Path directory;
