@@ -34,6 +34,8 @@ public final class ActorPlan {
   boolean missesFault;
   /** Whether an earlier revert has undone its faulty changes. */
   boolean wasRepaired;
+  /** How many reverts have made it what this plan wants. */
+  int repairs;
   /** Whether the host has refused its position, although the log has no further turn of it. */
   boolean hasUnknownTurns;
 
@@ -105,8 +107,10 @@ public final class ActorPlan {
     if (turn.changesData()) {
       followDeletion(fate);
     }
-    if (fate.isRevert() && hasFault && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())
-        && parts.values().stream().noneMatch(PartUndo::differsAfterRevert)) {
+    boolean isRepair = fate.isRevert() && hasFault && turn.index() != PastTurn.UNKNOWN
+        && parts.values().stream().noneMatch(PartUndo::differsAfterRevert);
+    repairs += isRepair ? 1 : 0;
+    if (isRepair && !choice.isReset() && !choice.changedBy().contains(turn.change().operation())) {
       beginAnew();
     } else if (fate.undoesSome) {
       note(fate, mayBeErased);

@@ -4,6 +4,7 @@ import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.overview.ActorChange;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.PastTurn;
@@ -47,11 +48,13 @@ public final class RevertRun {
   private final Set<ActorPlan> stale = ConcurrentHashMap.newKeySet();
   /** Those of which the first of several turns has run. */
   private final Set<ActorPlan> begun = ConcurrentHashMap.newKeySet();
+  /** Those whose turn may have run without an answer, as when a host dies. Their history tells. */
+  private final Map<ActorPlan, Runnable> uncertain = new ConcurrentHashMap<>();
   private final AtomicLong reverted = new AtomicLong();
   private long readingMs;
   private long toldMs;
 
-  private record Previewed(long number, int lost) {
+  private record Previewed(long number, int lost, int repairs) {
   }
 
   /** @param takesUnseenChanges false if it skips an actor whose data has changed since the plan */
@@ -62,7 +65,7 @@ public final class RevertRun {
 
   /** Returns how many actors were reverted. */
   public long apply(List<ActorPlan> actors) {
-    actors.forEach(actor -> shown.put(actor, new Previewed(actor.number, actor.lost().size())));
+    actors.forEach(actor -> shown.put(actor, new Previewed(actor.number, actor.lost().size(), actor.repairs)));
     toldMs = plan.clock.getAsLong();
     HostRetries.forEach(actors, this::attempt);
     for (int round = 0; round < ROUNDS; round++) {
@@ -102,7 +105,9 @@ public final class RevertRun {
   }
 
   private Future<?> decideAnew(ActorPlan actor, boolean hasNews) {
-    if (!hasNews && actor.hasUnknownTurns
+    if (uncertain.containsKey(actor) && actor.repairs > shown.get(actor).repairs) {
+      uncertain.remove(actor).run();
+    } else if (!hasNews && actor.hasUnknownTurns
         || !takesUnseenChanges && actor.number != shown.get(actor).number && actor.isNeeded()) {
       giveUp(actor, HAS_CHANGED, plan.skipped);
     } else if (actor.hasOnlyFaultyReminders()) {
@@ -113,7 +118,7 @@ public final class RevertRun {
     } else if (actor.refusal().isPresent()) {
       giveUp(actor, actor.refusal().get(), plan.skipped);
     } else {
-      actor.hasUnknownTurns = !hasNews;
+      actor.hasUnknownTurns = !hasNews && !uncertain.containsKey(actor);
       return attempt(actor);
     }
     return Future.succeededFuture();
@@ -135,7 +140,10 @@ public final class RevertRun {
     }
     return number.transform(done -> {
       if (done.succeeded()) {
-        succeeded(actor);
+        successOf(actor).run();
+      } else if (done.cause() instanceof Unknown && actor.position != PastTurn.UNKNOWN) {
+        uncertain.put(actor, successOf(actor));
+        stale.add(actor);
       } else if (done.cause() instanceof StaleToken) {
         stale.add(actor);
       } else {
@@ -160,19 +168,24 @@ public final class RevertRun {
             : Future.failedFuture(why)));
   }
 
-  private void succeeded(ActorPlan actor) {
-    reverted.incrementAndGet();
+  /** Returns what notes the present plan of the actor as done. */
+  private Runnable successOf(ActorPlan actor) {
     List<ActorChange> later = actor.lost().stream().skip(shown.get(actor).lost).toList();
-    if (!later.isEmpty()) {
-      lostMeanwhile.put(actor.actor, later);
-    }
-    if (!actor.shortfalls().isEmpty()) {
-      notWhole.put(actor.actor, actor.shortfalls());
-    }
+    List<String> shortfalls = actor.shortfalls();
+    return () -> {
+      reverted.incrementAndGet();
+      if (!later.isEmpty()) {
+        lostMeanwhile.put(actor.actor, later);
+      }
+      if (!shortfalls.isEmpty()) {
+        notWhole.put(actor.actor, shortfalls);
+      }
+    };
   }
 
   private void giveUp(ActorPlan actor, String why, Map<String, String> reasons) {
-    (begun.contains(actor) ? failed : reasons).put(actor.actor,
-        begun.contains(actor) ? "only a part of it is reverted: " + why : why);
+    String partly = begun.contains(actor) ? "only a part of it is reverted: "
+        : uncertain.containsKey(actor) ? "it may have been reverted, which its history shows: " : "";
+    (partly.isEmpty() ? reasons : failed).put(actor.actor, partly + why);
   }
 }

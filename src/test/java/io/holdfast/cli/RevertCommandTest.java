@@ -11,6 +11,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
@@ -24,14 +25,20 @@ import io.holdfast.overview.Erasure;
 import io.holdfast.overview.PastTurn.KeyStatus;
 import io.holdfast.overview.PastTurn.PastReminder;
 import io.holdfast.overview.PastTurn.ReminderChange;
+import io.holdfast.undo.HostRetries;
+import io.holdfast.undo.RevertChoice;
+import io.holdfast.undo.RevertPlan;
+import io.holdfast.undo.RevertRun;
 import io.holdfast.undo.TurnText;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +59,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code holdfast revert} and {@code holdfast free-keys} do beyond states and entries, on actors in use. */
 @Timeout(120)
@@ -281,6 +290,33 @@ class RevertCommandTest {
     Locker own = SharedObjects.connect(host.vertx()).await().actor(Locker.class, "1");
     Future.all(IntStream.rangeClosed(0, 10_000).mapToObj(any -> own.good("read")).toList()).await();
     assertThat(site(1).readings()).isEqualTo(10_001);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTurnWithoutAnAnswerIsFoundInTheHistoryOrMadeAgain(boolean hasRun) throws Exception {
+    good(1, "city Bern, remind bill" + HOUR);
+    long beforeMs = Instant.parse(HistoryCommandTest.now()).toEpochMilli();
+    bad(1, "city Be, cancel bill, tell 2");
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    HostOperations dying = (HostOperations) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {HostOperations.class}, (self, method, arguments) -> {
+          if (!method.getName().equals("undoActor") || !isFirst.getAndSet(false)) {
+            return method.invoke(objects.host(), arguments);
+          } else if (hasRun) {
+            ((Future<?>) method.invoke(objects.host(), arguments)).await();
+            good(1, "read");
+          }
+          return Future.failedFuture(new Unknown("the session was lost"));
+        });
+    RevertPlan plan = new RevertPlan(dying, new HostRetries(host.vertx()), new RevertChoice(List.of("locker/1"),
+        beforeMs, Long.MAX_VALUE, List.of(), false, false, List.of(), false, false), () -> beforeMs, note -> { });
+    RevertRun run = new RevertRun(plan, true);
+
+    assertThat(run.apply(plan.make(null))).isEqualTo(1);
+    assertThat(run.notWhole).containsOnlyKeys("locker/1");
+    assertThat(site(1)).isEqualTo(new Locker.Site("Bern", hasRun ? 1 : 0, 0, ""));
+    assertThat(reminders(1)).containsKey("bill");
   }
 
   @Test
