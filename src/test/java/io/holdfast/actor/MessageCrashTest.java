@@ -19,7 +19,7 @@ import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.model.Arguments;
@@ -62,7 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Actors send numbered messages to each other while the journal lags, targets are unavailable, refuse and delete
  * themselves, and the host crashes. A seed replays exactly.
  */
-@ReleaseTest
+@LongTest
 class MessageCrashTest {
   private static final TraceContext TRACE = TraceContext.of("00-" + "a".repeat(32) + "-" + "b".repeat(16) + "-01",
       "shop=1");
