@@ -2,11 +2,13 @@ package io.holdfast.overview;
 
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.PastTurn.KeyStatus;
+import io.holdfast.overview.PastTurn.PastReminder;
 import io.holdfast.overview.PastTurn.ReminderChange;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -27,6 +29,17 @@ public record ActorUndo(long number, Optional<Long> position, boolean deletes, O
 
   /** The values have this version of the class. Each list has one value, or none for a field that is not there. */
   public record FieldUndo(String path, long version, List<Value> seen, List<Value> wanted) {
+  }
+
+  /** The operations of the actor that run because of it, now or later. */
+  public Stream<String> calledOperations() {
+    return Stream.concat(reminders.stream().flatMap(change -> change.after().stream()).map(PastReminder::op),
+        outcomes.stream().map(ObjectCall::op));
+  }
+
+  public ActorUndo withoutCalls() {
+    return new ActorUndo(number, position, deletes, state, fields, entries,
+        reminders.stream().filter(change -> change.after().isEmpty()).toList(), keys, List.of());
   }
 
   /** The same for a later turn of the revert, after one that has given the state this number. */

@@ -165,6 +165,10 @@ public final class ActorPlan {
     }
   }
 
+  void fallsShort(String why) {
+    shortfalls.add(why);
+  }
+
   void hasOldLeader() {
     shortfalls.add("its host has an earlier version of Holdfast, which reverts neither reminders nor keys");
   }

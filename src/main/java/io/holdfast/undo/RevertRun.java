@@ -2,6 +2,7 @@ package io.holdfast.undo;
 
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.StaleToken;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -165,7 +166,17 @@ public final class RevertRun {
     };
     return plan.retries.insist(actor.position == PastTurn.UNKNOWN ? plain : () -> plan.host
         .undoActor(actor.actor, turn).recover(why -> why instanceof NoSuchOperation ? plain.get()
-            : Future.failedFuture(why)));
+            : why instanceof Denied ? sendWithoutCalls(actor, turn, why) : Future.failedFuture(why)));
+  }
+
+  /** The permission to revert is enough for all but the calls. */
+  private Future<Long> sendWithoutCalls(ActorPlan actor, ActorUndo turn, Throwable denial) {
+    if (plan.choice.safe() || !plan.choice.isReset() || turn.calledOperations().findAny().isEmpty()) {
+      return Future.failedFuture(denial);
+    }
+    actor.fallsShort("no reminder was set, and no outcome sent: " + denial.getMessage() + ". A user who may call that "
+        + "can restore the reminders with --only 'reminder:*'");
+    return plan.host.undoActor(actor.actor, turn.withoutCalls());
   }
 
   /** Returns what notes the present plan of the actor as done. */

@@ -88,7 +88,7 @@ class RevertCommandTest {
     Path files = directory.resolve(data).resolve("journal");
     journal = DiskJournal.open(new JournalOptions(files), DiskJournal.Surroundings.of(files, Runnable::run, no -> { }));
     host = new AnasHost(directory, new HostOptions().setJournal(journal),
-        new Permission(List.of(new NamePattern("locker/*")), List.of(), List.of("facts", "good")));
+        new Permission(List.of(new NamePattern("locker/*")), List.of(), List.of("facts", "good", "revert_actor")));
     deployment = host.vertx().deployVerticle(Actors.of(Locker.LockerActor.class).withTasks(Locker.Till.class, key -> {
       charges.add(key);
       return bank.join();
@@ -317,6 +317,22 @@ class RevertCommandTest {
     assertThat(run.notWhole).containsOnlyKeys("locker/1");
     assertThat(site(1)).isEqualTo(new Locker.Site("Bern", hasRun ? 1 : 0, 0, ""));
     assertThat(reminders(1)).containsKey("bill");
+  }
+
+  @Test
+  void thePermissionToRevertMakesNoOperationRun() throws Exception {
+    good(1, "city Bern, remind bill" + HOUR);
+    time = HistoryCommandTest.now();
+    bad(1, "city Be, cancel bill, remind purge" + HOUR);
+    String command = "revert locker/1 --yes --time " + time;
+
+    assertThat(host.runAsAna(command + " --safe").toString()).contains("has failed", "may not call 'due'");
+    assertThat(site(1).city()).isEqualTo("Be");
+    assertThat(host.runAsAna(command).toString()).contains("exit code 0", "is not whole", "may not call 'due'");
+    assertThat(site(1).city()).isEqualTo("Bern");
+    assertThat(reminders(1)).isEmpty();
+    revert(0, "--only reminder:*");
+    assertThat(reminders(1)).containsOnlyKeys("bill");
   }
 
   @Test

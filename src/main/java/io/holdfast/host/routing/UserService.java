@@ -297,7 +297,9 @@ final class UserService implements HostOperations {
 
   @Override
   public Future<Long> undoActor(String actor, ActorUndo undo) {
-    return host.undoActor(revertible(actor), undo);
+    revertible(actor);
+    undo.calledOperations().forEach(operation -> permitted(actor, operation)); // their arguments are the user's, too
+    return host.undoActor(actor, undo);
   }
 
   @Override
