@@ -1,0 +1,140 @@
+"""Starts Holdfast and PostgreSQL on loopback, with their data on one disk. They end with the given stack."""
+import contextlib
+import glob
+import json
+import os
+import secrets
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import Any, Iterator, NamedTuple, Optional
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parent.parent
+JAVA_ACTORS = ["--classpath", str(ROOT / "target/bench"), "--actors", "io.holdfast.bench.payments.AccountActor",
+               "--actors", "io.holdfast.bench.payments.MerchantActor"]
+
+
+class Server(NamedTuple):
+    address: list[str]  # the arguments of payer.mjs
+    pids: list[int]
+
+    def processor_s(self) -> float:
+        return sum(int(ticks) for stat in self._read("stat")
+                   for ticks in stat.rsplit(")", 1)[1].split()[11:15]) / os.sysconf("SC_CLK_TCK")
+
+    def written_bytes(self) -> int:
+        """To files and sockets."""
+        return sum(int(io.split("wchar:")[1].split()[0]) for io in self._read("io"))
+
+    def _read(self, file: str) -> Iterator[str]:
+        pids = list(self.pids)
+        for pid in pids:
+            for children in glob.glob("/proc/%d/task/*/children" % pid):
+                with contextlib.suppress(OSError):  # it has ended
+                    pids += map(int, Path(children).read_text().split())
+            with contextlib.suppress(OSError):
+                yield Path("/proc/%d/%s" % (pid, file)).read_text()
+
+
+def start(stack: contextlib.ExitStack, command: list[Any], stop: int = signal.SIGKILL, **options: Any) -> Any:
+    process = stack.enter_context(subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE,
+                                                   stdout=subprocess.PIPE, text=True, **options))
+    stack.callback(process.send_signal, stop)
+    return process
+
+
+def _directory(stack: contextlib.ExitStack) -> Path:
+    """Not below target/, which PostgreSQL's own user may be unable to reach. And /tmp is often in memory."""
+    return Path(stack.enter_context(tempfile.TemporaryDirectory(dir=os.environ.get("TMPDIR", "/var/tmp"))))
+
+
+def _free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return int(listener.getsockname()[1])
+
+
+def _ready(process: Any) -> str:
+    line: str = process.stdout.readline()
+    if not line.startswith("READY "):
+        sys.exit("%s did not start; see target/bench-payments.log" % " ".join(process.args))
+    return line[len("READY "):]
+
+
+def _log(stack: contextlib.ExitStack) -> Any:
+    return stack.enter_context((ROOT / "target/bench-payments.log").open("a"))
+
+
+def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[str]] = JAVA_ACTORS,
+             heap: str = "1g", build: Path = ROOT) -> Server:
+    """Without actors, one worker process runs those in Python. The address is the leader's."""
+    data, key = _directory(stack), secrets.token_hex()
+    env = dict(os.environ, HOLDFAST_AUTHKEY=key, PYTHONPATH=str(build / "clients/python"),
+               HOLDFAST_JAVA_OPTS="-Xmx%s %s" % (heap, os.environ.get("HOLDFAST_JAVA_OPTS", "")))
+    members = ["127.0.0.1:%d" % _free_port() for _ in range(hosts)]
+    (data / "secret").write_text(secrets.token_hex())
+    processes = []
+    for number, member in enumerate(members):
+        cluster = [] if hosts == 1 else [
+            "--cluster", member, "--join", ",".join(members), "--expect", hosts, "--cluster-secret-file",
+            data / "secret", "--cluster-event-bus-port", _free_port(), "--cluster-log-port", _free_port()]
+        processes.append(start(stack, [build / "holdfast", "serve", "--data", data / str(number), "--http", "off",
+                                       "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", *(actors or []), *cluster],
+                               env=env, stderr=_log(stack)))
+    bridges = [json.loads(_ready(process))["bridge"] for process in processes]
+    leader = bridges[0]
+    if hosts > 1:
+        status = subprocess.check_output([build / "holdfast", "cluster", "status", "--at", leader], env=env, text=True)
+        leader = next(bridges[members.index(line.split()[1])] for line in status.splitlines() if " owner " in line)
+    if actors is None:
+        processes.append(start(stack, [build / "holdfast", "worker", "payment_actors", "--bridge", "--at", leader,
+                                       "--processes", 1], signal.SIGTERM, env=env, cwd=HERE, stderr=_log(stack)))
+        _ready(processes[-1])
+    return Server(["holdfast", leader, key], [process.pid for process in processes])
+
+
+def postgres_programs() -> Path:
+    found = [*sorted(glob.glob("/usr/lib/postgresql/*/bin/initdb"), reverse=True), shutil.which("initdb")]
+    return Path(found[0] or sys.exit("PostgreSQL is missing: install postgresql from Debian or conda-forge")).parent
+
+
+def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE / "tables.sql") -> Server:
+    """With standbys, a commit waits until one of them has it on disk."""
+    programs, data, password = postgres_programs(), _directory(stack), secrets.token_hex()
+    modules = ROOT / "target/bench-node"
+    if not (modules / "node_modules/pg").exists():
+        subprocess.check_call(["npm", "install", "--silent", "--no-audit", "--no-fund", "--prefix", modules, "pg@8"])
+    options: dict[str, Any] = {"cwd": data, "stderr": _log(stack)}
+    if os.getuid() == 0:  # PostgreSQL does not run as root
+        options["user"] = "nobody"
+        shutil.chown(data, "nobody")
+    pids = []
+
+    def run(program: str, *arguments: Any, **more: Any) -> str:
+        return str(subprocess.check_output([programs / program, *arguments], text=True, **options, **more))
+
+    def serve(name: str, *settings: str) -> str:
+        port = _free_port()
+        server = start(stack, [programs / "postgres", "-D", name, "-h", "127.0.0.1", "-p", port, "-k", "",
+                               "--shared_buffers=256MB", *settings], signal.SIGQUIT, **options)
+        pids.append(server.pid)
+        url = "postgresql://bench:%s@127.0.0.1:%d/postgres" % (password, port)
+        while subprocess.call([programs / "pg_isready", "-q", "-d", url]):
+            if server.poll() is not None:
+                sys.exit("PostgreSQL did not start; see target/bench-payments.log")
+            time.sleep(0.1)
+        return url
+
+    (data / "password").write_text(password)
+    run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", "scram-sha-256", "--no-locale", "--no-sync")
+    primary = serve("primary", *(["--synchronous_standby_names=ANY 1 (*)"] if standbys else []))
+    for number in range(standbys):
+        run("pg_basebackup", "-d", primary, "-D", "standby%d" % number, "--write-recovery-conf", "--checkpoint=fast")
+        serve("standby%d" % number)
+    run("psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", primary, input=tables.read_text())
+    return Server(["postgres", primary, str(modules)], pids)
