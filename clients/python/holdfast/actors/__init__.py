@@ -34,6 +34,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _HOOKS = ("refused", "upgrade")
 _YIELDING = ("request", "task", "cancel_task")  # classes from before these methods may have members with their names
 _LONGEST_NAME = 200
+_USED = (Use.TESTED, Use.STORED)
 _USE_THEN = "Name a method with then=, which gets the result"
 _INSTEAD = {"send": "To get the result, use self.request(…, then=…) or self.ask(…)", "request": _USE_THEN,
             "remind": "Make the call a statement of its own"}
@@ -142,7 +143,7 @@ def _doubt(rules: Rules, risk: str) -> None:
 
 def _check_result(rules: Rules, use: Use, expression: str, instead: str) -> None:
     """A correct program may store that None, or test it in a branch that it never needs."""
-    if use in (Use.TESTED, Use.STORED):
+    if use in _USED:
         _doubt(rules, "the result of %s is used, but it is always None, because that call runs after this method. %s"
                % (expression, instead))
 
@@ -459,6 +460,8 @@ class Recorder:
 
     def _record(self, op: str, args: Tuple[Any, ...], named: Dict[str, Any]) -> Any:
         method = None if self._proxy else method_of(self._kind or class_at(self._name), op)
+        if method is not None and not named and (*map(type, args),) in method.plain_calls:
+            return self._take(Message(self._name, op, list(args)), method)
         of_proxy = (call_of(self._proxy, op, args, named) if self._proxy
                     else by_signature(self._name, op, args, named) if self._is_by_name and method is None else None)
         op, given = of_proxy or (op, self._in_one_way(op, method if self._kind else None, args, named))
@@ -497,7 +500,7 @@ class _Sender(Recorder):
         record, use = super().__getattr__(op), use_of_attribute()
         expression = "self.%s(…).%s" % (self._verb, op)
         require_called(use, expression)
-        unasked = self._effects.unasked if self._effects and use is Use.STORED and not self._waits else {}
+        unasked = self._effects.unasked if self._effects and not self._waits and use is Use.STORED else {}
         unasked[record] = expression
 
         def call(*args: Any, **named: Any) -> Any:

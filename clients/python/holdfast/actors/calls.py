@@ -107,6 +107,18 @@ class Method:
                      for each in fields)
 
     @functools.cached_property
+    def plain_calls(self) -> Set[Tuple[Any, ...]]:
+        """The types of each list of arguments by position that fits as it is, wherever it is sent or received."""
+        calls = set()
+        for count in range(0 if self._is_wrapped else len(self.positional) + 1):
+            with contextlib.suppress(Exception):  # the usual path says what is wrong
+                types = self._plain_hints[:count]
+                self.signature.bind(*self._self, *types)
+                self.require_fit(types, {})
+                calls.add(types)
+        return calls
+
+    @functools.cached_property
     def _classes(self) -> Set[Any]:
         return classes_in(*self._by_position, self._more)
 
@@ -184,6 +196,9 @@ class Method:
         @param names: of the arguments by position, in the version that has made the call
         @param has_waited: False for the call of a client, which could imitate a continuation
         @raises Mismatch: only here"""
+        if not named and (*map(type, args),) in self.plain_calls and (
+                not names or names == self.positional[:len(args)]):
+            return args, named
         is_converted = ARGS in named or not self.has_forms_of_0_3
         is_own = self._kind is None or has_waited and ARGS in named
         try:

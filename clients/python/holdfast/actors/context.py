@@ -1,10 +1,9 @@
 """What tracers and loggers see of the method that runs."""
-import contextlib
 import contextvars
 import importlib
 import logging
 import sys
-from typing import Any, Dict, Iterator, Optional, Tuple
+from typing import Any, Dict, Optional, Tuple
 
 from ..actor_names import actor_at
 from ..traces import API
@@ -32,17 +31,20 @@ def running_class() -> Any:
     return running[0] if running is not None and isinstance(running[0], type) else None
 
 
-@contextlib.contextmanager
-def entered(kind: Any, method: str, turn: Dict[str, Any]) -> Iterator[None]:
-    """The trace must end with the method, or the worker's next calls would join it."""
-    token, trace = _running.set((kind, turn["key"], method)), None
-    try:
-        if turn.get("trace") and API in sys.modules:
-            tracing = importlib.import_module("opentelemetry.context")
+class Entered:
+    """Stands around a method or task. The trace must end with it, or the worker's next calls would join that trace."""
+
+    def __init__(self, kind: Any, method: str, turn: Dict[str, Any]) -> None:
+        self._call, self._headers, self._trace = (kind, turn["key"], method), turn.get("trace"), None
+
+    def __enter__(self) -> None:
+        if self._headers and API in sys.modules:
+            self._tracing = importlib.import_module("opentelemetry.context")
             propagator = importlib.import_module(API + ".propagation.tracecontext").TraceContextTextMapPropagator()
-            trace = tracing.attach(propagator.extract(turn["trace"]))
-        yield
-    finally:
-        if trace is not None:
-            tracing.detach(trace)
-        _running.reset(token)
+            self._trace = self._tracing.attach(propagator.extract(self._headers))
+        self._token = _running.set(self._call)
+
+    def __exit__(self, *error: Any) -> None:
+        if self._trace is not None:
+            self._tracing.detach(self._trace)
+        _running.reset(self._token)

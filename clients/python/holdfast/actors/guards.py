@@ -133,16 +133,17 @@ class ClassWatch:
         self._lock = threading.Lock()
         self._running = self._changes = 0
         self._changed = ""
-        self._calls: Dict[str, int] = collections.Counter()
+        self._calls: Dict[str, int] = {}
         self.warned: Set[str] = set()  # or found to need no warning
         self.outliving: Set[str] = set()  # attributes that every instance gets from its factory
         self.slots = [name for base in self._bases for name, each in vars(base).items()
                       if isinstance(each, types.MemberDescriptorType)]
+        self.usual = frozenset((*attributes(kind), *_OF_ACTOR))  # members of an instance that need no watch
         self._save()
 
     def is_thorough(self, method: str) -> bool:
-        self._calls[method] += 1
-        return self._calls[method] <= THOROUGH_CALLS
+        count = self._calls[method] = self._calls.get(method, 0) + 1
+        return count <= THOROUGH_CALLS
 
     def begin(self, is_thorough: bool) -> Optional[int]:
         """What has changed while no call ran, the program has set on purpose. @return the argument for end()"""
@@ -206,7 +207,7 @@ class ClassWatch:
             name in annotations_of(base) for base in self._bases))
 
     def _changed_parts(self, is_thorough: bool) -> List[_Part]:
-        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)]
+        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)] if self._small else []
         for parts in self._large:
             if is_thorough or len(parts[0].live) != len(parts[0].saved):
                 changed += [part for part in parts if part.has_changed(self._rules.is_strict)]
@@ -256,7 +257,7 @@ watch_of = cached(ClassWatch)
 
 def members_of(actor: Any) -> Dict[str, Any]:
     """The attributes of the instance itself."""
-    own = dict(vars(actor))
+    own = vars(actor).copy()
     for name in watch_of(type(actor)).slots:
         if hasattr(actor, name):
             own[name] = getattr(actor, name)
@@ -267,13 +268,17 @@ class InstanceWatch:
     """Watches what the constructor has given one instance beside its state."""
 
     def __init__(self, actor: Any, is_thorough: bool) -> None:
-        self._kind = type(actor)
-        self._before = self._others(members_of(actor))
-        self._parts = [part for name, value in self._before.items()
-                       for part in _parts(name, value, None if is_thorough else MOST_WATCHED)]
+        self._kind, members = type(actor), members_of(actor)
+        self._usual = watch_of(self._kind).usual
+        self._before = {} if self._usual.issuperset(members) else self._others(members)
+        self._parts: List[_Part] = []
+        for name in self._before:
+            self._parts += _parts(name, members[name], None if is_thorough else MOST_WATCHED)
 
     def check(self, members: Dict[str, Any]) -> None:
         """@param members: of the instance, after the call"""
+        if not self._parts and self._usual.issuperset(members):
+            return
         kind, rules = self._kind, rules_of(self._kind)
         for name, value in self._others(members).items():
             before = self._before.get(name, _ABSENT)

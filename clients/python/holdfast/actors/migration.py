@@ -36,7 +36,7 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
             None, [])
     if turn["method"] == MIGRATE:
         return Outcome(None, migrated(kind, turn, args[0], args[1], stored, others), [])
-    if version_to_store(kind, stored) == kind._version:
+    if not stored or version_to_store(kind, stored) == kind._version:
         return run()
     before = copy.deepcopy(turn["state"]) if turn["version"] == kind._version else {}
     outcome = run()

@@ -16,7 +16,7 @@ from ..errors import TooLarge, Unavailable
 from ..times import Span, in_ms, interval_ms
 from ..values import encoded
 from .calls import ARGS, Method, method_of
-from .context import entered, is_in_method
+from .context import Entered, is_in_method
 from .data.formerly import former_names
 from .data.hints import signature_of
 from .data.rules import Rules, rules_of
@@ -250,7 +250,7 @@ def attempting(turn: Dict[str, Any], channel: Channel) -> Iterator[None]:
     """Gives the code its attempt, its trace and its log fields."""
     token = _context.set(TaskContext(turn, channel))
     try:
-        with entered(turn["type"], turn["method"], turn), channel.unawaited:
+        with Entered(turn["type"], turn["method"], turn), channel.unawaited:
             yield
     finally:
         _context.reset(token)

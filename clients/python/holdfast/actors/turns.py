@@ -4,6 +4,7 @@ import inspect
 import itertools
 import operator
 import threading
+from types import CoroutineType
 from typing import Any, Callable, ContextManager, Coroutine, Dict, Iterable, List, NamedTuple, Optional, Sequence, Set
 from typing import Tuple, Type, TypeVar
 
@@ -12,14 +13,15 @@ from ..errors import TooLarge
 from ..notes import behind_notes
 from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, method_of, renamed_methods
-from .context import entered
+from .context import Entered
+from .data.flat import flat_state
 from .data.formerly import former_names, successors
 from .data.originals import originals_of
 from .data.places import OtherSchemas, section
 from .data.reading import Reader, reason
 from .data.rules import rules_of
 from .data.state_forms import exact, require_readable, restore, state_of as state_of, values_of, written
-from .data.values import attributes, cached
+from .data.values import PLAIN, attributes, cached
 from .entries import declared
 from .entries.entry_drafts import EntryEffects
 from .entries.entry_pages import Fetch
@@ -125,7 +127,7 @@ def is_internal(kind: Type[Actor], name: str) -> bool:
 
 def as_sent(call: Message, method: Optional[Method], as_user: bool = False) -> Message:
     """The call as it travels."""
-    if method is None:
+    if method is None or type(call.args) is list and (*map(type, call.args),) in method.plain_calls:
         return call
     args, named = method.sent(*split(call.args), as_user, is_stored=True)
     return call._replace(args=named or list(args))
@@ -144,7 +146,7 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
     reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"), has_names=bool(turn.get("names")))
-    method = method_for(turn["method"], reader)
+    method = method_of(kind, turn["method"]) or method_for(turn["method"], reader)
     name = turn["method"] if method is None else method.op
     if name == REFUSED:
         name, args = "refused", (_as_written(Message(*args[:3])), error_in(args[3]))
@@ -157,12 +159,16 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     effects = actor._effects = Effects(turn, ask, sent)
     given = None if turn["version"] else members_of(actor)
     is_current = turn["version"] == kind._version
-    before = load(actor, turn["version"], turn["state"], reader, may_share=is_current)
-    originals = originals_of(actor, turn["state"], before) if is_current else None
-    unknown = unknown_in(kind, before)
+    flat, before, originals, unknown = flat_state(kind), turn["state"], None, None
+    if flat and is_current and flat.fits(before):
+        vars(actor).update(before)
+    else:
+        before = load(actor, turn["version"], before, reader, may_share=is_current)
+        originals = originals_of(actor, turn["state"], before) if is_current else None
+        unknown = unknown_in(kind, before)
     stored = turn.get("entries") or {}
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
-                           if only_reads(kind._methods.get(name)) else None)
+                           if only_reads(kind._methods.get(name)) else None) if stored or declared(kind) else None
     if method is not None:
         args, named = method.received(args, named, reader, turn.get("names"),
                                       is_test or bool(turn.get("waits_for_code")))
@@ -175,25 +181,26 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     begun = shared.begin(is_thorough)
     unawaited = Unawaited()
     try:
-        with entered(kind, name, turn), unawaited, timed:
+        with Entered(kind, name, turn), unawaited, timed:
             result = getattr(actor, name)(*args, **named)
-            if inspect.iscoroutine(result):
+            if isinstance(result, CoroutineType):
                 result = finish(result if entries is None else _on_loop(result, entries), effects)
         effects.end()
-        require_awaited(result, name, reader.rules)
+        if type(result) not in PLAIN:
+            require_awaited(result, name, reader.rules)
         unawaited.require_none(name, reader.rules)
         if entries is not None and entries.unfit is not None:
             reader.rules.doubt(entries.unfit, "%s() has caught the error of an entry that it cannot read, so no other "
                                "version of the class gets the call. Let that error pass" % name)
         changes = [] if entries is None else entries.end(True)
-    except Exception:
-        if entries is not None and entries.unfit is not None:
-            raise Unfit("code that can read its entries (%s)" % entries.unfit, "call") from entries.unfit
-        raise
-    finally:
+    except BaseException as error:
         effects.end()
         if entries is not None:
             entries.end(False)
+            if entries.unfit is not None and isinstance(error, Exception):
+                raise Unfit("code that can read its entries (%s)" % entries.unfit, "call") from entries.unfit
+        raise
+    finally:
         refusal = shared.end(begun, is_thorough)
         actor._effects = None  # a method may return its instance, which is then pickled
         remains = Remains(actor)
@@ -208,10 +215,11 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     if method is not None:
         result = method.result_shown(result) if turn.get("shown") else method.result_sent(
             result, bool(turn.get("data_only")))
-    if _made_anew(kind) - turn["state"].keys() and not only_reads(kind._methods.get(name)):
+    if (anew := _made_anew(kind)) and anew - turn["state"].keys() and not only_reads(kind._methods.get(name)):
         before = {}  # the call has seen such a default, so the next one must get the same
+    is_flat = flat is not None and flat.fits(remains.values)
     try:
-        after = written(kind, remains.values, originals=originals)
+        after = remains.values.copy() if is_flat else written(kind, remains.values, originals=originals)
     except TypeError:
         if is_current:  # another worker gets the call if this class cannot even write what it has read
             load(object.__new__(kind), kind._version, turn["state"], reader)
@@ -221,22 +229,34 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
         after = {**after, **unknown}
     changed = _changed(kind, after, before)
     state = after if (_changed(kind, after, effects.blank) if effects.deleted else changed) else None
-    if state is not None:
+    if state is not None and not is_flat:
         require_readable(kind, changed)
     if changes and state is None and (effects.deleted or not is_current):
         state = after  # which says for the entries, too, which class is too old
-    cancelled = [name for name in turn["reminders"] if name not in effects.due]
-    planned = {"plans": effects.plans, "cancelled_tasks": [name for name, _ in effects.cancelled_tasks]} if (
-        effects.plans or effects.cancelled_tasks) else {}
-    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or planned
+    return _outcome(result, kind._version, turn, state, effects, changes)
+
+
+def _outcome(result: Any, version: int, turn: Dict[str, Any], state: Optional[Dict[str, Any]], effects: Effects,
+             changes: List[Dict[str, Any]]) -> Outcome:
+    """@param state: None if it stays; @param changes: of entries"""
+    cancelled = [name for name in turn["reminders"] if name not in effects.due] if turn["reminders"] else []
+    has_plans = effects.plans or effects.cancelled_tasks
+    if state is None and not (effects.deleted or cancelled or effects.reminders or effects.messages or has_plans
                               or changes):
         return Outcome(result, None, [])
-    of_entries = {"entries": changes} if changes or stored else {}
-    return Outcome(result, {"deleted": effects.deleted, "version": kind._version, "state": state,
-                            "reminders": list(effects.reminders.values()), "cancelled": cancelled,
-                            **({"names": effects.names} if any(effects.names) else {}),
-                            "to_actors": [to_actor for _, to_actor in effects.messages], **planned, **of_entries},
-                   [message for message, _ in effects.messages], effects.tasks)
+    messages, to_actors = [], []
+    for message, to_actor in effects.messages:
+        messages.append(message)
+        to_actors.append(to_actor)
+    wanted = {"deleted": effects.deleted, "version": version, "state": state,
+              "reminders": [*effects.reminders.values()], "cancelled": cancelled, "to_actors": to_actors}
+    if any(effects.names):
+        wanted["names"] = effects.names
+    if has_plans:
+        wanted.update(plans=effects.plans, cancelled_tasks=[name for name, _ in effects.cancelled_tasks])
+    if changes or turn.get("entries"):
+        wanted["entries"] = changes
+    return Outcome(result, wanted, messages, effects.tasks)
 
 
 def give_entries(actor: Actor, stored: Dict[str, Dict[str, Any]], fetch: Any, reader: Reader,
@@ -329,7 +349,9 @@ def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -
     for name, each in state.items():
         if name in before and each is before[name]:
             continue
-        new, old = _without_shared(each, before.get(name))
+        new, old = each, before.get(name)
+        if type(new) is list and type(old) is list:
+            new, old = _without_shared(new, old)
         compared = exact(new)
         size += len(compared)
         if name not in before or compared != exact(old):
@@ -342,9 +364,7 @@ def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -
 
 
 def _without_shared(one: Any, other: Any) -> Tuple[Any, Any]:
-    """Two lists without the items that are the very same object at the same position. Other data stays whole."""
-    if type(one) is not list or type(other) is not list:
-        return one, other
+    """Two lists without the items that are the very same object at the same position."""
     differs = list(map(operator.is_not, one, other))
     return ([*itertools.compress(one, differs), *one[len(differs):]],
             [*itertools.compress(other, differs), *other[len(differs):]])

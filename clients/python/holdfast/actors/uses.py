@@ -5,10 +5,9 @@ notice a slip. The next instructions of the caller show it instead. An instructi
 harmless."""
 import dis
 import enum
-import functools
 import sys
 from types import CodeType
-from typing import Dict, List
+from typing import Dict, List, Tuple
 
 _TESTS = ("POP_JUMP_", "TO_BOOL", "UNARY_NOT")
 _COMPARISONS = ("COMPARE_OP", "IS_OP", "CONTAINS_OP")
@@ -24,6 +23,12 @@ class Use(enum.Enum):
     OTHER = enum.auto()  # such as an argument, or the result of a function
 
 
+# By the id of the code, because its hash takes as long as the rest. The value keeps that id in use.
+_known: Dict[Tuple[int, str], Tuple[CodeType, Dict[int, Use]]] = {}
+_MOST_KNOWN = 2_000
+_OTHER, _UNCALLED = Use.OTHER, (Use.DROPPED, Use.TESTED)
+
+
 def use_of_result() -> Use:
     """Of the function that calls this."""
     return _use("CALL")
@@ -36,16 +41,21 @@ def use_of_attribute() -> Use:
 
 def require_called(use: Use, expression: str) -> None:
     """For a method of a recorder, which has no effect and no meaning until it is called."""
-    if use in (Use.DROPPED, Use.TESTED):
+    if use in _UNCALLED:
         raise TypeError("%s lacks its brackets, so nothing is called; write %s(…)" % (expression, expression))
 
 
 def _use(instruction: str) -> Use:
     frame = sys._getframe(3)
-    return _uses(frame.f_code, instruction).get(frame.f_lasti, Use.OTHER)
+    code = frame.f_code
+    known = _known.get((id(code), instruction))
+    if known is None:
+        if len(_known) >= _MOST_KNOWN:
+            _known.clear()
+        known = _known[id(code), instruction] = code, _uses(code, instruction)
+    return known[1].get(frame.f_lasti, _OTHER)
 
 
-@functools.lru_cache(maxsize=2_000)
 def _uses(code: CodeType, instruction: str) -> Dict[int, Use]:
     """By offset. While an instruction runs, the frame may point at any of the caches that follow it."""
     steps = [each for each in dis.get_instructions(code) if each.opname not in ("EXTENDED_ARG", "NOP")]

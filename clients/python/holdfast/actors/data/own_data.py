@@ -176,7 +176,7 @@ def _of_record(shape: Record) -> Load:
         plain: Dict[str, Collection[type]] = {name: each.shape.accepts & (PLAIN if each.hint in PLAIN else {_NONE})
                                               for name, each in shape.fields.items()}
         return ({name: _unless_of(plain[name], _loader(each.hint)) for name, each in shape.fields.items()}, plain,
-                not is_tuple and _gives_back_its_fields(shape))
+                not is_tuple and gives_back_its_fields(shape))
 
     def typed_dict(data: Any) -> Any:
         if type(data) is not dict or len(data) < len(shape.fields) and any(
@@ -216,7 +216,7 @@ def _of_record(shape: Record) -> Load:
     return _differs if shape.in_model else _one_by_one(typed_dict) if shape.keeps_unknown else records
 
 
-def _gives_back_its_fields(shape: Record) -> bool:
+def gives_back_its_fields(shape: Record) -> bool:
     """Whether the writer gets from this dataclass what was set, and converts it by the same annotations."""
     kind = shape.kind
     try:

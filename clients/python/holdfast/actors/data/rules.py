@@ -60,7 +60,7 @@ class Rules:
         return risk in self._warnings
 
     def warnings(self) -> List[str]:
-        return list(self._warnings.copy().values())
+        return list(self._warnings.copy().values()) if self._warnings else []
 
     def apply(self, convert: Callable[..., T], *args: Any) -> T:
         """Runs a conversion, whose checks then follow these rules."""

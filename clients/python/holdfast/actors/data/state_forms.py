@@ -3,6 +3,7 @@ import marshal
 from typing import Any, Dict, Optional
 
 from . import forms_0_3
+from .flat import flat_state
 from .originals import Originals
 from .reading import Misfit, Reader, ReadState
 from .rules import rules_of
@@ -44,6 +45,8 @@ def written(kind: Any, values: Dict[str, Any], known: Optional[Dict[str, Any]] =
 
     @param known: the data of those attributes that need not be written
     @param originals: of those attributes whose unchanged records need not be written"""
+    if (flat := flat_state(kind)) and flat.fits(values):
+        return values.copy()
     if known is not None and len(known) == len(values):
         return {name: known[name] for name in values}
     rules = rules_of(kind)

@@ -80,11 +80,11 @@ class Entries(MutableMapping[K, V]):
         return _Scan(self, _KEYS, reverse=True)
 
     def __repr__(self) -> str:
-        return "<the entries %s>" % (self._call.drafts[self._name].form,)
+        return "<the entries %s>" % (self._call.forms[self._name],)
 
     def __reduce__(self) -> NoReturn:
         raise TypeError("the entries %s cannot leave their method, nor can a view or an iterator of them; make a "
-                        "list() or dict() of what you need" % (self._call.drafts[self._name].form,))
+                        "list() or dict() of what you need" % (self._call.forms[self._name],))
 
     def clear(self) -> None:
         """Removes all entries. That takes no longer for a million than for one."""

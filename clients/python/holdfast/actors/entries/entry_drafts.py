@@ -121,7 +121,7 @@ class Draft:
             if was is not None and _exact(data := self.form.data(key, value)) != was:
                 self.write(key, value, data)
         put = [[key, self.changes[key].data] for key in self._put]
-        removed = sorted(key for key, change in self.changes.items() if change.data is None and self.pages.size)
+        removed = sorted(self.changes.keys() - self._put) if self.pages.size and len(put) < len(self.changes) else []
         return {"name": self.form.name, "cleared": self.is_cleared, "put": put, "removed": removed} if (
             put or removed or self.is_cleared) else None
 
@@ -151,7 +151,7 @@ class EntryEffects:
     def __init__(self, forms: Dict[str, EntryForm], stored: Dict[str, Dict[str, Any]], fetch: Fetch, reader: Reader,
                  refusal: Optional[str] = None) -> None:
         """@param stored: as a turn has them; @param refusal: why nothing may be changed"""
-        self.fetch, self.reader, self.refusal = fetch, reader, refusal
+        self.forms, self.fetch, self.reader, self.refusal = forms, fetch, reader, refusal
         self.unfit: Optional[Unavailable] = None  # why this version of the class could not read an entry
         self.loop_thread: Optional[int] = None  # that runs the method, if it is async
         self.drafts = {name: Draft(self, form, stored.get(name, {})) for name, form in forms.items()}
@@ -195,8 +195,10 @@ class EntryEffects:
             self.drafts = {name: Draft(self, draft.form, {}) for name, draft in self.drafts.items()}
 
     def require_room(self, form: EntryForm, more: int, more_bytes: int) -> None:
-        if (more + sum(len(each.changes) for each in self.drafts.values()) > MOST_CHANGES
-                or more_bytes + sum(each.bytes for each in self.drafts.values()) > MOST_BYTES):
+        for each in self.drafts.values():
+            more += len(each.changes)
+            more_bytes += each.bytes
+        if more > MOST_CHANGES or more_bytes > MOST_BYTES:
             raise TooLarge("one call of %s changes at most %d entries of %d bytes together; send the actor a message, "
                            "and change the rest there" % (form.owner, MOST_CHANGES, MOST_BYTES))
 
@@ -211,6 +213,7 @@ class EntryEffects:
         """@return the changes, as a host takes them"""
         with self._lock:
             try:
-                return list(filter(None, (each.settle() for each in self.drafts.values()))) if has_succeeded else []
+                return [*filter(None, map(Draft.settle, self.drafts.values()))] if has_succeeded else []
             finally:
                 self._has_ended = True
+                self.drafts = {}  # they refer to this, and only the garbage collector frees a cycle

@@ -9,10 +9,12 @@ import functools
 import json
 import math
 import uuid
+from json.encoder import encode_basestring
 from typing import Any, Callable, NamedTuple, Optional, Tuple
 
 from ...errors import BadArguments, TooLarge, Unavailable
 from ...notes import behind_notes
+from ..data.flat import flat_record
 from ..data.forms import PLAIN, LeftOut, plain_number
 from ..data.places import section
 from ..data.reading import Misfit, Reader, reason
@@ -46,7 +48,7 @@ class EntryForm(NamedTuple):
 
     def key(self, given: Any) -> Any:
         """Raises if no entry can have this key."""
-        key = plain_number(given)
+        key = given if type(given) is self.keys else plain_number(given)
         if type(key) is not self.keys:
             raise TypeError("a key of the entries %s is of the type %s, not %s; convert it"
                             % (self, self.keys.__name__, type(key).__name__))
@@ -73,6 +75,11 @@ class EntryForm(NamedTuple):
             raise TypeError("%s cannot be stored: %s" % (self.entry(key), error)) from None
 
     def _written(self, value: Any) -> Any:
+        if type(value) is self.values:
+            if self.values in PLAIN:
+                return value
+            if (flat := flat_record(self.values)) and flat.fits(data := vars(value).copy()):
+                return data
         return within_limit(lambda left_out: Writer(left_out=left_out).write(value, self.values), self.left_out)
 
     def weigh(self, key: Any, data: Any) -> int:
@@ -80,6 +87,8 @@ class EntryForm(NamedTuple):
         of_key = 1 + (len(key.encode()) if isinstance(key, str) else (max(key, ~key).bit_length() + 7) // 8)
         if data is None:
             return of_key
+        if (size := _size_if_simple(data)) and size <= LARGEST_VALUE:
+            return of_key + size
         tagged = _tagged(data)
         size = len(_JSON.encode(tagged).encode(errors="backslashreplace"))
         if size > LARGEST_VALUE:
@@ -92,6 +101,8 @@ class EntryForm(NamedTuple):
 
     def require_readable(self, key: Any, data: Any, kind: Any) -> None:
         """A strict class must not store what it would decline in its next call."""
+        if (flat := flat_record(self.values)) and flat.fits(data):
+            return
         try:
             Reader(kind).read(data, self.values, section("entries", self.name))
         except Misfit as misfit:
@@ -125,6 +136,23 @@ def is_immutable(value: Any) -> bool:
         return all(map(is_immutable, value))
     return bool(getattr(getattr(value, "__dataclass_params__", None), "frozen", False)) and all(
         is_immutable(getattr(value, field.name)) for field in dataclasses.fields(value))
+
+
+def _size_if_simple(data: Any) -> int:
+    """The bytes in the JSON of a record that has only ASCII text and small whole numbers. 0 for any other data."""
+    if type(data) is not dict or not data:
+        return 0
+    size = 1
+    for name, part in data.items():
+        if type(name) is not str or not (name.isascii() and name.isidentifier()):
+            return 0
+        if type(part) is str and part.isascii():
+            size += len(name) + 4 + len(encode_basestring(part))
+        elif type(part) is int and abs(part) <= _MOST_EXACT:
+            size += len(name) + 4 + len(str(part))
+        else:
+            return 0
+    return size
 
 
 def _tagged(data: Any) -> Any:

@@ -54,7 +54,7 @@ class Pages:
         """@param ahead: those that came with the turn, with the value None for a key that is not stored"""
         self.size, self._name, self._fetch = size, name, fetch
         self._cache: Dict[Any, Optional[Stored]] = {  # None for a key that is not stored
-            each["key"]: None if each["value"] is None else each for each in ahead}
+            each["key"]: None if each["value"] is None else each for each in ahead} if ahead else {}
         self._cached_bytes = 0
         self._top: Any = None  # no higher key is stored, so appending needs no read
         self._passed: Dict[bool, Any] = {}  # by direction: the method has changed all entries up to this key

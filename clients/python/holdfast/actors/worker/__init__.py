@@ -22,7 +22,7 @@ from ...processes import finish_at_exit, forget
 from ...protocol import Settings, addresses_of
 from ...proxy import classes as proxy_classes
 from ...witness import IDLE_S, Route, witnessed
-from .. import Actor, Effects, Message, migration
+from .. import Actor, Effects, Message, Take, migration
 from .. import turns as actor_turns
 from ..calls import Mismatch
 from ..data.reading import Reader
@@ -40,6 +40,7 @@ MOST_SHARES = 8  # with more types, they share the threads of so many
 MOST_OWN_OBJECTS = 10_000  # whose names a worker remembers
 LONGEST_PAUSE_S = 2.0  # between two attempts to reach the host
 WARNINGS_S = 10.0  # how often a worker repeats its warnings, because a host keeps them only in memory
+_AS_SENT_BY_USER = functools.partial(actor_turns.as_sent, as_user=True)
 Connect = Callable[[Tuple[Any, ...]], Link]  # takes the classes
 Witness = Callable[[str, str], ContextManager[None]]  # takes the id and the name of a worker
 
@@ -240,7 +241,7 @@ class ActorWorker:
                 self._failures.raised(turn, error)
             return failed(link, error, keeps_code=not is_refusal or bool(unread))
 
-        sent = functools.partial(actor_turns.as_sent, as_user=link.is_of_user)
+        sent: Take = _AS_SENT_BY_USER if link.is_of_user else actor_turns.as_sent
         others = self._schemas.of(turn, lane.schemas)
         messages: List[Dict[str, Any]] = []
         try:
@@ -259,9 +260,12 @@ class ActorWorker:
                                   "upgrade the hosts" % (turn["type"], turn["method"]))  # which would ignore them
             if outcome.effects and "plans" in outcome.effects:
                 self._require_plans_run(turn, outcome.effects["plans"])
-            answer = dict(link.result(outcome.result), effects=outcome.effects)
+            answer = link.result(outcome.result)
+            answer["effects"] = outcome.effects
             if outcome.messages:
-                messages = [message._asdict() for message in self._for_their_types(outcome, describe)]
+                messages = [{"object": name, "op": op, "args": given} for name, op, given in (
+                    outcome.messages if all(answer["effects"]["to_actors"])
+                    else self._for_their_types(outcome, describe))]
             if warnings := self._warnings_due(kind):
                 answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
@@ -278,8 +282,10 @@ class ActorWorker:
 
     def _warnings_due(self, kind: Type[Actor]) -> List[str]:
         warnings = rules_of(kind).warnings()
+        if not warnings:
+            return warnings
         count, when = self._told.get(kind, (0, 0.0))
-        if not warnings or len(warnings) == count and time.monotonic() - when < WARNINGS_S:
+        if len(warnings) == count and time.monotonic() - when < WARNINGS_S:
             return []
         self._told[kind] = len(warnings), time.monotonic()
         return warnings

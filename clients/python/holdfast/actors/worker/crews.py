@@ -38,6 +38,9 @@ class Pace:
 
     def took(self, turn: Dict[str, Any], seconds: float) -> None:
         method = turn["type"], turn["method"]
+        if seconds <= QUICK_S and self._credits.get(method) == _MOST_CREDIT_S and "takes_batches" in turn:
+            self._streak += 1
+            return
         if method in self._credits or len(self._credits) < _MOST_METHODS:
             credit = self._credits.get(method, _FIRST_CREDIT_S) + QUICK_S - seconds
             self._credits[method] = max(_LEAST_CREDIT_S, min(credit, _MOST_CREDIT_S))
