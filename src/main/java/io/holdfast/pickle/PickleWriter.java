@@ -119,7 +119,7 @@ public final class PickleWriter {
       bytes(bytes);
     } else if (value instanceof BigIntValue number) {
       out.integer(number.value());
-    } else if (!out.repeated(value)) {
+    } else if (isRecordOfState(value) || !out.repeated(value)) {
       if (++depth > DEEPEST) {
         throw new TooLarge("the reply is nested more than " + DEEPEST + " levels deep; read its parts one by one");
       }
@@ -258,12 +258,19 @@ public final class PickleWriter {
     out.memoize(tuple);
   }
 
+  /** A state is stored as a tree, so nothing depends on shared records. Thousands of them would make the memo slow. */
+  private boolean isRecordOfState(Value value) {
+    return remembersNames && value instanceof DictValue dict && dict.entries() instanceof RecordEntries;
+  }
+
   private void dict(DictValue dict) {
     out.opcode(Opcode.EMPTY_DICT);
-    out.memoize(dict);
+    boolean isRecord = isRecordOfState(dict);
+    if (!isRecord) {
+      out.memoize(dict);
+    }
     if (!dict.entries().isEmpty()) {
       out.opcode(Opcode.MARK);
-      boolean isRecord = remembersNames && dict.entries() instanceof RecordEntries;
       dict.entries().forEach((key, value) -> {
         if (isRecord && key instanceof StringValue name) {
           name(name);

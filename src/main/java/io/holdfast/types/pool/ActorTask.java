@@ -14,6 +14,7 @@ import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WaitLine;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.UntypedState;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -158,6 +159,19 @@ final class ActorTask {
         .orElseThrow(() -> new BadArguments("this actor has no entries; read only those that 'turn' names"))));
     return new CallData(CallTarget.of(ActorNames.of(turn.type(), turn.key())), "$entries",
         Arguments.positional(new DictValue(read)), Caller.anonymous(), nowMs + LONGEST_ASK_MS, null, null);
+  }
+
+  /**
+   * Replaces the unchanged items of the answer's state with those of the turn, before the call keeps the answer. A call
+   * that has waited is in the old generation of the heap. Until that is collected, even an ended call keeps alive what
+   * it refers to, so the collector would copy every record of every answer again and again.
+   */
+  TaskAnswer<Value> withKnownItems(TaskAnswer<Value> said) {
+    return new TaskAnswer<>(said.id(), said.result(), said.error(), said.object(), said.unstarted(), said.lacks(),
+        said.effects().map(its -> new ActorEffects(its.deleted(), its.version(),
+            its.state().map(state -> UntypedState.after(turn.state(), state)), its.reminders(), its.cancelled(),
+            its.toActors(), its.plans(), its.cancelledTasks(), its.entries(), its.names())),
+        said.warnings(), said.verdict());
   }
 
   List<ObjectCall> messagesFor(TaskAnswer<Value> answer) {

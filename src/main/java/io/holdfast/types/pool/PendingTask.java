@@ -216,7 +216,7 @@ final class PendingTask {
   // ---------------------------------------------------------------- what its caller is told
 
   void answer(TaskAnswer<Value> given) {
-    answer = given;
+    answer = actor == null ? given : actor.withKnownItems(given);
     caller.look();
   }
 
