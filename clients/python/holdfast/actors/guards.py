@@ -150,7 +150,8 @@ class ClassWatch:
         if self._changes and not is_thorough and not self._rules.is_strict:
             return None  # the class has its warning, and may change what it shares in every call
         with self._lock:
-            if not self._running and (self._has_other_members() or self._changed_parts(is_thorough)):
+            if not self._running and (self._has_other_members() or (self._small or self._large)
+                                      and self._changed_parts(is_thorough)):
                 self._save()
             self._running += 1
             return self._changes
@@ -161,8 +162,8 @@ class ClassWatch:
             return None
         with self._lock:
             self._running -= 1
-            parts, has_other_members = self._changed_parts(is_thorough), self._has_other_members()
-            if parts or has_other_members:
+            parts = self._changed_parts(is_thorough) if self._small or self._large else []
+            if parts or self._has_other_members():
                 members = self._changed_members()
                 names = [part.name for part in parts] + [name for _, name, _ in members]
                 if self._rules.is_strict:
@@ -207,7 +208,7 @@ class ClassWatch:
             name in annotations_of(base) for base in self._bases))
 
     def _changed_parts(self, is_thorough: bool) -> List[_Part]:
-        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)] if self._small else []
+        changed = [part for part in self._small if part.has_changed(self._rules.is_strict)]
         for parts in self._large:
             if is_thorough or len(parts[0].live) != len(parts[0].saved):
                 changed += [part for part in parts if part.has_changed(self._rules.is_strict)]

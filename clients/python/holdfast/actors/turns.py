@@ -162,13 +162,15 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     flat, before, originals, unknown = flat_state(kind), turn["state"], None, None
     if flat and is_current and flat.fits(before):
         vars(actor).update(before)
+    elif flat and before == {} and not turn["version"] and flat.fits(defaults := _defaults_in_body(kind)):
+        vars(actor).update(before := defaults)
     else:
         before = load(actor, turn["version"], before, reader, may_share=is_current)
         originals = originals_of(actor, turn["state"], before) if is_current else None
         unknown = unknown_in(kind, before)
     stored = turn.get("entries") or {}
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
-                           if only_reads(kind._methods.get(name)) else None) if stored or declared(kind) else None
+                           if only_reads(kind._methods.get(name)) else None) if declared(kind) or stored else None
     if method is not None:
         args, named = method.received(args, named, reader, turn.get("names"),
                                       is_test or bool(turn.get("waits_for_code")))
@@ -330,6 +332,12 @@ def unknown_in(kind: Type[Actor], state: Dict[str, Any]) -> Dict[str, Any]:
     return {name: each for name, each in state.items() if name not in known}
 
 
+def _defaults_in_body(kind: Type[Actor]) -> Any:
+    """None for a dataclass, whose fields have the defaults."""
+    return None if hasattr(kind, "__dataclass_fields__") else {name: getattr(kind, name, ...)
+                                                               for name in attributes(kind)}
+
+
 def _initial(kind: Type[Actor]) -> Dict[str, Any]:
     blank = object.__new__(kind)
     restore(blank, {})
@@ -350,6 +358,10 @@ def _changed(kind: Type[Actor], state: Dict[str, Any], before: Dict[str, Any]) -
         if name in before and each is before[name]:
             continue
         new, old = each, before.get(name)
+        if type(new) is int is type(old) and new.bit_length() <= 64:
+            if new != old:
+                changed[name] = each
+            continue
         if type(new) is list and type(old) is list:
             new, old = _without_shared(new, old)
         compared = exact(new)

@@ -44,7 +44,7 @@ def flat_state(kind: Any) -> Optional[Flat]:
 def flat_record(hint: Any) -> Optional[Flat]:
     """None unless the annotation is a flat dataclass."""
     form = meaning(hint)[0]
-    if form is None or form.kind is not hint or form.write is not fields_of or not hint.__dictoffset__:
+    if form is None or form.kind is not hint or form.write is not fields_of or "__dict__" not in dir(hint):
         return None
     shape = shape_of(hint)
     return _flat(shape) if isinstance(shape, Record) and not shape.in_model else None

@@ -32,7 +32,10 @@ def require_readable(kind: Any, changed: Dict[str, Any]) -> None:
 
 
 def values_of(actor: Any) -> Dict[str, Any]:
-    return {name: getattr(actor, name, None) for name in attributes(type(actor))}
+    values = {}
+    for name in attributes(type(actor)):
+        values[name] = getattr(actor, name, None)
+    return values
 
 
 def state_of(actor: Any) -> Dict[str, Any]:

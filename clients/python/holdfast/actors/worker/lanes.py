@@ -86,8 +86,8 @@ class Lane:
                 if self._is_busy:
                     self._is_busy = False
                     self.crew.count(-1)
-        reads_s = min(self._reads_s, PATIENCE_S)  # what goes beyond that counts against the method
-        self.crew.pace.took(self._turn, max(0.0, self._code_s - reads_s))
+        reads_s = self._reads_s and min(self._reads_s, PATIENCE_S)  # what goes beyond that counts against the method
+        self.crew.pace.took(self._turn, max(0.0, self._code_s - reads_s) if reads_s else self._code_s)
         self.crew.pace.waited_for_entries(reads_s)
         self._done[task["id"]] = done
 
