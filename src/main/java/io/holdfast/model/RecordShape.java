@@ -153,7 +153,7 @@ public final class RecordShape implements Conversion {
       boolean lacksCollection = false;
       for (int i = 0; i < names.length; i++) {
         Value part = dict.entries().get(names[i]);
-        arguments[i] = part(i, part);
+        arguments[i] = part == null && absentIfEmpty[i] ? Optional.empty() : part(i, part);
         lacksCollection |= ImpliedDefaults.isOne(part);
       }
       if (lacksCollection) {
@@ -231,7 +231,8 @@ public final class RecordShape implements Conversion {
 
   /** The value of one component, by its index in {@link #names()}. */
   public Value value(Object object, int index) {
-    return conversions[index].toValue(part(object, index));
+    Object part = part(object, index);
+    return absentIfEmpty[index] && Optional.empty().equals(part) ? Value.none() : conversions[index].toValue(part);
   }
 
   @Override
@@ -263,13 +264,15 @@ public final class RecordShape implements Conversion {
     if (!mayLackComponents) {
       return RecordEntries.dict(names, parts);
     }
-    Map<Value, Value> entries = new LinkedHashMap<>(2 * names.length);
+    Value[] present = new Value[names.length];
+    int count = 0;
     for (int i = 0; i < names.length; i++) {
       if (!absentIfEmpty[i] || parts[i] != Value.none()) {
-        entries.put(names[i], parts[i]);
+        present[count] = names[i];
+        parts[count++] = parts[i];
       }
     }
-    return new DictValue(entries);
+    return RecordEntries.dict(Arrays.copyOf(present, count), Arrays.copyOf(parts, count));
   }
 
   @Override

@@ -31,8 +31,9 @@ public final class UntypedState {
     if (attributes.size() > MOST_ATTRIBUTES) {
       return state;
     }
-    Value[] names = attributes.keySet().toArray(Value[]::new);
-    Value[] parts = attributes.values().toArray(Value[]::new);
+    RecordEntries own = attributes instanceof RecordEntries record ? record : null;
+    Value[] names = own != null ? own.names : attributes.keySet().toArray(Value[]::new);
+    Value[] parts = own != null ? own.parts.clone() : attributes.values().toArray(Value[]::new);
     for (int i = 0; i < parts.length; i++) {
       if (parts[i] instanceof ListValue list && list.items().size() >= FEWEST_ITEMS) {
         parts[i] = listAfter(earlier == null ? null : earlier.entries().get(names[i]), list.items());

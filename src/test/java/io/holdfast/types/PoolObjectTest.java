@@ -23,6 +23,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
+import io.holdfast.value.UntypedState;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -859,6 +860,25 @@ class PoolObjectTest {
   private List<DictValue> takeBatch(String session) {
     return ((ListValue) kit.call(session, "", "take", id("w1"), List.of(), 1_000, 0).result()).items().stream()
         .map(DictValue.class::cast).filter(task -> task.get("type").equals(Value.of("call_actor"))).toList();
+  }
+
+  private static DictValue cartOf(int lines) {
+    return DictValue.of("lines", Value.list(IntStream.range(0, lines).mapToObj(at -> DictValue.of("at", at)).toList()));
+  }
+
+  @Test
+  void aCallKeepsOnlyTheNewRecordsOfItsAnswer() {
+    attach("w1");
+    offerActor("cart", "add", "").result();
+    DictValue stored = UntypedState.after(null, cartOf(20));
+    KitCall call = kit.callAnonymously("act",
+        JavaValues.toValue(new ActorTurn("cart", "1", "add", 1, stored, Map.of(), 0)));
+    handIn("w1", Map.of("id", number(task(take("w1"))), "effects", Map.of("deleted", false, "version", 1,
+        "state", cartOf(21), "reminders", List.of(), "cancelled", List.of(), "to_actors", List.of()))).result();
+    DictValue next = (DictValue) ((DictValue) ((DictValue) call.result()).get("effects")).get("state");
+    assertThat(next).isEqualTo(cartOf(21));
+    assertThat(((ListValue) next.get("lines")).items().get(19))
+        .isSameAs(((ListValue) stored.get("lines")).items().get(19));
   }
 
   @Test

@@ -321,8 +321,14 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   private ActorTurn turn() {
     ActorData data = home.data();
-    Map<String, Long> reminders = data.reminders().keySet().stream().map(effects::reminder).filter(Objects::nonNull)
+    Map<String, Long> reminders = data.reminders().isEmpty() ? Map.of() : data.reminders().keySet().stream()
+        .map(effects::reminder).filter(Objects::nonNull)
         .collect(Collectors.toMap(ReminderSet::name, ReminderSet::atMs));
+    Map<String, EntriesOfTurn> entries = new LinkedHashMap<>();
+    for (EntriesCounted stored : data.entries().values()) {
+      entries.put(stored.name(), new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys(),
+          Optional.ofNullable(ahead.get(stored.name()))));
+    }
     StateSet state = data.state() == null ? new StateSet(0, DictValue.of()) : data.state();
     return new ActorTurn(type, home.key(), activation.operation().name(), state.version(), state.state(), reminders,
         home.clock().wallMs(), Optional.of(true).filter(yes -> activation.waitsForCode()),
@@ -330,11 +336,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
         Optional.of(true).filter(yes -> Caller.takesOnlyData(call.caller().session()) || ShownResults.areWanted(call)
             || RequestResults.isWanted(call)), // it is stored, and a continuation in any language reads it
         Optional.ofNullable(activation.trace()).map(TraceContext::headers), Optional.of(true), Optional.empty(),
-        Optional.of(data.entries().values().stream().collect(Collectors.toMap(EntriesCounted::name,
-            stored -> new EntriesOfTurn(stored.size(), stored.version(), stored.textKeys(),
-                Optional.ofNullable(ahead.get(stored.name())))))),
-        Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(), Optional.of(true),
-        Optional.of(true).filter(yes -> ShownResults.areWanted(call)),
+        Optional.of(entries), Optional.ofNullable(entriesToken), versionsOf(home.classes(), type), Optional.empty(),
+        Optional.of(true), Optional.of(true).filter(yes -> ShownResults.areWanted(call)),
         Optional.of(true).filter(yes -> home.queuedTurns() >= LEAST_BACKLOG));
   }
 
@@ -501,8 +504,12 @@ final class WorkerTurn implements ActorCode.CodeTurn {
 
   /** Names do not count for the size of a call, so they have a limit of their own. Beyond it, positions decide. */
   private static List<String> checked(Optional<List<String>> names) {
-    return names.filter(all -> all.stream().allMatch(Objects::nonNull)
-        && all.stream().mapToLong(name -> name.length() + 1).sum() <= LONGEST_NAMES).orElse(List.of());
+    List<String> all = names.orElse(List.of());
+    long length = 0;
+    for (String name : all) {
+      length += 1 + (name == null ? LONGEST_NAMES : name.length());
+    }
+    return length <= LONGEST_NAMES ? all : List.of();
   }
 
   private void requireOwn(String what, String op) {

@@ -162,7 +162,12 @@ public record ActorTurn(String type, String key, String method, long version, Di
 
   /** What its state and its entries weigh, but at most {@code enough} each. */
   long weight(long enough) {
-    return Weight.of(state, enough) + Weight.of(entries.orElse(Map.of()).values().stream()
-        .flatMap(stored -> stored.ahead().orElse(List.of()).stream()).map(EntryAhead::value).toList(), enough);
+    long weight = Weight.of(state, enough);
+    for (EntriesOfTurn stored : entries.orElse(Map.of()).values()) {
+      for (EntryAhead entry : stored.ahead().orElse(List.of())) {
+        weight += Weight.of(entry.value(), enough);
+      }
+    }
+    return weight;
   }
 }
