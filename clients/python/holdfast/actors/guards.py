@@ -258,7 +258,7 @@ watch_of = cached(ClassWatch)
 
 def members_of(actor: Any) -> Dict[str, Any]:
     """The attributes of the instance itself."""
-    own = vars(actor).copy()
+    own: Dict[str, Any] = vars(actor).copy()
     for name in watch_of(type(actor)).slots:
         if hasattr(actor, name):
             own[name] = getattr(actor, name)
