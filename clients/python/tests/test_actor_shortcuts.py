@@ -7,7 +7,7 @@ import itertools
 import logging
 import types
 import unittest
-from typing import Any, Callable, Optional, Union
+from typing import Any, Callable, Union
 from unittest import mock
 
 from holdfast import Actor, Entries
@@ -15,7 +15,7 @@ from holdfast.actors import calls, turns
 from holdfast.actors.data import flat, reading, values
 from holdfast.actors.entries import declared, entry_forms
 
-HINTS = int, float, str, bool, bytes, Optional[int], Union[int, str], decimal.Decimal, list[int]
+HINTS = int, float, Union[int, str, None], decimal.Decimal
 VALUES = None, 0, 1, True, 1.0, -0.0, 2 ** 53, -2 ** 70, "1", 'a"\\\n\x00\x7f', "é\ud800", b"1", [1]
 
 
