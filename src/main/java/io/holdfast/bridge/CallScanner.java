@@ -1,6 +1,8 @@
 package io.holdfast.bridge;
 
+import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.NoneValue;
@@ -28,7 +30,7 @@ final class CallScanner {
   private enum Field {
     TYPE("type"), ADDRESS("address"), REPLY_ADDRESS("replyAddress"), HEADERS("headers"), BODY("body"),
     OP("op"), ARGS("args"), CALL("call"), FLOOR("floor"), INCARNATION("incarnation"), TIMEOUT("timeout"),
-    HOLDER("holder");
+    HOLDER("holder"), KEY(IdempotencyKey.FIELD);
 
     private static final Field[][] BY_INITIAL = new Field[256][0];
 
@@ -160,6 +162,10 @@ final class CallScanner {
         call.timeoutMs = number();
         return call.timeoutMs != NONE;
       }
+      case KEY -> {
+        call.idempotencyKey = idempotencyKey();
+        return call.idempotencyKey != null;
+      }
       case HOLDER -> {
         call.holder = plainText();
         return call.holder != null;
@@ -167,6 +173,16 @@ final class CallScanner {
       default -> {
         return false;
       }
+    }
+  }
+
+  /** Null when it is not plain, or not valid. */
+  private IdempotencyKey idempotencyKey() {
+    String text = plainText();
+    try {
+      return text == null ? null : new IdempotencyKey(text);
+    } catch (HoldfastException invalid) {
+      return null;
     }
   }
 

@@ -169,6 +169,18 @@ public final class RecordShape implements Conversion {
     return construct(arguments);
   }
 
+  /** As {@link #toJava} of the dict that has these values, in the order of {@link #names()}. */
+  public Object ofComponents(Value[] parts) {
+    if (state != null) {
+      return toJava(RecordEntries.dict(names, parts));
+    }
+    Object[] arguments = new Object[parts.length];
+    for (int i = 0; i < parts.length; i++) {
+      arguments[i] = part(i, parts[i]);
+    }
+    return construct(arguments);
+  }
+
   /** A consumer may take an item of {@link ChangesTo} as any record with a {@code state}. Other values stay. */
   private static DictValue inChange(DictValue item, Class<?> state) {
     Value stored = item.entries().get(STATE);

@@ -71,6 +71,10 @@ final class CommonState {
     } // Expired ends the object, and with it this
   }
 
+  boolean isEmpty() {
+    return tokens == null && expiry == null;
+  }
+
   int guards() {
     return tokens == null ? 0 : tokens.size();
   }

@@ -83,6 +83,10 @@ final class ObjectOptions {
         .toList();
   }
 
+  boolean isUnchanged() {
+    return changes.isEmpty();
+  }
+
   Stream<OptionsChanged> snapshot() {
     return changes.stream();
   }

@@ -14,6 +14,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -215,7 +216,10 @@ final class ObjectSessions {
     List<Progress> progress = new ArrayList<>();
     List<Long> latest = new ArrayList<>();
     List<Answer> answers = new ArrayList<>();
-    for (Map<String, ObjectSession> some : Stream.of(sessions, ending).filter(Objects::nonNull).toList()) {
+    for (Map<String, ObjectSession> some : Arrays.asList(sessions, ending)) {
+      if (some == null) {
+        continue;
+      }
       some.forEach((session, known) -> {
         progress.add(known.progress(session));
         latest.add(known.highestSeen());

@@ -4,6 +4,7 @@ import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Replica.LaterFacts;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.FactsOnDisk;
+import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.object.KeptTimes.KeyDate;
@@ -56,8 +57,8 @@ final class ObjectState {
   }
 
   private Stream<Object> snapshot(Function<KeptTimes, Stream<?>> dates) {
-    Stream<Object> state = Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()),
-        live.snapshot());
+    Stream<Object> state = Stream.concat(live.options.isUnchanged() && live.common.isEmpty() ? Stream.empty()
+        : Stream.concat(live.options.snapshot(), live.common.snapshot()), live.snapshot());
     for (KeptTimes times : live.object.keptTimes) {
       state = Stream.concat(state, dates.apply(times));
     }
@@ -132,8 +133,10 @@ final class ObjectState {
       live.end(LiveObject.broken("the journal of '" + live.name + "' lacks fact " + next
           + ": it continues with fact " + number));
     }
-    List<BooleanSupplier> ways = kept.answers().stream().anyMatch(answer -> answer.removed() != null)
-        ? new ArrayList<>() : null;
+    List<BooleanSupplier> ways = null;
+    for (JournalRecord.Answer answer : kept.answers()) {
+      ways = ways == null && answer.removed() != null ? new ArrayList<>() : ways;
+    }
     for (byte[] fact : kept.facts()) {
       if (number++ > turn.factNumber()) {
         replayEncoded(fact, ways);

@@ -77,6 +77,7 @@ class CallScannerTest {
   @ValueSource(strings = {
     "{'type':'send','address':'holdfast.object.c3','replyAddress':'7','body':{'op':'add','args':[1]}}",
     "{'type': 'send', 'address': 'holdfast.object.q', 'headers': {}, 'body': {'op': 'put', 'args': {'item': 'x'}}}",
+    "{'type':'send','address':'holdfast.object.a/1','body':{'op':'pay','args':[5],'idempotency_key':'evt_81'}}",
     "{'type':'send','address':'holdfast.object.l','body':{'op':'acquire','call':7,'floor':7,'holder':'t','timeout':9}}",
     "{'type':'send','address':'holdfast.object.d','body':{'op':'set','args':['k',null,-5,true,false]},"
         + "'replyAddress':'a'}"})
@@ -142,7 +143,8 @@ class CallScannerTest {
     CallFields call = frame.call;
     List<Object> all = new ArrayList<>(Arrays.asList(frame.type, frame.address, frame.replyAddress, frame.headers,
         frame.failureCode, frame.failureMessage, call.operation, call.callId, call.floor, call.open,
-        call.incarnation, call.timeoutMs, call.holder, call.session, call.guard, frame.pickledArguments));
+        call.incarnation, call.timeoutMs, call.holder, call.session, call.guard, frame.pickledArguments,
+        call.idempotencyKey));
     Arguments arguments = call.arguments;
     for (int i = 0; i < arguments.size(); i++) {
       all.add(arguments.name(i));
@@ -165,6 +167,7 @@ class CallScannerTest {
     maybe(random, body, "\"floor\":" + number(random));
     maybe(random, body, "\"incarnation\":" + number(random));
     maybe(random, body, "\"timeout\":" + number(random));
+    maybe(random, body, "\"idempotency_key\":" + text(random));
     maybe(random, body, "\"holder\":" + text(random));
     if (random.nextInt(8) == 0) {
       body.add("\"" + "open guard session other".split(" ")[random.nextInt(4)] + "\":" + value(random));

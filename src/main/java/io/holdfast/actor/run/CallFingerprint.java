@@ -44,12 +44,12 @@ final class CallFingerprint {
 
   /** Returns the name under which an actor keeps the answer for this key of this user. */
   static String idOf(String user, IdempotencyKey key) {
-    return hash(text(key.text(), text(user, new StringBuilder())), ID_BYTES);
+    return hash(text(key.text(), beginning(user)), ID_BYTES);
   }
 
   /** Returns the id under which the tombstone of an actor keeps that key. */
   static String idAtTombstone(String actor, String id) {
-    return hash(text(id, text(actor, new StringBuilder())), ID_BYTES);
+    return hash(text(id, beginning(actor)), ID_BYTES);
   }
 
   /** Takes {@link Fields#UNKNOWN} if the parameters are not known. */
@@ -59,7 +59,7 @@ final class CallFingerprint {
 
   private static String of(String operation, Arguments arguments, DictValue named, Fields parameters) {
     return first(operation, named, parameters) + first(operation, named(arguments, Fields.UNKNOWN), Fields.UNKNOWN)
-        + hash(text(Canonical.exact(named, parameters), text(operation, new StringBuilder())), FINGERPRINT_BYTES);
+        + hash(text(Canonical.exact(named, parameters), beginning(operation)), FINGERPRINT_BYTES);
   }
 
   /** Returns whether two fingerprints are those of the same call. */
@@ -74,7 +74,7 @@ final class CallFingerprint {
   }
 
   private static String first(String operation, DictValue named, Fields parameters) {
-    return hash(FirstCallForm.entries(named.entries(), parameters, text(operation, new StringBuilder())),
+    return hash(FirstCallForm.entries(named.entries(), parameters, beginning(operation)),
         FINGERPRINT_BYTES);
   }
 
@@ -90,6 +90,10 @@ final class CallFingerprint {
       }
     }
     return new DictValue(byName);
+  }
+
+  private static StringBuilder beginning(String first) {
+    return text(first, new StringBuilder(2 * FirstCallForm.USUAL_LENGTH));
   }
 
   private static String hash(StringBuilder canonical, int bytes) {

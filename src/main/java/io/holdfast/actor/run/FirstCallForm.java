@@ -31,8 +31,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The text of which version 0.5 makes its fingerprints. Journals have those, so nothing here may ever change. */
+/** The text of which version 0.5 makes its fingerprints. Journals have those, so that text must never change. */
 final class FirstCallForm {
+  static final int USUAL_LENGTH = 64;
   private static final int MOST_DIGITS = 1_000;
   private static final double GREATEST_EXACT = 1L << 53;
 
@@ -118,15 +119,15 @@ final class FirstCallForm {
   /** UTF-8 has no form for half of a surrogate pair, so surrogates are written as numbers. */
   static StringBuilder text(String text, StringBuilder out) {
     out.append('"');
+    int from = 0;
     for (int i = 0; i < text.length(); i++) {
       char next = text.charAt(i);
       if (next == '"' || next == '\\' || Character.isSurrogate(next)) {
-        out.append('\\').append((int) next).append(';');
-      } else {
-        out.append(next);
+        out.append(text, from, i).append('\\').append((int) next).append(';');
+        from = i + 1;
       }
     }
-    return out.append('"');
+    return out.append(text.substring(from)).append('"');
   }
 
   /** A deployment may add a parameter or a component with a default, so a default counts as left out. */
@@ -135,13 +136,19 @@ final class FirstCallForm {
     entries.forEach((key, value) -> {
       Field property = schema.fields().find(key);
       Type own = property != null ? property.type() : orAny(schema.part(key));
-      String written = canonical(value, own);
-      if (property == null || property.absent() == null || !written.equals(canonical(property.absent(), own))) {
-        all.add(canonical(property == null ? key : property.name(), Type.ANYTHING) + written);
+      if (property == null || property.absent() == null) {
+        all.add(write(value, own, write(property == null ? key : property.name(), Type.ANYTHING,
+            new StringBuilder(USUAL_LENGTH))).toString());
+      } else {
+        String written = canonical(value, own);
+        if (!written.equals(canonical(property.absent(), own))) {
+          all.add(canonical(property.name(), Type.ANYTHING) + written);
+        }
       }
     });
     all.sort(null);
-    return out.append('{').append(String.join("", all)).append('}');
+    all.forEach(out.append('{')::append);
+    return out.append('}');
   }
 
   private static StringBuilder items(Collection<Value> items, Type schema, boolean isSet, StringBuilder out) {

@@ -66,6 +66,7 @@ public final class FactCodec {
 
   private final Map<Class<?>, Named> byClass = new LinkedHashMap<>();
   private final Map<String, RecordShape> byName = new LinkedHashMap<>();
+  private final Named[] all;
   private int protocol; // the latest that one of the facts needs
   private final StateModel state; // null unless this is a plain class with a state form
 
@@ -90,6 +91,8 @@ public final class FactCodec {
       put(fact, shape.name(), shape);
     }
     COMMON.forEach((fact, shape) -> put(fact, COMMON_PREFIX + shape.name(), shape));
+    all = byClass.values().stream().filter(named -> byName.get(named.name.value()) == named.shape)
+        .toArray(Named[]::new);
   }
 
   private static Map<Class<?>, RecordShape> commonShapes() {
@@ -159,7 +162,7 @@ public final class FactCodec {
   }
 
   public byte[] encode(Object fact) {
-    RecordOutput out = new RecordOutput(64);
+    RecordOutput out = new RecordOutput(160);
     return writePlain(out, fact) ? out.toBytes() : ValueJson.toBytes(form(fact));
   }
 
@@ -194,6 +197,28 @@ public final class FactCodec {
 
   /** @throws MalformedValue if the bytes are not a fact of this type */
   public Object decode(byte[] bytes) {
+    Object plain = bytes.length > PlainReader.LONGEST ? null : readPlain(new PlainReader(bytes, 0));
+    return plain != null ? plain : parse(bytes);
+  }
+
+  /** Returns null unless {@link #writePlain} could have written the bytes. */
+  private Object readPlain(PlainReader in) {
+    for (Named named : all) {
+      if (in.skip(named.heads[0])) {
+        Value[] parts = new Value[named.heads.length - 1];
+        for (int i = 0; i < parts.length; i++) {
+          parts[i] = in.value(COMPONENT_DEPTH);
+          if (parts[i] == null || !in.skip(named.heads[i + 1])) {
+            return null;
+          }
+        }
+        return in.isAtEnd() ? named.shape.ofComponents(parts) : null;
+      }
+    }
+    return null;
+  }
+
+  private Object parse(byte[] bytes) {
     if (ValueJson.fromBytes(bytes) instanceof ListValue list && list.items().size() == 2
         && list.items().get(0) instanceof StringValue name && list.items().get(1) instanceof DictValue parts) {
       RecordShape shape = byName.get(name.value());

@@ -11,17 +11,32 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.Iterator;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Writes the same bytes as {@link ValueJson}, but only for the values that most facts consist of: whole numbers, ASCII
  * text without escapes, and lists and dicts of these. For a small record, a JSON generator would take more time than
  * everything else. A state that has its {@link StateJson} is copied, whatever it contains.
  */
-final class PlainJson {
-  private static final int MOST_DEPTH = 8;
+@ApiStatus.Internal
+public final class PlainJson {
+  static final int MOST_DEPTH = 8;
   private static final long GREATEST = (1L << 53) - 1; // greater numbers are written as {"$int": …}
 
   private PlainJson() {
+  }
+
+  /** As {@link ValueJson#toBytes}, for any value. */
+  public static byte[] toBytes(Value value) {
+    RecordOutput out = new RecordOutput(128);
+    return write(out, value) ? out.toBytes() : ValueJson.toBytes(value);
+  }
+
+  /** As {@link ValueJson#fromBytes}, for any JSON from there to the end of the array. */
+  public static Value fromBytes(byte[] json, int from) {
+    PlainReader in = new PlainReader(json, from);
+    Value value = json.length > PlainReader.LONGEST ? null : in.value(0);
+    return value != null && in.isAtEnd() ? value : ValueJson.fromBytes(json, from, json.length - from);
   }
 
   /** @return false if the value contains anything else; then discard what was written */
@@ -52,7 +67,8 @@ final class PlainJson {
     return false;
   }
 
-  private static boolean number(RecordOutput out, long number) {
+  /** Returns false, and writes nothing, if the number needs a tag. */
+  public static boolean number(RecordOutput out, long number) {
     if (number < -GREATEST || number > GREATEST) {
       return false;
     }

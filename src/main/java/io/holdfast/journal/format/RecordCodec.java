@@ -103,8 +103,8 @@ public final class RecordCodec {
   }
 
   private static byte[] encode(Turn turn) {
-    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers())
-        .number(turn.facts().size());
+    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers(),
+        turn.facts().size());
     turn.facts().forEach(out::bytes);
     return stamp(out, turn.stamp()).toBytes();
   }
@@ -115,11 +115,13 @@ public final class RecordCodec {
         .number(stamp.author().kind().ordinal()).text(stamp.author().user()).text(stamp.author().name());
   }
 
-  private static RecordOutput turn(long incarnation, long firstNumber, List<Progress> sessions, List<Answer> answers) {
-    RecordOutput out = new RecordOutput(224).octet(TURN).number(incarnation).number(firstNumber);
+  private static RecordOutput turn(long incarnation, long firstNumber, List<Progress> sessions, List<Answer> answers,
+      int facts) {
+    RecordOutput out = new RecordOutput(112 * (1 + Math.min(facts, 8))).octet(TURN).number(incarnation)
+        .number(firstNumber);
     progress(out, sessions);
     answers(out, sessions, answers);
-    return out;
+    return out.number(facts);
   }
 
   private static byte[] encode(Made made) {
@@ -133,8 +135,8 @@ public final class RecordCodec {
   }
 
   private static byte[] encode(TurnRecord turn) {
-    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers())
-        .number(turn.facts().size());
+    RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers(),
+        turn.facts().size());
     for (Object fact : turn.facts()) {
       out.fact(turn.codec(), fact);
     }

@@ -51,7 +51,7 @@ public final class RecordOutput {
     return new RecordOutput(10).number(value).toBytes();
   }
 
-  RecordOutput raw(byte[] source, int offset, int count) {
+  public RecordOutput raw(byte[] source, int offset, int count) {
     reserve(count);
     System.arraycopy(source, offset, bytes, length, count);
     length += count;
@@ -127,15 +127,15 @@ public final class RecordOutput {
   }
 
   /** Writes the number in decimal digits. */
-  RecordOutput digits(long value) {
-    if (value < 0 || value > Integer.MAX_VALUE) {
+  public RecordOutput digits(long value) {
+    if (value < 0) {
       ascii(Long.toString(value));
       return this;
     }
-    reserve(10);
-    int left = (int) value;
+    reserve(19);
+    long left = value;
     int digits = 1;
-    for (int more = left / 10; more > 0; more /= 10) {
+    for (long next = 10; digits < 19 && left >= next; next *= 10) {
       digits++;
     }
     for (int at = length + digits - 1; at >= length; at--) {

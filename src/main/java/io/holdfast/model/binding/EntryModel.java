@@ -81,7 +81,7 @@ public final class EntryModel {
   /** @throws IllegalStateException unless reading the value gives the object again */
   public void requireComesBack(Object object, Value value) {
     Object copy = conversion.toJava(value);
-    CopyCheck.between(object, copy).losses().stream().findFirst().ifPresent(loss -> {
+    CopyCheck.between(object, copy).losses().forEach(loss -> {
       throw new IllegalStateException(loss.what());
     });
     SortedParts sorted = isImmutable ? SortedParts.NONE : SortedParts.toValue(conversion, null, object).sorted();

@@ -13,6 +13,7 @@ import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.Walk;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ForeignValue;
+import io.holdfast.value.IntValue;
 import io.holdfast.value.PythonInstance;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.StringValue;
@@ -49,7 +50,12 @@ public final class Canonical extends Walk {
   }
 
   public static String exact(Value value, Type type) {
-    return ValueParts.text(new Canonical(false).of(value, type));
+    return value instanceof StringValue text && type == Type.ANYTHING ? ofText(text.value())
+        : ValueParts.text(new Canonical(false).of(value, type));
+  }
+
+  private static String ofText(String text) {
+    return "'" + text.length() + ":" + text;
   }
 
   /** As conditions compare: a missing field is null, and a time is a moment, in UTC unless it says otherwise. */
@@ -59,6 +65,10 @@ public final class Canonical extends Walk {
 
   @Override
   protected Value visit(Value given, Type declared, Place at) {
+    if (!inModel && declared instanceof Scalar its && (given instanceof StringValue || given instanceof IntValue)) {
+      return its.kind() == ScalarKind.TEXT && given instanceof StringValue text ? Value.of(ofText(text.value()))
+          : single(given, its, at);
+    }
     Value root = given instanceof ForeignValue ? Pickles.rootOf(given) : null;
     Value value = root != null ? root : given instanceof TupleValue one && one.items().size() == 1
         && declared.isTupleOfRecord(one) ? one.items().get(0) : given;
@@ -124,7 +134,8 @@ public final class Canonical extends Walk {
         all.add(exact(field == null ? name : field.name(), Type.ANYTHING) + ValueParts.text(text));
       }
     });
-    return joined(all.stream().sorted(), "{}");
+    all.sort(null);
+    return Value.of("{" + String.join("", all) + "}");
   }
 
   /** Returns null if the field has no default. That of a recursive type may contain the field again. */
@@ -135,7 +146,7 @@ public final class Canonical extends Walk {
       defaults.put(field, null);
       defaults.put(field, of(absent, field.type()));
     }
-    return defaults.get(field);
+    return absent == null ? null : defaults.get(field);
   }
 
   @Override

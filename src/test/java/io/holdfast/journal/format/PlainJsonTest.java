@@ -3,10 +3,14 @@ package io.holdfast.journal.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.value.DictValue;
+import io.holdfast.value.MalformedValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -75,5 +79,33 @@ class PlainJsonTest {
     byte[] generated = ValueJson.toBytes(value);
     byte[] expected = new RecordOutput(16).octet(7).bytes(generated).octet(8).toBytes();
     assertThat(new RecordOutput(16).octet(7).value(value).octet(8).toBytes()).isEqualTo(expected);
+    assertReadAlike(generated);
+  }
+
+  @Test
+  void everyChangeOfOneByteIsReadOrRefusedAsByAParser() {
+    byte[] json = "[10,-3,999999999999999999,\"a b\",{\"k\":[],\"n\":{},\"xint\":\"7\"},null,true,false]"
+        .getBytes(StandardCharsets.UTF_8);
+    assertThat(new PlainReader(json, 0).value(0)).isEqualTo(ValueJson.fromBytes(json));
+    for (int at = 0; at < json.length; at++) {
+      assertReadAlike(Arrays.copyOf(json, at));
+      for (byte other : "09-+.e\"\\,:[]{}$kn \n\u007fé".getBytes(StandardCharsets.UTF_8)) {
+        byte[] changed = json.clone();
+        changed[at] = other;
+        assertReadAlike(changed);
+      }
+    }
+  }
+
+  private static void assertReadAlike(byte[] json) {
+    assertThat(outcome(() -> PlainJson.fromBytes(json, 0))).isEqualTo(outcome(() -> ValueJson.fromBytes(json)));
+  }
+
+  private static String outcome(Supplier<Value> read) {
+    try {
+      return ValueJson.toText(read.get());
+    } catch (MalformedValue refused) {
+      return refused.toString();
+    }
   }
 }
