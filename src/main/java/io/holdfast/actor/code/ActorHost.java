@@ -43,6 +43,11 @@ public interface ActorHost {
     return true;
   }
 
+  /** How long the ends of delivered messages may gather before their senders store them; 0 for not at all. */
+  default long settlementMs() {
+    return 0;
+  }
+
   /** The number of the partition that these actors are in. */
   default int partition() {
     return 0;

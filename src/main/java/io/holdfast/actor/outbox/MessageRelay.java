@@ -52,6 +52,11 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class MessageRelay {
+  /** See {@link #settle}. */
+  public static final long SETTLEMENT_MS = 10;
+  private static final int MOST_UNSETTLED = 64;
+  /** Of a message that waits for that. A larger one would keep too much room from the next. */
+  private static final int LARGEST_UNSETTLED_BYTES = 4_096;
   private static final int LONGEST_ROUND = 256;
   private static final Backoff BACKOFF = new Backoff(20, 1_000);
   /** Targets that are looked at for the operator. */
@@ -68,6 +73,7 @@ public final class MessageRelay {
     final boolean wantsResult;
     final boolean hasOrElse;
     final boolean isOutcome;
+    private final boolean isPlain;
     private final Lane lane;
     private boolean isDurable;
     private Attempt attempt; // in the round that is under way; after that, only a refusal that is not stored yet
@@ -78,6 +84,7 @@ public final class MessageRelay {
       wantsResult = expected != null && expected.wantsResult();
       hasOrElse = expected != null && expected.orElse().isPresent();
       isOutcome = expected != null && expected.isOutcome();
+      isPlain = expected == null;
       this.lane = lane;
     }
 
@@ -101,6 +108,9 @@ public final class MessageRelay {
 
     @Override
     void dispatch() {
+      if (lane.isUnsettled) {
+        settleAll();
+      }
       deliver(lane.target);
     }
 
@@ -148,6 +158,7 @@ public final class MessageRelay {
     private int round = 4; // how many leave next; grows while all of them run
     private Doors<Lane>.Door door; // where it was ready last; null if it never was
     private boolean isUnderWay;
+    private volatile boolean isUnsettled; // its round has arrived, and waits for others
     private long bytes; // of its messages
     private Deferred next; // waits for room behind them; null if none is known to
 
@@ -233,6 +244,8 @@ public final class MessageRelay {
   private final Map<Long, Target> byHash = new HashMap<>();
   private final Map<String, String> formerTroubles = new LinkedHashMap<>(); // of the targets that were deferred last
   private final Map<Integer, Long> latestDelivered = new TreeMap<>(); // by other partitions
+  private final List<Round> unsettled = new ArrayList<>();
+  private boolean isSettlementPlanned;
 
   MessageRelay(Outboxes outboxes) {
     this.outboxes = outboxes;
@@ -360,8 +373,49 @@ public final class MessageRelay {
           outboxes.host.deliver(attempt, attempt.before != null);
         }
       }
-      round.answers().onComplete(answered ->
-          outboxes.store(round.lane.sender, round::deliveries, delivered -> end(round, delivered)));
+      round.answers().onComplete(answered -> settle(round, answered.succeeded()));
+    }
+  }
+
+  /**
+   * Has the sender store the outcome. If nothing depends on that, it waits a moment for others. Alone, it would take a
+   * write of the log, and the next call would wait for that write.
+   */
+  private void settle(Round round, boolean hasArrived) {
+    Lane lane = round.lane;
+    long waitMs = outboxes.host.settlementMs();
+    synchronized (outboxes) {
+      Message only = lane.messages.size() == 1 && lane.next == null ? lane.messages.element() : null;
+      unsettled.add(round);
+      if (waitMs > 0 && hasArrived && only != null && only.isPlain && !only.wasFetched
+          && only.bytes <= LARGEST_UNSETTLED_BYTES && unsettled.size() < MOST_UNSETTLED && outboxes.isOpen()) {
+        lane.isUnsettled = true;
+        if (!isSettlementPlanned) {
+          isSettlementPlanned = true;
+          loop.after(waitMs, this::settleByTime);
+        }
+        return;
+      }
+    }
+    settleAll();
+  }
+
+  private void settleByTime() {
+    synchronized (outboxes) {
+      isSettlementPlanned = false;
+    }
+    settleAll();
+  }
+
+  private void settleAll() {
+    List<Round> all;
+    synchronized (outboxes) {
+      all = List.copyOf(unsettled);
+      unsettled.clear();
+    }
+    for (Round round : all) {
+      round.lane.isUnsettled = false;
+      outboxes.store(round.lane.sender, round::deliveries, delivered -> end(round, delivered));
     }
   }
 

@@ -5,6 +5,7 @@ import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.BatchConverter;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
+import io.holdfast.actor.outbox.MessageRelay;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.store.ReplayedActors;
@@ -281,6 +282,11 @@ public final class HostedActors {
     OfPartition(int partition, ObjectVerticle.ObjectServices own) {
       this.partition = partition;
       this.own = own;
+    }
+
+    @Override
+    public long settlementMs() {
+      return journal().durable() ? MessageRelay.SETTLEMENT_MS : 0;
     }
 
     @Override
