@@ -40,7 +40,7 @@ public final class FollowerSnapshots {
   /** Whether it is time for a snapshot. If so, this counts as a try. */
   public boolean isDue() {
     // A full disk does not wait for the size of the latest snapshot: most of its data may have been removed since.
-    long dueBytes = Snapshots.dueAfter(disk.options(), disk.room().forCalls() ? replayed.snapshotBytes() : 0);
+    long dueBytes = Snapshots.dueAfter(disk, disk.room().forCalls() ? replayed.snapshotBytes() : 0);
     boolean due = (replayed.bytes() - triedBytes >= dueBytes
         || replayed.entries() - triedEntries >= Snapshots.MOST_ENTRIES) && !mayLead.getAsBoolean();
     if (due) {

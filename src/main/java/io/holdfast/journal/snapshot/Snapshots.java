@@ -41,6 +41,9 @@ public final class Snapshots {
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
   private static final int REST = 10;
+  private static final int STRETCH = 3;
+  /** Free space, as a multiple of the data. */
+  private static final int AMPLE_ROOM = 10;
   private static final long LONGEST_WRITE_S = 30;
   /** The number of records between two snapshots grows with these, for the reason of {@link #dueAfter}. */
   private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
@@ -96,8 +99,21 @@ public final class Snapshots {
    * By how many bytes the log grows before the next snapshot. At a fixed distance, data that keeps growing would be
    * written again and again, at a quadratic cost.
    */
-  static long dueAfter(JournalOptions options, long latestSnapshotBytes) {
-    return Math.max(options.getSnapshotBytes(), latestSnapshotBytes);
+  static long dueAfter(JournalDisk disk, long latestSnapshotBytes) {
+    return Math.max(disk.options().getSnapshotBytes(), stretch(disk, latestSnapshotBytes) * latestSnapshotBytes);
+  }
+
+  private static int stretch(JournalDisk disk, long latestSnapshotBytes) {
+    return stretch(latestSnapshotBytes, disk.scratch().dataBytes() - disk.scratch().factBytes(), disk.room().bytes());
+  }
+
+  /**
+   * Returns by how many times snapshots are further apart than usual. One of many actors and entries costs a good part
+   * of what it took to make them. It only frees the disk, because a start reads a checkpoint of such data.
+   */
+  static int stretch(long latestSnapshotBytes, long bytesOfActors, long freeBytes) {
+    return latestSnapshotBytes >= JournalOptions.DEFAULT_SNAPSHOT_BYTES / 2 && bytesOfActors >= latestSnapshotBytes / 2
+        && freeBytes / AMPLE_ROOM >= Math.max(latestSnapshotBytes, bytesOfActors) ? STRETCH : 1;
   }
 
   /** Copies what is stored, everything included that was appended before. */
@@ -183,8 +199,9 @@ public final class Snapshots {
     records += batch.records();
     entries++;
     grown = true;
-    if ((isWanted || bytes >= dueAfter(disk.options(), snapshotBytes) || entries >= MOST_ENTRIES
-        || records / (1 + snapshotBytes / LARGE_SNAPSHOT_BYTES) >= disk.options().getSnapshotRecords())
+    if ((isWanted || bytes >= dueAfter(disk, snapshotBytes) || entries >= MOST_ENTRIES
+        || records / (1 + snapshotBytes / LARGE_SNAPSHOT_BYTES) / stretch(disk, snapshotBytes)
+            >= disk.options().getSnapshotRecords())
         && queue.isOpen() && busy.compareAndSet(false, true)) {
       isWanted = false;
       bytes = 0;
