@@ -36,7 +36,7 @@ function postgres(connectionString, modules) {
   const number = async (text) => Number((await pool.query({ text, rowMode: 'array' })).rows[0][0]);
   return {
     pay: (account, key, merchant, cents, note) =>
-      pool.query({ name: 'pay', text: 'SELECT pay($1, $2, $3, $4, $5)', values: [account, key, merchant, cents, note] }),
+      pool.query({ name: 'pay', text: 'SELECT pay($1, $2, $3, $4, $5)' }, [account, key, merchant, cents, note]),
     received: () => number('SELECT sum(cents) FROM merchant'),
     spent: async () => ({
       cents: await number('SELECT sum(spent) FROM account'),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Whole payments against PostgreSQL: each has an idempotency key, changes a state, appends an entry, and pays a merchant.
+"""Whole payments against PostgreSQL: each has a key, changes a state, appends an entry, and pays a merchant.
 
 bench/README.md has the method. The table goes to standard output, and each round to standard error.
 """

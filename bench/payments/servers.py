@@ -131,7 +131,8 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
         return url
 
     (data / "password").write_text(password)
-    run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", "scram-sha-256", "--no-locale", "--no-sync")
+    run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", "scram-sha-256", "--no-locale",
+        "--no-sync")
     primary = serve("primary", *(["--synchronous_standby_names=ANY 1 (*)"] if standbys else []))
     for number in range(standbys):
         run("pg_basebackup", "-d", primary, "-D", "standby%d" % number, "--write-recovery-conf", "--checkpoint=fast")

@@ -200,6 +200,48 @@ class ActorsOnDiskTest {
     return names;
   }
 
+  private void withSpareHeap() {
+    disk.spareBytes = 1 << 30;
+    disk.mostLoaded = 400;
+    disk.idleBytes = 100_000;
+    restart();
+  }
+
+  private boolean isLoaded(int key) {
+    return table.isInHeap("sum/" + key) && table.cell("sum/" + key).loaded != null;
+  }
+
+  @Test
+  void withSpareHeapActorsStayLoadedUnlessTheyHaveNothing() {
+    withSpareHeap();
+    done(sum(1).add(1));
+    done(sum(2).end());
+    done(sum(-1).total());
+    pass(7);
+    assertThat(table.isInHeap("sum/2") || table.isInHeap("sum/-1")).isFalse();
+    pass(100);
+    assertThat(isLoaded(1)).isTrue();
+    pass(15);
+    assertThat(isLoaded(1)).isFalse();
+  }
+
+  @Test
+  void aSweepOverManyActorsLeavesTheBusyOnesLoadedAndTheHeapIsGivenBack() {
+    withSpareHeap();
+    assertAllAreKept();
+    for (int round = 0; round < 2; round++) {
+      IntStream.range(ACTORS, 1_000).forEach(key -> done(sum(key).add(1)));
+    }
+    assertThat(IntStream.range(0, ACTORS).filter(this::isLoaded).count()).isGreaterThan(ACTORS - 30);
+    assertThat(IntStream.range(ACTORS, 1_000).filter(key -> !table.isInHeap("sum/" + key))).isEmpty();
+
+    disk.spareBytes = 0;
+    pass(7);
+    assertThat(use().onDisk()).isGreaterThan(800);
+    assertAllAreKept();
+    IntStream.range(ACTORS, 1_000).forEach(key -> assertThat(done(sum(key).total())).isEqualTo(2));
+  }
+
   @Test
   void failedMessagesGoToDiskWithTheirActorsAndAreFoundThere() {
     classes.add(this, Actors.of(SumActor.class, Shop.CartActor.class).read());

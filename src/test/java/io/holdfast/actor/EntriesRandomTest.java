@@ -73,6 +73,7 @@ class EntriesRandomTest {
   private final List<AssertionError> wrong = new ArrayList<>();
   private ActorDisk disk;
   private Random random;
+  private long spareBytes;
   private Life life;
 
   private void begin(ActorDisk where) {
@@ -255,8 +256,10 @@ class EntriesRandomTest {
     random = Seeds.random(seed);
     ActorDisk each = slow.in(directory); // in turn: no disk, a flush for each change, and one now and then
     begin(seed % 3 == 0 ? ActorDisk.NONE
-        : new ActorDisk(each.space(), seed % 3 == 1 ? 0 : 12_000, 1, each.reader(), each.writer(), each.later()));
+        : new ActorDisk(each.space(), seed % 3 == 1 ? 0 : 12_000, 1, each.reader(), each.writer(), each.later(),
+            each.heapBytes(), () -> spareBytes));
     for (int step = 0; step < 300; step++) {
+      spareBytes = seed % 2 == 0 ? List.of(100_000, 8_000, 0, 20_000).get(step / 25 % 4) : 0;
       int luck = random.nextInt(50);
       int actor = random.nextInt(ACTORS);
       if (luck == 0) { // with an operation whose record is lost
@@ -292,6 +295,7 @@ class EntriesRandomTest {
     assertThat(IntStream.range(0, ACTORS).mapToLong(this::bytesOf).sum()).as("what quotas count").isEqualTo(
         expected.values().stream().flatMap(model -> model.entrySet().stream())
             .mapToLong(entry -> EntryBytes.number(entry.getKey()).length + entry.getValue().length() + 2).sum());
+    spareBytes = 0;
     if (disk.exists()) {
       assertThat(entriesInFile()).isEqualTo(expected.values().stream().mapToInt(Map::size).sum());
     }

@@ -12,6 +12,11 @@ public final class SlowDisk {
   public long dataBytes;
   /** With little, messages are deferred and their arguments go to disk. */
   public long heapBytes = 1L << 30;
+  public long idleBytes;
+  public long spareBytes;
+  public int mostLoaded = 1;
+  /** For which room was asked. */
+  public long writtenBytes;
   private final Queue<Runnable> reads = new ArrayDeque<>();
   private final Queue<Runnable> writes = new ArrayDeque<>();
   private final Queue<Runnable> later = new ArrayDeque<>();
@@ -30,13 +35,14 @@ public final class SlowDisk {
         if (isFull) {
           throw new IOException("the disk is full");
         }
+        writtenBytes += bytes;
       }
 
       @Override
       public void countData(long moreBytes) {
         dataBytes += moreBytes;
       }
-    }, 0, 1, reads::add, writes::add, later::add, heapBytes);
+    }, idleBytes, mostLoaded, reads::add, writes::add, later::add, heapBytes, () -> spareBytes);
   }
 
   /** What was planned for later becomes a write. @return false if there is nothing */

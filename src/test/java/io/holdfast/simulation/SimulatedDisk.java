@@ -16,9 +16,10 @@ final class SimulatedDisk implements ActorDisk.Space {
     this.heapBytes = heapBytes;
   }
 
-  /** The files never shrink. */
+  /** The files never shrink. Where a few messages fit into the heap, so do a few changes of entries. */
   ActorDisk of(SimulatedHost host) {
-    return new ActorDisk(this, 0, 1, host.thread(), host.thread(), never -> { }, heapBytes);
+    return new ActorDisk(this, 0, 1, host.thread(), host.thread(), never -> { }, heapBytes,
+        () -> heapBytes > 0 ? 6_000 : 0);
   }
 
   @Override

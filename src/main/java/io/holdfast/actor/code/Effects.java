@@ -22,6 +22,7 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,6 +47,8 @@ public final class Effects {
   /** Of an item for {@code ChangesTo}: the largest state, the names, and the most changes of entries. */
   public static final int MOST_CHANGE_BYTES =
       StateModel.MOST_BYTES + EntryEffects.MOST_BYTES + 64 * EntryEffects.MOST_CHANGES;
+  /** A call of less {@link Weight} is not too large or too deep, and has no number with too many digits. */
+  private static final int SURELY_STORABLE = 512;
   private static final int LONGEST_NAME = 200;
   private static final long SHORTEST_PERIOD_MS = 100;
   /** The year 2286. A later time is a mistake, such as one in microseconds. */
@@ -211,6 +214,9 @@ public final class Effects {
 
   /** What the journal cannot write would break the actor, so it is tried here. */
   private static <F extends ActorFact> F storable(F fact, ObjectCall call, int mostBytes) {
+    if (call.object().length() + call.op().length() + Weight.of(call.args(), SURELY_STORABLE) < SURELY_STORABLE) {
+      return fact;
+    }
     long bytes = ActorData.weigh(fact);
     try {
       bytes = bytes > MOST_OUTBOX_BYTES ? bytes : FactObject.STORED.facts().encode(fact).length;

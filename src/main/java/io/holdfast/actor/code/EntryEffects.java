@@ -20,14 +20,12 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -95,7 +93,7 @@ public final class EntryEffects {
   private EntryDraft draft(String name) {
     if (isSettled) {
       throw home.late();
-    } else if (!drafts.containsKey(name) && !isName(name)) {
+    } else if (!drafts.containsKey(name) && stored(name) == null && !isName(name)) {
       throw new BadArguments(badName(name));
     }
     return drafts.computeIfAbsent(name, first -> new EntryDraft(name, stored(name), false));
@@ -254,13 +252,20 @@ public final class EntryEffects {
   /** Finds out which of the keys that were changed unseen are stored. @return how many */
   private Future<Long> lookUp(EntryDraft draft) {
     List<Slot> unknown = draft.unknown();
-    return store.find(space(draft), unknown.stream().map(slot -> slot.key).toList(), EntryBytes::weigh).map(sizes -> {
+    if (unknown.isEmpty()) {
+      return Future.succeededFuture(0L);
+    }
+    List<byte[]> keys = new ArrayList<>(unknown.size());
+    unknown.forEach(slot -> keys.add(slot.key));
+    return store.find(space(draft), keys, EntryBytes::weigh).map(sizes -> {
+      long found = 0;
       synchronized (this) {
         for (int i = 0; i < sizes.size(); i++) {
           draft.learn(unknown.get(i), sizes.get(i));
+          found += Integer.signum(sizes.get(i));
         }
       }
-      return sizes.stream().filter(bytes -> bytes > 0).count();
+      return found;
     });
   }
 
@@ -353,8 +358,13 @@ public final class EntryEffects {
   }
 
   private synchronized boolean takesRoom() {
-    return drafts.values().stream().anyMatch(draft -> draft.changes() > 0 && (!store.takesRemovalsUnwritten()
-        || draft.slots().stream().anyMatch(slot -> slot.written() != null && !slot.isRemoved())));
+    for (EntryDraft draft : drafts.values()) {
+      if (draft.changes() > 0 && (!store.takesRemovalsUnwritten()
+          || draft.slots().stream().anyMatch(slot -> slot.written() != null && !slot.isRemoved()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void keepChangeInPlace(EntryDraft draft, Slot slot) {
@@ -384,13 +394,13 @@ public final class EntryEffects {
       return List.of();
     }
     List<ActorFact> facts = new ArrayList<>();
-    Set<String> names = new HashSet<>(isDeleted ? Set.of() : home.data().entries().keySet());
-    drafts.values().forEach(draft -> {
+    int names = isDeleted ? 0 : home.data().entries().size();
+    for (EntryDraft draft : drafts.values()) {
       draft.addFacts(facts, storedVersion, home::newToken,
           home.journal().protocol() >= ActorFact.PROTOCOL_OF_MIGRATIONS);
-      names.remove(draft.name);
-    });
-    if (names.size() + drafts.values().stream().filter(draft -> draft.size() > 0).count() > MOST_NAMES) {
+      names += (draft.size() > 0 ? 1 : 0) - (stored(draft.name) == null ? 0 : 1);
+    }
+    if (names > MOST_NAMES) {
       throw new TooLarge("an actor has entries of at most " + MOST_NAMES + " names; put the name into the keys");
     }
     return facts;

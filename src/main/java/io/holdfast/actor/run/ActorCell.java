@@ -36,6 +36,9 @@ public final class ActorCell {
   Map<String, ReminderCall.Retry> retries = Map.of();
   /** Whether the file was ever given it. */
   boolean onDisk;
+  /** Its heap while it may go to disk, and otherwise 0. This and the next belong to its {@link ActorSpill}. */
+  long restingBytes;
+  boolean hasRested;
   /** Its fingerprint in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
   private OutboxOwner sender; // null until it is needed

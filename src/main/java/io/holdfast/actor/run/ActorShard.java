@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,17 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ActorShard {
   /** An actor is unloaded when nobody has used it for so long. */
   public static final long IDLE_MS = 5_000;
+  /** The same for {@link #RESIDENTS} while the host has heap to spare, unless they have nothing to keep. */
+  public static final long SPARE_IDLE_MS = 120_000;
+  /** Of a host. More would cost the collector as much as it costs to load them, unless they are called often. */
+  private static final int RESIDENTS = 12_288;
+  /** A visitor stays until so many more have come. By then, its messages are usually delivered. */
+  private static final int MOST_VISITORS = 512;
+  private static final int FEWEST_VISITORS = 64;
+  /** One of so many newcomers is no visitor, so that the loaded actors follow a change of the workload. */
+  private static final int STAYING_ONE_OF = 32;
+  /** A larger actor takes too long to load again. */
+  private static final int LARGEST_VISITOR_BYTES = 4_096;
   /** With more, those that were used longest ago are unloaded sooner. */
   private static final int MOST_LOADED = 16_384;
   private static final int LEAST_LOADED = 256;
@@ -70,11 +82,19 @@ public final class ActorShard {
   private static final int MOST_DUE = 1_024;
   /** One call of so many, a power of two, is timed. */
   private static final int TIMED_OF = 16;
+  /** No call meets an idle actor's end, so it needs no stack of its own. */
+  private static final Unavailable UNLOADED = new Unavailable("the actor was unloaded; repeat the call");
 
   final ActorTable table;
   final Loop loop;
   private final ActorSpill spill;
   private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
+  /**
+   * Loaded into a crowded shard, and not called again. They are unloaded first (bimodal insertion). Otherwise calls
+   * of more actors than fit would push out each before its next call, and the collector would copy all of them in vain.
+   */
+  private final Set<LoadedActor> visitors = new LinkedHashSet<>();
+  private final Set<LoadedActor> empty = new LinkedHashSet<>(); // the loaded ones that have nothing to keep
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
   private final ReminderSlots reminded = new ReminderSlots();
@@ -87,6 +107,7 @@ public final class ActorShard {
   private Clock.Timer timer; // null if none is set
   private long timerMs;
   private int calls;
+  private int newcomers;
   private long loadedBytes;
 
   ActorShard(ActorTable table, Loop loop) {
@@ -123,7 +144,7 @@ public final class ActorShard {
       table.outboxes.report(call);
     } else if (holds.takes(call)) {
       return;
-    } else if (!loaded.containsKey(name) && table.isOpen() && isAway(name)) {
+    } else if (table.isOpen() && isAway(name)) {
       spill.bring(call);
     } else {
       callInHeap(call);
@@ -131,7 +152,7 @@ public final class ActorShard {
   }
 
   boolean isAway(String name) {
-    return spill.mayHave(name) && !table.isInHeap(name);
+    return !table.isInHeap(name) && spill.mayHave(name);
   }
 
   /** Completes when the actor is in the heap, if it exists. */
@@ -149,6 +170,7 @@ public final class ActorShard {
     try {
       table.requireOpen();
       LoadedActor there = loaded.get(call.target().name());
+      visitors.remove(there);
       actor = there != null ? use(there) : load(table.findOrAdd(call.target().name(), this));
       requireAllowed(call, actor);
     } catch (HoldfastException refused) {
@@ -259,8 +281,12 @@ public final class ActorShard {
 
   private LoadedActor load(ActorCell cell, Future<Void> earlier) {
     spill.withdraw(cell);
-    if (loaded.size() >= Math.min(table.shareOfShard(table.file.disk().mostLoaded()),
-        Math.max(LEAST_LOADED, MOST_LOADED / table.host.layout().count()))) {
+    int mostVisitors = (int) Math.min(MOST_VISITORS, residents() / 4);
+    boolean visits = mostVisitors >= FEWEST_VISITORS && isCrowded() && ++newcomers % STAYING_ONE_OF != 0;
+    if (visits && visitors.size() >= mostVisitors) {
+      unloadVisitor();
+    }
+    if (loaded.size() >= mostLoaded()) {
       unloadEldest(2, Long.MAX_VALUE);
     }
     shed(SHED_AT_ONCE);
@@ -268,10 +294,34 @@ public final class ActorShard {
     actor.usedMs = loop.nowMs();
     loaded.put(cell.name, actor);
     cell.loaded = actor;
+    if (visits) {
+      visitors.add(actor);
+    }
     weigh(actor);
     cell.counts.loaded.incrementAndGet();
     wakeIn(IDLE_MS);
     return actor;
+  }
+
+  private long mostLoaded() {
+    return Math.min(table.shareOfShard(table.file.disk().mostLoaded()),
+        Math.max(LEAST_LOADED, MOST_LOADED / table.host.layout().count()));
+  }
+
+  private long residents() {
+    return Math.min(mostLoaded() * 3 / 4, table.shareOfShard(RESIDENTS));
+  }
+
+  private boolean isCrowded() {
+    return loaded.size() - visitors.size() >= residents();
+  }
+
+  private void unloadVisitor() {
+    LoadedActor first = visitors.iterator().next();
+    visitors.remove(first);
+    if (first.bytes <= LARGEST_VISITOR_BYTES) {
+      unloadIfIdle(first);
+    }
   }
 
   private LoadedActor use(LoadedActor actor) {
@@ -280,14 +330,15 @@ public final class ActorShard {
       return actor;
     }
     Future<Void> earlier = actor.runtime.lastKept();
-    unload(actor, actor.capture());
+    unload(actor, actor.capture(),
+        new Unavailable("another class of '" + actor.name() + "' was deployed; repeat the call"));
     return load(actor.cell, earlier);
   }
 
-  private void unload(LoadedActor actor, Captured state) {
+  private void unload(LoadedActor actor, Captured state, Unavailable why) {
     actor.cell.idle = actor.cell.isStored ? state : null;
     forget(actor.cell);
-    actor.runtime.end(new Unavailable("another class of '" + actor.name() + "' was deployed; repeat the call"));
+    actor.runtime.end(why);
   }
 
   private void forget(ActorCell cell) {
@@ -295,12 +346,18 @@ public final class ActorShard {
     LoadedActor actor = loaded.remove(cell.name);
     if (actor != null) {
       cell.counts.loaded.decrementAndGet();
+      visitors.remove(actor);
       weigh(actor);
     }
   }
 
   /** Counts the heap of an actor that was loaded, changed or unloaded. */
   void weigh(LoadedActor actor) {
+    if (actor.cell.loaded == actor && actor.cell.isEmpty()) {
+      empty.add(actor);
+    } else if (!empty.isEmpty()) {
+      empty.remove(actor);
+    }
     long more = (actor.cell.loaded == actor ? actor.data().heapBytes() : 0) - actor.bytes;
     if (more != 0) {
       actor.bytes += more;
@@ -333,23 +390,60 @@ public final class ActorShard {
       if (eldest.usedMs >= beforeMs) {
         return false;
       }
-      if (eldest.isIdle() && eldest.runtime.references().stream().noneMatch(Names::isAnonymous)) {
-        rest(eldest); // the host keeps anonymous objects only for the references of loaded ones
-      } else {
+      if (!unloadIfIdle(eldest)) {
         loaded.get(eldest.name()).usedMs = loop.nowMs(); // now it is the last
       }
     }
     return !loaded.isEmpty();
   }
 
+  /** Returns whether there may be more. */
+  private boolean unloadUnused() {
+    long beforeMs = loop.nowMs() - IDLE_MS + 1;
+    if (loaded.isEmpty() || table.file.disk().spareIdleBytes() == 0) {
+      return unloadEldest(AT_ONCE, beforeMs);
+    }
+    long surplus = loaded.size() - visitors.size() - residents();
+    return surplus > 0 && unloadEldest((int) Math.min(AT_ONCE, surplus), beforeMs) && surplus > AT_ONCE
+        || unloadEldest(AT_ONCE, loop.nowMs() - SPARE_IDLE_MS) || unloadEmpty(beforeMs);
+  }
+
+  /** Returns whether there may be more that were last used before that time. */
+  private boolean unloadEmpty(long beforeMs) {
+    List<LoadedActor> unused = empty.stream().filter(actor -> actor.usedMs < beforeMs).limit(AT_ONCE).toList();
+    for (LoadedActor actor : unused) {
+      if (!unloadIfIdle(actor)) {
+        loaded.get(actor.name()).usedMs = loop.nowMs();
+      }
+    }
+    return unused.size() == AT_ONCE;
+  }
+
+  private boolean unloadIfIdle(LoadedActor actor) {
+    if (!actor.isIdle() || actor.mayKeepAnonymous && refersToAnonymous(actor)) {
+      return false;
+    }
+    Captured packed = actor.capture();
+    actor.mayKeepAnonymous = StoredActor.mayReferToAnonymous(packed) && refersToAnonymous(actor);
+    if (!actor.mayKeepAnonymous) {
+      rest(actor, packed);
+    }
+    return !actor.mayKeepAnonymous;
+  }
+
+  /** The host keeps anonymous objects only for the references of loaded actors. */
+  private static boolean refersToAnonymous(LoadedActor actor) {
+    return actor.runtime.references().stream().anyMatch(Names::isAnonymous);
+  }
+
   /** Unloads an idle actor. One that has nothing is removed, as soon as nobody can repeat a call that it remembers. */
-  private void rest(LoadedActor actor) {
+  private void rest(LoadedActor actor, Captured packed) {
     ActorCell cell = actor.cell;
     SessionLedger sessions = table.host.sessions();
-    boolean getsMessages = table.outboxes.messages.hasMessagesFor(cell.name);
-    Captured state = StoredActor.withSessions(actor.capture(), (session, latest) ->
-        Sender.of(session) instanceof Sender.OwnOutbox ? getsMessages : sessions.mayRepeat(session, latest));
-    unload(actor, state);
+    Captured state = StoredActor.withSessions(packed, (session, latest) ->
+        Sender.of(session) instanceof Sender.OwnOutbox ? table.outboxes.messages.hasMessagesFor(cell.name)
+            : sessions.mayRepeat(session, latest));
+    unload(actor, state, UNLOADED);
     if (!cell.isStored) {
       remove(cell, lastRemoval);
     } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
@@ -400,10 +494,7 @@ public final class ActorShard {
   /** Removes an actor that has nothing, without waiting until it has been idle for some seconds. */
   void removeIfEmpty(ActorCell cell) {
     if (table.isOpen() && table.isInHeap(cell) && cell.isEmpty()) {
-      LoadedActor actor = load(cell);
-      if (actor.isIdle()) {
-        rest(actor);
-      }
+      unloadIfIdle(load(cell));
     }
   }
 
@@ -439,6 +530,8 @@ public final class ActorShard {
     holds.close();
     reads.close(reason);
     loaded.clear();
+    visitors.clear();
+    empty.clear();
     due.clear();
     withoutClass.clear();
   }
@@ -520,7 +613,7 @@ public final class ActorShard {
       watch.forget();
     }
     shed(AT_ONCE);
-    if (unloadEldest(AT_ONCE, loop.nowMs() - IDLE_MS + 1)) {
+    if (unloadUnused()) {
       wakeIn(1);
     } else if (!loaded.isEmpty()) {
       wakeIn(Math.max(IDLE_MS / 10, loaded.values().iterator().next().usedMs + IDLE_MS - loop.nowMs()));

@@ -21,8 +21,10 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Moves the idle actors of one {@link ActorShard} to disk when they take too much heap, and brings them back. Runs on
@@ -47,12 +49,15 @@ final class ActorSpill {
   private final ActorShard shard;
   private final ActorTable table;
   private final ActorFile file;
-  private final Map<ActorCell, Long> resting = new LinkedHashMap<>(); // with their bytes; the eldest first
+  /** The eldest first. One that is in use again stays here, because each move in a large set costs the collector. */
+  private final Set<ActorCell> resting = new LinkedHashSet<>();
   private final Map<String, Arrival> arrivals = new LinkedHashMap<>();
   private final Deque<String> unread = new ArrayDeque<>(); // of the arrivals
   private boolean isReading;
   private long restingBytes;
   private long removalBytes;
+  private long spareUntilMs = Long.MIN_VALUE; // spare heap pays only while idle actors are used again
+  private boolean isWatchingSpare;
   private int waitingCalls;
   private Map<ActorCell, Captured> writing; // null if no write is under way
 
@@ -66,7 +71,7 @@ final class ActorSpill {
 
   /** The actor is not loaded, and may leave the heap. */
   void offer(ActorCell cell) {
-    if (!file.disk().exists() || resting.containsKey(cell)) {
+    if (!file.disk().exists() || cell.restingBytes > 0) {
       return;
     }
     byte[] read = cell.asRead;
@@ -76,7 +81,8 @@ final class ActorSpill {
     } else {
       // While there is a backlog, the relays need their part of the heap, too.
       long bytes = IdleActor.weigh(cell.idle) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1);
-      resting.put(cell, bytes);
+      cell.restingBytes = bytes;
+      cell.hasRested = cell.hasRested || resting.add(cell);
       restingBytes += bytes;
       writeIfDue();
     }
@@ -84,12 +90,16 @@ final class ActorSpill {
 
   /** It is in use again, or gone. */
   void withdraw(ActorCell cell) {
-    Long bytes = resting.remove(cell);
-    restingBytes -= bytes == null ? 0 : bytes;
+    if (cell.restingBytes > 0) {
+      restingBytes -= cell.restingBytes;
+      cell.restingBytes = 0;
+      spareUntilMs = shard.loop.nowMs() + ActorShard.SPARE_IDLE_MS;
+    }
   }
 
   void removed(ActorCell cell) {
     withdraw(cell);
+    resting.remove(cell);
     if (cell.onDisk || cell.isStored && file.mayHaveAll()) {
       file.remove(cell.name, cell.incarnation);
       cell.onDisk = false;
@@ -99,21 +109,45 @@ final class ActorSpill {
   }
 
   private boolean isFull() {
-    return restingBytes + removalBytes > table.shareOfShard(file.disk().idleBytes());
+    long excess = excessBytes();
+    return excess > 0
+        && (shard.loop.nowMs() > spareUntilMs || excess > table.shareOfShard(file.disk().spareIdleBytes()));
+  }
+
+  private long excessBytes() {
+    return restingBytes + removalBytes - table.shareOfShard(file.disk().idleBytes());
+  }
+
+  /** The spare heap may be needed back while no actor is used. */
+  private void watchSpare() {
+    if (!isWatchingSpare && excessBytes() > 0) {
+      isWatchingSpare = true;
+      shard.loop.after(RETRY_MS, () -> {
+        isWatchingSpare = false;
+        writeIfDue();
+      });
+    }
   }
 
   private void writeIfDue() {
-    if (writing != null || !isFull() || !table.isOpen()) {
+    if (writing != null || !table.isOpen()) {
+      return;
+    } else if (!isFull()) {
+      watchSpare();
       return;
     }
     writing = new LinkedHashMap<>();
     removalBytes = 0;
-    Iterator<Map.Entry<ActorCell, Long>> eldest = resting.entrySet().iterator();
+    Iterator<ActorCell> eldest = resting.iterator();
     while (eldest.hasNext() && writing.size() < LONGEST_BATCH) {
-      Map.Entry<ActorCell, Long> next = eldest.next();
-      ActorCell cell = next.getKey();
-      restingBytes -= next.getValue();
+      ActorCell cell = eldest.next();
       eldest.remove();
+      cell.hasRested = false;
+      if (cell.restingBytes == 0) {
+        continue;
+      }
+      restingBytes -= cell.restingBytes;
+      cell.restingBytes = 0;
       file.put(new IdleActor(NeededAnswers.of(cell.idle, table.sessions()::isNeedless), cell.summary()));
       cell.onDisk = true;
       writing.put(cell, cell.idle);

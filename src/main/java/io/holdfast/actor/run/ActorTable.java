@@ -55,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
@@ -89,6 +90,7 @@ public final class ActorTable {
   /** The heap of the data of all loaded actors. */
   final LongAdder loadedBytes = new LongAdder();
   private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
+  private final Map<String, ActorCell> byName = new ConcurrentHashMap<>(); // the same; a tenth of the time to find one
   public final ActorFile file;
   private final DiskReminders reminders;
   final ActorTotals totals;
@@ -151,7 +153,7 @@ public final class ActorTable {
 
   /** Whether this actor is in the heap, and has a state, a reminder or a message. */
   public boolean has(String name) {
-    ActorCell cell = cells.get(name);
+    ActorCell cell = byName.get(name);
     return cell != null && cell.exists();
   }
 
@@ -270,7 +272,7 @@ public final class ActorTable {
 
   /** @throws BadArguments if no key has this name */
   ActorCell findOrAdd(String name, ActorShard shard) {
-    ActorCell there = cells.get(name);
+    ActorCell there = byName.get(name);
     if (there != null) {
       return there;
     }
@@ -295,6 +297,7 @@ public final class ActorTable {
   }
 
   private ActorCell add(ActorCell cell) {
+    byName.put(cell.name, cell);
     cells.put(cell.name, cell);
     cell.joined();
     return cell;
@@ -302,7 +305,7 @@ public final class ActorTable {
 
   /** Null if it is not in the heap. */
   public ActorCell cell(String name) {
-    return cells.get(name);
+    return byName.get(name);
   }
 
   Iterable<ActorCell> cellsFrom(String name, boolean inclusive) {
@@ -324,7 +327,7 @@ public final class ActorTable {
   }
 
   public boolean isInHeap(String name) {
-    return cells.containsKey(name);
+    return byName.containsKey(name);
   }
 
   /** Whether the heap has an actor whose name begins so, even a hidden one. */
@@ -334,13 +337,14 @@ public final class ActorTable {
   }
 
   boolean isInHeap(ActorCell cell) {
-    return cells.get(cell.name) == cell;
+    return byName.get(cell.name) == cell;
   }
 
   /** It is only on disk now. */
   void left(ActorCell cell) {
     senders.remove(cell);
     cells.remove(cell.name, cell);
+    byName.remove(cell.name, cell);
   }
 
   void remove(ActorCell cell) {
@@ -557,7 +561,7 @@ public final class ActorTable {
     ActorShard shard = shardOf(name);
     return on(shard, () -> shard.bring(name).compose(inHeap -> { // on the loop, before it can leave again
       requireOpen();
-      ActorCell cell = cells.get(name);
+      ActorCell cell = byName.get(name);
       return cell == null ? Future.succeededFuture(absent) : task.apply(shard.load(cell));
     })).compose(result -> result);
   }
@@ -570,16 +574,15 @@ public final class ActorTable {
 
   /** The actors for a snapshot: those that are in the heap now, and then the others as the file has them. */
   public Replica.Capture capture() {
-    Deque<ActorCell> all = new ArrayDeque<>(cells.values());
+    HeapCapture all = new HeapCapture(cells.values());
     boolean hasFile = file.isUsed(); // afterwards: one that leaves the heap is on disk before
-    Supplier<List<IdleActor>> pages = file.pages(!hasFile ? Set.of()
-        : all.stream().map(cell -> cell.incarnation).collect(Collectors.toSet()));
+    Supplier<List<IdleActor>> pages = file.pages(!hasFile ? Set.of() : all.incarnations());
     Deque<IdleActor> page = new ArrayDeque<>();
     Supplier<Future<Optional<Captured>>> onDisk = () -> (!page.isEmpty() || !hasFile ? Future.succeededFuture()
         : file.inBackground(() -> page.addAll(pages.get())))
         .map(read -> Optional.ofNullable(page.poll()).map(IdleActor::state));
     // A turn whose entries were read may still run. The snapshot waits for its record only if the journal has that.
-    return () -> next(all).compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
+    return () -> all.next().compose(one -> one.isEmpty() ? onDisk.get() : Future.succeededFuture(one))
         .compose(one -> one.isEmpty() ? onEachShard(shard -> { }).map(one) : Future.succeededFuture(one)).map(actor -> {
           requireOpen(); // else some may have been left out
           return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat))
@@ -589,29 +592,14 @@ public final class ActorTable {
 
   /** The same for a checkpoint, without sessions. */
   public Replica.InHeap inHeap() {
-    Deque<ActorCell> all = new ArrayDeque<>(cells.values());
-    return new Replica.InHeap(List.of(), () -> next(all).map(actor -> {
+    HeapCapture all = new HeapCapture(cells.values());
+    return new Replica.InHeap(List.of(), () -> all.next().map(actor -> {
       requireOpen();
       return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
     }), (checkpoint, requireWanted) -> {
       ActorCheckpoint.copy(file, checkpoint, requireWanted);
       return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
     });
-  }
-
-  /** Takes the cells out, so that a long snapshot does not keep those in the heap that have gone to disk. */
-  private Future<Optional<Captured>> next(Deque<ActorCell> all) {
-    while (!all.isEmpty()) {
-      ActorCell cell = all.remove();
-      Captured idle = cell.idle; // what changes from now on is in the log behind the snapshot
-      if (idle != null) {
-        return Future.succeededFuture(Optional.of(idle));
-      } else if (cell.isStored) {
-        return on(cell.shard, () -> isOpen() ? cell.shard.capture(cell) : Optional.<Captured>empty())
-            .compose(state -> state.isPresent() || !isOpen() ? Future.succeededFuture(state) : next(all));
-      }
-    }
-    return Future.succeededFuture(Optional.empty());
   }
 
   /** Ends all actors here: their calls fail with this reason. Nothing is sent or reminded any more. */
@@ -627,6 +615,9 @@ public final class ActorTable {
    */
   public void uncount() {
     totals.book(false);
-    onEachShard(shard -> { }).onComplete(quiet -> cells.clear()); // no call that runs may miss its actor
+    onEachShard(shard -> { }).onComplete(quiet -> { // no call that runs may miss its actor
+      cells.clear();
+      byName.clear();
+    });
   }
 }

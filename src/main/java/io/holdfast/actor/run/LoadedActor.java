@@ -56,6 +56,8 @@ public final class LoadedActor implements ActorSite {
   long usedMs;
   /** The heap of its data, as its shard has counted it. */
   long bytes;
+  /** Whether it referred to an anonymous object when it was last to be unloaded. */
+  boolean mayKeepAnonymous;
   /** Whether {@link ErasedKeys} is known to have nothing of it. */
   volatile boolean lacksTombstone;
   private final ActorTable table;

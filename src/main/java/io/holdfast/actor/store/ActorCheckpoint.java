@@ -1,17 +1,26 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryStore.Space;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -23,6 +32,8 @@ public final class ActorCheckpoint {
   private static final String FILE = "actors";
   /** The version and the checksums of the file, and the entries that are still to be purged from it. */
   private static final String NOTES = "actors.notes";
+  /** The changes of entries that were in the heap. To write them into the file would take far longer. */
+  private static final String CHANGES = "actors.changes";
   private static final int SLICE_BYTES = 256 << 10;
 
   private ActorCheckpoint() {
@@ -56,7 +67,8 @@ public final class ActorCheckpoint {
           write(sums.read(blocks, at, CompactFile.WATCHED_BYTES), to, at);
         }
         to.truncate(from.size());
-        return writeNotes(checkpoint, open.version(), sums.toArray(), file.entries().forgotten());
+        long ofChanges = writeChanges(file, checkpoint.resolve(CHANGES));
+        return writeNotes(checkpoint, open.version(), ofChanges, sums.toArray(), file.entries().forgotten());
       });
     } catch (BlockSums.DamagedBlock damage) {
       file.lost(path, damage);
@@ -72,11 +84,57 @@ public final class ActorCheckpoint {
     }
   }
 
-  private static Path writeNotes(Path checkpoint, long version, int[] sums, List<Space> forgotten) throws IOException {
-    ByteBuffer notes = ByteBuffer.allocate(Integer.BYTES * (2 + sums.length) + Long.BYTES * (1 + 2 * forgotten.size()));
+  /** Returns the checksum. */
+  private static long writeChanges(ActorFile file, Path to) throws IOException {
+    file.disk().space().takeRoom(file.entries().gatheredBytes());
+    CRC32C sum = new CRC32C();
+    try (DataOutputStream out = new DataOutputStream(
+        new BufferedOutputStream(new CheckedOutputStream(Files.newOutputStream(to), sum), SLICE_BYTES))) {
+      for (Map.Entry<Space, SpaceChanges> each : file.entries().unwritten()) {
+        List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>();
+        each.getValue().in(KeyRange.ALL, false).forEachRemaining(changes::add);
+        out.writeInt(changes.size());
+        out.writeLong(each.getKey().incarnation());
+        out.writeLong(each.getKey().number());
+        for (Map.Entry<byte[], byte[]> change : changes) {
+          out.writeLong((long) change.getKey().length << Integer.SIZE | change.getValue().length);
+          out.write(change.getKey());
+          out.write(change.getValue());
+        }
+      }
+      out.writeInt(-1);
+    }
+    return sum.getValue();
+  }
+
+  private static void readChanges(Path from, long checksum, EntryStore into) throws IOException {
+    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(from), new CRC32C())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      if (in.getChecksum().getValue() != checksum) {
+        throw new IOException("its file " + CHANGES + " is damaged");
+      }
+    }
+    try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(from), SLICE_BYTES))) {
+      for (int count = in.readInt(); count >= 0; count = in.readInt()) {
+        Space space = new Space(in.readLong(), in.readLong());
+        List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>(count);
+        while (changes.size() < count) {
+          long lengths = in.readLong();
+          changes.add(Map.entry(in.readNBytes((int) (lengths >>> Integer.SIZE)),
+              (int) lengths == 0 ? EntryBytes.REMOVED : in.readNBytes((int) lengths)));
+        }
+        into.write(space, changes);
+        into.awaitRoom();
+      }
+    }
+  }
+
+  private static Path writeNotes(Path checkpoint, long version, long ofChanges, int[] sums, List<Space> forgotten)
+      throws IOException {
+    ByteBuffer notes = ByteBuffer.allocate(Integer.BYTES * (2 + sums.length) + Long.BYTES * (2 + 2 * forgotten.size()));
     notes.position(Integer.BYTES).putInt(sums.length);
     Arrays.stream(sums).forEach(notes::putInt);
-    notes.putLong(version);
+    notes.putLong(version).putLong(ofChanges);
     forgotten.forEach(space -> notes.putLong(space.incarnation()).putLong(space.number()));
     return Files.write(checkpoint.resolve(NOTES), notes.putInt(0, checksum(notes)).array());
   }
@@ -103,6 +161,7 @@ public final class ActorCheckpoint {
       Arrays.setAll(sums, block -> notes.getInt());
       file.takeOver(checkpoint.resolve(FILE), notes.getLong(), new BlockSums(sums), taker);
       file.entries().takeOver(file.read(open -> !open.entries.isEmpty()));
+      readChanges(checkpoint.resolve(CHANGES), notes.getLong(), file.entries());
       while (notes.hasRemaining()) {
         file.entries().forget(new Space(notes.getLong(), notes.getLong()));
       }

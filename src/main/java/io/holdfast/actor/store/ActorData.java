@@ -19,6 +19,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,9 +155,7 @@ public final class ActorData {
       if (hasMixedEntries(counted.name()) && entries.get(counted.name()).space() != counted.space()) {
         setMixed(counted.name(), false);
       }
-      Map<String, EntriesCounted> next = new TreeMap<>(entries);
-      next.compute(counted.name(), (name, before) -> counted.size() == 0 ? null : counted);
-      entries = next;
+      entries = entriesWith(counted);
       numbered = null;
     } else if (fact instanceof MessageSent sent) {
       outbox.put(sent.number(), sent);
@@ -164,7 +163,7 @@ public final class ActorData {
       countAtTarget(sent, 1);
     } else if (fact instanceof MessageDelivered delivered) {
       MessageSent gone = outbox.remove(delivered.number());
-      outboxBytes -= weigh(gone);
+      outboxBytes = outbox.isEmpty() ? 0 : outboxBytes - weigh(gone);
       stubBytes -= weighIfStub(gone);
       countAtTarget(gone, -1);
     } else if (fact instanceof ReminderSet set) {
@@ -179,6 +178,15 @@ public final class ActorData {
     } else if (fact instanceof Deleted) {
       Stream.of(PARTS).forEach(part -> deletionOf(part).run());
     }
+  }
+
+  private Map<String, EntriesCounted> entriesWith(EntriesCounted counted) {
+    if (counted.size() > 0 && entries.size() == (entries.containsKey(counted.name()) ? 1 : 0)) {
+      return Collections.singletonMap(counted.name(), counted);
+    }
+    Map<String, EntriesCounted> next = new TreeMap<>(entries);
+    next.compute(counted.name(), (name, before) -> counted.size() == 0 ? null : counted);
+    return next;
   }
 
   private Runnable deletionOf(ActorPart part) {
@@ -241,7 +249,9 @@ public final class ActorData {
         facts.add(numbered); // behind all that ends it
       }
     }
-    return Stream.concat(facts.stream(), Stream.concat(traces.snapshot(), outcomes.snapshot()));
+    traces.addTo(facts);
+    outcomes.addTo(facts);
+    return facts.stream();
   }
 
   /** What a snapshot has of a part, except the traces and outcomes, which must follow all that they refer to. */

@@ -1,6 +1,7 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.journal.Journal;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.write.JournalThreads;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -21,10 +23,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param writer does all that takes longer, one task after the other
  * @param later gives a task to the writer after some seconds
  * @param heapBytes of the host. Actors in use and messages on their way each get a part of it
+ * @param spareBytes see {@link SpareHeap}. Idle actors and changes of entries each get a part of it
  */
 @ApiStatus.Internal
 public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer,
-    Executor later, long heapBytes) {
+    Executor later, long heapBytes, LongSupplier spareBytes) {
   /** Actors in use get a sixth of the heap, and each takes about 5 KB. */
   private static final int MOST_LOADED = (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 30_000);
   /** Of a host that has no directory: its actors stay in the heap. */
@@ -69,6 +72,12 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     this(space, idleBytes, mostLoaded, reader, writer, later, Runtime.getRuntime().maxMemory());
   }
 
+  /** Without spare heap. */
+  public ActorDisk(Space space, long idleBytes, int mostLoaded, Executor reader, Executor writer, Executor later,
+      long heapBytes) {
+    this(space, idleBytes, mostLoaded, reader, writer, later, heapBytes, () -> 0);
+  }
+
   public static ActorDisk of(Journal journal) {
     return journal instanceof Provider own ? own.actorDisk() : journal.scratch().map(ActorDisk::of).orElse(NONE);
   }
@@ -104,7 +113,9 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     Executor writer = thread("actor-writer");
     return new ActorDisk(space, 4 * Math.min(scratch.spillBytes(), Runtime.getRuntime().maxMemory() / 40),
         (int) Math.min(MOST_LOADED, scratch.spillBytes() / SPILL_BYTES_FOR_EACH_LOADED), thread("actor-reader"),
-        writer, CompletableFuture.delayedExecutor(LATER_SECONDS, TimeUnit.SECONDS, writer));
+        writer, CompletableFuture.delayedExecutor(LATER_SECONDS, TimeUnit.SECONDS, writer),
+        Runtime.getRuntime().maxMemory(), // who lowers the threshold wants the heap for something else
+        scratch.spillBytes() < JournalOptions.DEFAULT_SPILL_BYTES ? () -> 0 : new SpareHeap());
   }
 
   private static Executor thread(String name) {
@@ -115,6 +126,16 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
   /** The heap for the data of actors in use. With more, those that were used longest ago are unloaded sooner. */
   public long loadedBytes() {
     return heapBytes / (heapBytes < SMALL_HEAP_BYTES ? 16 : 5);
+  }
+
+  /** What idle actors may take beyond {@link #idleBytes}, while calls keep coming back to them. */
+  public long spareIdleBytes() {
+    return spareBytes.getAsLong() / 6;
+  }
+
+  /** The heap for {@link GatheredChanges}. */
+  long gatheredBytes() {
+    return spareBytes.getAsLong() / 8;
   }
 
   /** The heap for messages and tasks on their way. */

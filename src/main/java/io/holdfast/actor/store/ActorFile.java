@@ -178,7 +178,7 @@ public final class ActorFile {
     flushLater();
   }
 
-  /** Writes all changes so far. After a failure, the next flush writes them again. */
+  /** Writes all changes so far, but only some {@link GatheredChanges}. After a failure, the next writes them again. */
   public void flush() {
     synchronized (flushing) {
       hasChanged = true;
@@ -200,6 +200,9 @@ public final class ActorFile {
       }
       written(batch);
       ofEntries.end(true);
+      if (entries.gatheredBytes() > 0) {
+        flushLater();
+      }
     }
   }
 
@@ -279,7 +282,7 @@ public final class ActorFile {
     ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
     open.commit(this::takeRoom);
     endedReminders.clear();
-    report(open.dataBytes());
+    report(open.dataBytes() + entries.gatheredBytes());
     return null;
   }
 
@@ -330,7 +333,7 @@ public final class ActorFile {
     T run(ActorMaps open) throws IOException;
   }
 
-  /** Runs the task while the file has all changes so far, and does not change. */
+  /** Runs the task after a flush, while the file does not change. */
   <T> T whenFlushed(FileTask<T> task) throws IOException {
     synchronized (flushing) {
       if (trouble != null) { // the next flush has only the entries of the one that has failed
@@ -439,7 +442,7 @@ public final class ActorFile {
 
   /** Does not block. A change may free far more of the file than it takes of the heap, so it must not wait for more. */
   void flushLater() {
-    if (hasChanged && !isBehind) {
+    if (!isBehind && (hasChanged || entries.usesSpareHeap())) {
       isBehind = true;
       planUpkeep();
     }
@@ -465,6 +468,7 @@ public final class ActorFile {
       boolean isNeededAgain = true;
       try {
         if (before == null && (isBehind || trouble != null)) {
+          entries.upkeep();
           flush();
         }
         Aim aim = isBusy || before == Aim.BUSY ? Aim.BUSY : Aim.AT_REST;

@@ -6,9 +6,9 @@ import io.holdfast.actor.store.ActorFact.ReminderEnded;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.ActorFact.Traced;
 import io.holdfast.model.call.TraceContext;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The traces of an actor's messages and reminders. Each is a fact of its own, so the others stay as they were. */
@@ -55,8 +55,8 @@ public final class ActorTraces {
   }
 
   /** To be applied after the messages and reminders. */
-  Stream<Traced> snapshot() {
-    return byId.values().stream();
+  void addTo(List<ActorFact> snapshot) {
+    byId.forEach((id, traced) -> snapshot.add(traced));
   }
 
   long bytes() {

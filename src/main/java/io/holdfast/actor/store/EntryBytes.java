@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.journal.format.PlainJson;
 import io.holdfast.model.Names;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.IntValue;
@@ -11,7 +12,6 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.References;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public final class EntryBytes {
     if (bytes.length > LONGEST_KEY) {
       throw new TooLarge("the key of an entry has " + bytes.length + " bytes as UTF-8, and the limit is " + LONGEST_KEY
           + "; use a hash of it, and keep the text in the value");
-    } else if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+    } else if (!text.equals(new String(bytes, StandardCharsets.UTF_8))) {
       throw new BadArguments("the key of an entry has half of a surrogate pair; cut text between whole characters");
     }
     return join(new byte[] {TEXT}, bytes);
@@ -108,7 +108,7 @@ public final class EntryBytes {
 
   /** The version, and then the JSON. */
   public static byte[] stored(long version, Value value) {
-    return join(number(version), ValueJson.toBytes(value));
+    return join(number(version), PlainJson.toBytes(value));
   }
 
   /** As {@link #stored}. @param what names the entry @throws HoldfastException if no entry can have this value */
@@ -159,7 +159,7 @@ public final class EntryBytes {
   }
 
   public static Value valueOf(byte[] stored) {
-    return ValueJson.fromBytes(stored, lengthOfNumber(stored), lengthOfJson(stored));
+    return PlainJson.fromBytes(stored, lengthOfNumber(stored));
   }
 
   static int lengthOfJson(byte[] stored) {

@@ -9,21 +9,19 @@ import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Replica.FactSink;
 import io.holdfast.journal.Replica.StreamedFacts;
+import io.holdfast.journal.format.PlainJson;
+import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredEntry;
-import io.holdfast.value.ValueJson;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -36,6 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class EntryFacts {
   private static final byte[] COUNTED = StateNumbers.beginning("entries_counted");
+  private static final int USUAL_ROW_BYTES = 100;
   private static final int PAGE = 1_024;
   private static final int PAGE_BYTES = 64 << 10;
 
@@ -56,7 +55,7 @@ public final class EntryFacts {
       if (store != null) {
         store.write(new Space(incarnation, written.space()), changes);
       }
-    } else if (store != null) {
+    } else if (store != null && !data.entries().isEmpty()) {
       forget(ended(fact, data), incarnation, store);
     }
   }
@@ -74,11 +73,16 @@ public final class EntryFacts {
 
   /** Of a packed actor. */
   public static List<EntriesCounted> countsIn(Captured packed) {
-    List<EntriesCounted> found = List.of();
+    return factsIn(packed, COUNTED, EntriesCounted.class);
+  }
+
+  /** Decodes the facts that have this beginning. The actor may be null. */
+  static <F> List<F> factsIn(Captured packed, byte[] beginning, Class<F> kind) {
+    List<F> found = List.of();
     for (Object fact : packed == null || packed.facts() == null ? new Object[0] : packed.facts()) {
-      if (StateNumbers.begins((byte[]) fact, COUNTED)) {
+      if (StateNumbers.begins((byte[]) fact, beginning)) {
         found = found.isEmpty() ? new ArrayList<>() : found;
-        found.add((EntriesCounted) FactObject.STORED.facts().decode((byte[]) fact));
+        found.add(kind.cast(FactObject.STORED.facts().decode((byte[]) fact)));
       }
     }
     return found;
@@ -87,28 +91,32 @@ public final class EntryFacts {
   /** The packed actor as a snapshot or an export has it. */
   public static Captured withEntries(Captured actor, EntryStore store) {
     Captured packed = MessageBodies.whole(actor, store);
-    List<StreamedFacts> stored = new ArrayList<>();
-    for (ActorPart part : ActorData.PARTS) {
-      stored.addAll(switch (part) {
-        case STATE, REMINDERS -> List.of(); // the packed actor has all of them
-        case ENTRIES -> countsIn(actor).stream().<StreamedFacts>map(counted ->
-            sink -> give(new Space(packed.made().incarnation(), counted.space()), store, sink)).toList();
-        case MESSAGES, TASKS, FAILED_MESSAGES -> List.of(); // their bodies have taken the places of their stubs
-        case ANSWERS -> KeptAnswers.streamed(actor, store).toList();
-      });
-    }
-    if (stored.isEmpty()) {
+    if (packed.facts() == null) {
       return packed;
     }
+    long incarnation = packed.made().incarnation();
+    List<Object> all = new ArrayList<>(Arrays.asList(packed.facts()));
+    for (ActorPart part : ActorData.PARTS) {
+      Runnable add = switch (part) {
+        case STATE, REMINDERS -> () -> { }; // the packed actor has all of them
+        case ENTRIES -> () -> countsIn(actor).forEach(counted ->
+            all.add((StreamedFacts) sink -> give(new Space(incarnation, counted.space()), store, sink)));
+        case MESSAGES, TASKS, FAILED_MESSAGES -> () -> { }; // their bodies have taken the places of their stubs
+        case ANSWERS -> () -> KeptAnswers.generationsIn(actor).forEach(counted ->
+            all.add((StreamedFacts) sink -> KeptAnswers.give(incarnation, counted.generation(), store, sink)));
+      };
+      add.run();
+    }
     return new Captured(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(), packed.answers(),
-        Stream.concat(Arrays.stream(packed.facts()), stored.stream()).toArray(), null);
+        all.toArray(), null);
   }
 
   private static void give(Space space, EntryStore store, FactSink sink) throws IOException {
     for (KeyRange rest = KeyRange.ALL; rest != null;) {
       Found page = store.scanNow(space, new Asked(rest, false, PAGE, PAGE_BYTES));
-      Map<Long, List<Map.Entry<byte[], byte[]>>> byVersion = page.entries().stream().collect(
-          Collectors.groupingBy(entry -> EntryBytes.versionOf(entry.getValue()), TreeMap::new, Collectors.toList()));
+      Map<Long, List<Map.Entry<byte[], byte[]>>> byVersion = new TreeMap<>();
+      page.entries().forEach(entry ->
+          byVersion.computeIfAbsent(EntryBytes.versionOf(entry.getValue()), first -> new ArrayList<>()).add(entry));
       for (Map.Entry<Long, List<Map.Entry<byte[], byte[]>>> same : byVersion.entrySet()) {
         sink.take(encode(space, same.getKey(), same.getValue()));
       }
@@ -118,21 +126,30 @@ public final class EntryFacts {
 
   /** An {@link EntriesWritten} as its codec writes it. The values are JSON already. */
   private static byte[] encode(Space space, long version, List<Map.Entry<byte[], byte[]>> entries) {
-    String empty = new String(FactObject.STORED.facts().encode(new EntriesWritten(space.number(), version, List.of(),
-        List.of())), StandardCharsets.UTF_8);
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.writeBytes(empty.substring(0, empty.lastIndexOf(']', empty.length() - 2)).getBytes(StandardCharsets.UTF_8));
-    String before = "[";
-    for (Map.Entry<byte[], byte[]> entry : entries) {
-      out.writeBytes(before.getBytes(StandardCharsets.UTF_8));
-      out.writeBytes(ValueJson.toBytes(EntryBytes.keyOf(entry.getKey())));
-      out.write(',');
-      int length = EntryBytes.lengthOfJson(entry.getValue());
-      out.write(entry.getValue(), entry.getValue().length - length, length);
-      before = "],[";
+    return withRows(new EntriesWritten(space.number(), version, List.of(), List.of()), entries, (entry, out) -> {
+      if (EntryBytes.isText(entry.getKey()) || !PlainJson.number(out, EntryBytes.numberIn(entry.getKey()))) {
+        byte[] key = PlainJson.toBytes(EntryBytes.keyOf(entry.getKey()));
+        out.raw(key, 0, key.length);
+      }
+    });
+  }
+
+  /**
+   * Encodes a fact whose last component is an empty list as if that had a list for each row.
+   *
+   * @param head writes the items that come before the row's value
+   */
+  static byte[] withRows(ActorFact fact, List<Map.Entry<byte[], byte[]>> rows,
+      BiConsumer<Map.Entry<byte[], byte[]>, RecordOutput> head) {
+    byte[] empty = FactObject.STORED.facts().encode(fact);
+    int end = empty.length - "]}]".length();
+    RecordOutput out = new RecordOutput(empty.length + USUAL_ROW_BYTES * rows.size()).raw(empty, 0, end);
+    for (Map.Entry<byte[], byte[]> row : rows) {
+      head.accept(row, (out.length() == end ? out : out.octet(',')).octet('['));
+      byte[] stored = row.getValue();
+      out.octet(',').raw(stored, EntryBytes.lengthOfNumber(stored), EntryBytes.lengthOfJson(stored)).octet(']');
     }
-    out.writeBytes("]]}]".getBytes(StandardCharsets.UTF_8));
-    return out.toByteArray();
+    return out.raw(empty, end, empty.length - end).toBytes();
   }
 
   /** What the facts of one operation do to entries. Call this before the actor's data gets them. */

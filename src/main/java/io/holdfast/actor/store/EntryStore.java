@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryScan.Asked;
 import io.holdfast.actor.store.EntryScan.Found;
+import io.holdfast.actor.store.SpaceChanges.ManyChanges;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.object.Loop;
@@ -16,16 +17,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.h2.mvstore.Cursor;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -38,11 +36,12 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class EntryStore {
-  /** What the heap needs for a change, beside its key and value. */
-  private static final int AROUND_CHANGE = 80;
-  private static final int AROUND_SPACE = 200;
+  /** Of {@link GatheredChanges}, in one flush. Others wait for it, so it is short. */
+  private static final int SLICE_BYTES = 768 << 10;
   /** Of the heap for idle actors, so many parts wait for a flush. Three times that, while the disk lags. */
   private static final int PARTS = 4;
+  /** After so many without a change, the heap is given back. */
+  private static final int QUIET_UPKEEPS = 6;
   private static final int PURGED_AT_ONCE = 16_384;
   private static final int PURGED_BYTES_AT_ONCE = 8 << 20;
   /** A range that has to skip more removed keys has them flushed. Else taking from one end would get ever slower. */
@@ -53,37 +52,49 @@ public final class EntryStore {
   private static final long LEAST_UNWRITTEN_BYTES = 1 << 20;
 
   /** Its number is never used again. */
-  public record Space(long incarnation, long number) {
+  public record Space(long incarnation, long number) implements Comparable<Space> {
+    @Override
+    public int compareTo(Space other) {
+      return incarnation != other.incarnation ? Long.compare(incarnation, other.incarnation)
+          : Long.compare(number, other.number);
+    }
+
     private byte[] prefix() {
       return EntryBytes.join(EntryBytes.number(incarnation), EntryBytes.number(number));
     }
   }
 
-  private static final class Changes {
-    private final NavigableMap<byte[], byte[]> byKey = new ConcurrentSkipListMap<>(EntryBytes.ORDER);
-    private long bytes = AROUND_SPACE;
-  }
+  /** Where the entries of a space are. Each layer hides those after it. */
+  private record Layers(Space space, SpaceChanges latest, SpaceChanges writing, KeyFilter ofDisk) {
+    boolean isOnDisk() {
+      return ofDisk != null;
+    }
 
-  /** Where the entries of a space are, the latest changes first. */
-  private record Layers(List<NavigableMap<byte[], byte[]>> inHeap, boolean isOnDisk) {
-    /** Null if the heap does not know. */
+    /** Null if only the disk knows. */
     byte[] get(byte[] key) {
-      for (NavigableMap<byte[], byte[]> layer : inHeap) {
-        byte[] stored = layer.get(key);
-        if (stored != null) {
-          return stored;
-        }
+      byte[] stored = latest == null ? null : latest.get(key);
+      stored = stored != null || writing == null ? stored : writing.get(key);
+      return stored != null || isOnDisk() && ofDisk.mayHave(space, key) ? stored : EntryBytes.REMOVED;
+    }
+
+    /** Blocks. Returns null if the file does not have the key. */
+    byte[] read(ActorMaps open, byte[] key) {
+      byte[] stored = open.entries.get(EntryBytes.join(space.prefix(), key));
+      if (stored == null) {
+        ofDisk.missed(open.entries.sizeAsLong());
       }
-      return isOnDisk ? null : EntryBytes.REMOVED;
+      return stored;
     }
   }
 
-  final AnswerFilter answers;
+  private final KeyFilter answerKeys;
+  private final KeyFilter entryKeys;
   private final ActorFile file;
   private final IntSupplier partitions;
   private volatile boolean takesAllMessages;
-  private Map<Space, Changes> fresh = new HashMap<>(); // this and the rest: guarded by this
-  private Map<Space, Changes> writing = Map.of(); // never changed; stays until a flush has succeeded
+  private Map<Space, SpaceChanges> fresh = new HashMap<>(); // this and the rest: guarded by this
+  private GatheredChanges gathered = new GatheredChanges(); // of other spaces than those
+  private Map<Space, SpaceChanges> writing = Map.of(); // never changed; stays until a flush has succeeded
   private final Deque<Space> forgotten = new ArrayDeque<>(); // that the file may still have
   private final List<Promise<Void>> waiting = new ArrayList<>(); // for room
   private long freshBytes;
@@ -91,13 +102,20 @@ public final class EntryStore {
   private long retryBytes;
   private boolean isOnDisk; // whether a flush has written any
   private boolean isFlushPlanned;
+  private boolean isSliceDue;
+  private int quietUpkeeps; // since the latest change
   private boolean isClosed;
   private Loop loop; // null during a replay
 
   EntryStore(ActorFile file, IntSupplier partitions) {
     this.file = file;
     this.partitions = partitions;
-    answers = new AnswerFilter(file, partitions);
+    answerKeys = new KeyFilter(file, partitions, KeptAnswers::isOwnSpace);
+    entryKeys = new KeyFilter(file, partitions, space -> space > 0);
+  }
+
+  private KeyFilter filterOf(Space space) {
+    return KeptAnswers.isOwnSpace(space.number) ? answerKeys : entryKeys;
   }
 
   /** The replay is over. From now on, a failed write is tried again by the clock. */
@@ -125,7 +143,26 @@ public final class EntryStore {
 
   /** Whether the heap has no changes. */
   synchronized boolean isEmpty() {
-    return fresh.isEmpty() && writing.isEmpty();
+    return fresh.isEmpty() && writing.isEmpty() && gathered.heapBytes() == 0;
+  }
+
+  synchronized long gatheredBytes() {
+    return gathered.heapBytes();
+  }
+
+  boolean usesSpareHeap() {
+    return gatheredBytes() > dueBytes();
+  }
+
+  /** Returns what the file lacks. Call this after a flush has succeeded, and before the next. */
+  synchronized List<Map.Entry<Space, SpaceChanges>> unwritten() {
+    if (isClosed) {
+      throw givenUp();
+    }
+    List<Map.Entry<Space, SpaceChanges>> all = new ArrayList<>(fresh.size() + gathered.all().size());
+    fresh.forEach((space, own) -> all.add(Map.entry(space, own)));
+    gathered.all().forEach((space, own) -> all.add(Map.entry(space, own)));
+    return all;
   }
 
   /** Those that are still to be purged from the file. */
@@ -137,25 +174,39 @@ public final class EntryStore {
 
   /** @param changes by key; {@link EntryBytes#REMOVED} to remove one */
   void write(Space space, List<Map.Entry<byte[], byte[]>> changes) {
+    long roomBytes = roomToGather();
+    boolean isDue;
     synchronized (this) {
-      Changes own = fresh.get(space);
-      freshBytes -= own == null ? 0 : own.bytes;
-      own = own == null ? new Changes() : own;
-      fresh.put(space, own);
-      for (Map.Entry<byte[], byte[]> change : changes) {
-        byte[] key = change.getKey();
-        boolean leavesNothing = change.getValue() == EntryBytes.REMOVED && !mayBeBelow();
-        byte[] before = leavesNothing ? own.byKey.remove(key) : own.byKey.put(key, change.getValue());
-        own.bytes += (leavesNothing ? 0 : weigh(key, change.getValue())) - (before == null ? 0 : weigh(key, before));
+      quietUpkeeps = 0;
+      if (gathered.heapBytes() >= roomBytes || fresh.containsKey(space) || !gathered.add(space, changes)) {
+        writeFresh(space, changes);
       }
-      freshBytes += own.bytes;
+      isDue = !isFlushPlanned && isFlushDue(roomBytes);
     }
     file.flushLater();
-    flushIfDue();
+    if (isDue) {
+      flushSoon();
+    }
   }
 
-  private static long weigh(byte[] key, byte[] stored) {
-    return AROUND_CHANGE + key.length + stored.length;
+  private void writeFresh(Space space, List<Map.Entry<byte[], byte[]>> changes) {
+    ManyChanges before = (ManyChanges) fresh.get(space);
+    ManyChanges own = before == null ? new ManyChanges() : before;
+    if (before == null) {
+      fresh.put(space, own);
+      gathered.remove(space).in(KeyRange.ALL, false).forEachRemaining(each -> own.set(each.getKey(), each.getValue()));
+    } else {
+      freshBytes -= own.heapBytes();
+    }
+    for (Map.Entry<byte[], byte[]> change : changes) {
+      own.set(change.getKey(), change.getValue() == EntryBytes.REMOVED && !mayBeBelow() ? null : change.getValue());
+    }
+    freshBytes += own.heapBytes();
+  }
+
+  /** A rebuild has no other result than its file. */
+  private long roomToGather() {
+    return takesAllMessages ? 0 : file.disk().gatheredBytes() / partitions.getAsInt();
   }
 
   private boolean mayBeBelow() {
@@ -165,8 +216,9 @@ public final class EntryStore {
   /** Nobody needs the entries any more. Takes no time, however many there are. */
   void forget(Space space) {
     synchronized (this) {
-      Changes own = fresh.remove(space);
-      freshBytes -= own == null ? 0 : own.bytes;
+      gathered.remove(space);
+      SpaceChanges own = fresh.remove(space);
+      freshBytes -= own == null ? 0 : own.heapBytes();
       if (mayBeBelow()) {
         forgotten.add(space);
       }
@@ -216,12 +268,24 @@ public final class EntryStore {
 
   // ---------------------------------------------------------------- flushes
 
+  /** Called every few seconds while there are changes. Each gathered one is written at last, however few follow. */
+  synchronized void upkeep() {
+    isSliceDue = true;
+    quietUpkeeps = Math.min(quietUpkeeps + 1, QUIET_UPKEEPS);
+  }
+
+  /** The last eighth of the room is for what comes while a slice is written. */
+  private boolean hasGatheredEnough(long roomBytes) {
+    return gathered.heapBytes() > (quietUpkeeps == QUIET_UPKEEPS ? 0 : roomBytes - roomBytes / 8);
+  }
+
+  private synchronized boolean isFlushDue(long roomBytes) {
+    return (loop != null || retryBytes == 0)
+        && (freshBytes > dueBytes() || !forgotten.isEmpty() || retryBytes > 0 || hasGatheredEnough(roomBytes));
+  }
+
   private void flushIfDue() {
-    boolean isDue;
-    synchronized (this) {
-      isDue = (loop != null || retryBytes == 0) && (freshBytes > dueBytes() || !forgotten.isEmpty() || retryBytes > 0);
-    }
-    if (isDue) {
+    if (isFlushDue(roomToGather())) {
       flushSoon();
     }
   }
@@ -258,21 +322,27 @@ public final class EntryStore {
 
   /** The part of one flush of the file. They do not overlap. */
   final class Flush {
-    private final Map<Space, Changes> changes;
+    private final Map<Space, SpaceChanges> changes;
     private final List<Space> toPurge;
     private int purged; // so many of them are gone
 
-    private Flush(Map<Space, Changes> changes, List<Space> toPurge) {
+    private Flush(Map<Space, SpaceChanges> changes, List<Space> toPurge) {
       this.changes = changes;
       this.toPurge = toPurge;
     }
 
     /** Blocks. @param setter of a key in the file, to null to remove it */
     void write(ActorMaps open, BiConsumer<byte[], byte[]> setter) {
-      Map<byte[], Changes> inOrder = new TreeMap<>(EntryBytes.ORDER);
-      changes.forEach((space, own) -> inOrder.put(space.prefix(), own));
-      inOrder.forEach((prefix, own) -> own.byKey.forEach((key, stored) ->
-          setter.accept(EntryBytes.join(prefix, key), stored == EntryBytes.REMOVED ? null : stored)));
+      new TreeMap<>(changes).forEach((space, own) -> {
+        byte[] prefix = space.prefix();
+        own.in(KeyRange.ALL, false).forEachRemaining(change -> {
+          byte[] stored = change.getValue() == EntryBytes.REMOVED ? null : change.getValue();
+          if (stored != null) {
+            filterOf(space).add(space, change.getKey());
+          }
+          setter.accept(EntryBytes.join(prefix, change.getKey()), stored);
+        });
+      });
       long bytes = 0;
       for (int count = 0; purged < toPurge.size() && count < PURGED_AT_ONCE && bytes < PURGED_BYTES_AT_ONCE;) {
         Space space = toPurge.get(purged);
@@ -309,9 +379,12 @@ public final class EntryStore {
 
   /** After a failure it has the same changes again. */
   synchronized Flush beginFlush() {
-    if (writing.isEmpty() && !fresh.isEmpty()) {
+    if (writing.isEmpty()) {
+      long roomBytes = roomToGather();
       writing = fresh;
-      writingBytes = freshBytes;
+      writingBytes = freshBytes + gathered.takeSlice(!isSliceDue && !hasGatheredEnough(roomBytes) ? 0
+          : roomBytes == 0 ? SLICE_BYTES : Math.min(SLICE_BYTES, 1 + roomBytes / 4), writing);
+      isSliceDue = false;
       fresh = new HashMap<>();
       freshBytes = 0;
     }
@@ -322,6 +395,7 @@ public final class EntryStore {
     List<Promise<Void>> woken;
     synchronized (this) {
       isClosed = true;
+      gathered = new GatheredChanges();
       fresh = new HashMap<>();
       writing = Map.of();
       woken = List.copyOf(waiting);
@@ -340,8 +414,9 @@ public final class EntryStore {
     if (isClosed) {
       throw givenUp();
     }
-    return new Layers(Stream.of(fresh.get(space), writing.get(space)).filter(Objects::nonNull).map(own -> own.byKey)
-        .toList(), isOnDisk);
+    SpaceChanges few = gathered.of(space);
+    return new Layers(space, few != null ? few : fresh.get(space), writing.get(space),
+        isOnDisk ? filterOf(space) : null);
   }
 
   /**
@@ -352,13 +427,21 @@ public final class EntryStore {
   public <T> Future<List<T>> find(Space space, List<byte[]> keys, BiFunction<byte[], byte[], T> keep) {
     return Future.succeededFuture().compose(now -> {
       Layers layers = layers(space);
-      Function<ActorMaps, List<T>> lookUp = open -> keys.stream().map(key -> {
-        byte[] known = layers.get(key);
-        return keep.apply(key, known == null ? open.entries.get(EntryBytes.join(space.prefix(), key))
-            : known == EntryBytes.REMOVED ? null : known);
-      }).toList();
-      return keys.stream().allMatch(key -> layers.get(key) != null) ? Future.succeededFuture(lookUp.apply(null))
-          : file.soon(() -> file.read(lookUp));
+      byte[][] known = new byte[keys.size()][];
+      boolean needsDisk = false;
+      for (int i = 0; i < known.length; i++) {
+        known[i] = layers.get(keys.get(i));
+        needsDisk |= known[i] == null;
+      }
+      Function<ActorMaps, List<T>> lookUp = open -> {
+        List<T> all = new ArrayList<>(known.length);
+        for (int i = 0; i < known.length; i++) {
+          all.add(keep.apply(keys.get(i), known[i] == null ? layers.read(open, keys.get(i))
+              : known[i] == EntryBytes.REMOVED ? null : known[i]));
+        }
+        return all;
+      };
+      return needsDisk ? file.soon(() -> file.read(lookUp)) : Future.succeededFuture(lookUp.apply(null));
     });
   }
 
@@ -382,16 +465,16 @@ public final class EntryStore {
 
   /** Blocks. Returns null if there is no such key. */
   byte[] findNow(Space space, byte[] key) {
-    byte[] known = layers(space).get(key);
-    return known == null ? file.read(open -> open.entries.get(EntryBytes.join(space.prefix(), key)))
-        : known == EntryBytes.REMOVED ? null : known;
+    Layers layers = layers(space);
+    byte[] known = layers.get(key);
+    return known == null ? file.read(open -> layers.read(open, key)) : known == EntryBytes.REMOVED ? null : known;
   }
 
   /** Completes on any thread. @param above changes that the store does not have, all within the range */
   public Future<Found> scan(Space space, Asked asked, List<Map.Entry<byte[], byte[]>> above) {
     return Future.succeededFuture().compose(now -> {
       Layers layers = layers(space);
-      return layers.isOnDisk ? file.soon(() -> scan(space, layers(space), asked, above))
+      return layers.isOnDisk() ? file.soon(() -> scan(space, layers(space), asked, above))
           : Future.succeededFuture(scan(space, layers, asked, above));
     });
   }
@@ -404,13 +487,17 @@ public final class EntryStore {
   private Found scan(Space space, Layers layers, Asked asked, List<Map.Entry<byte[], byte[]>> above) {
     Function<ActorMaps, Found> read = open -> {
       List<Iterator<Map.Entry<byte[], byte[]>>> all = new ArrayList<>(List.of(above.iterator()));
-      layers.inHeap.forEach(layer -> all.add(asked.range().of(layer, asked.descending()).entrySet().iterator()));
+      for (SpaceChanges layer : new SpaceChanges[] {layers.latest, layers.writing}) {
+        if (layer != null) {
+          all.add(layer.in(asked.range(), asked.descending()));
+        }
+      }
       if (open != null) {
         all.add(onDisk(open, space, asked.range(), asked.descending()));
       }
       return EntryScan.read(asked, all);
     };
-    Found found = asked.range().isEmpty() ? Found.NOTHING : layers.isOnDisk ? file.read(read) : read.apply(null);
+    Found found = asked.range().isEmpty() ? Found.NOTHING : layers.isOnDisk() ? file.read(read) : read.apply(null);
     if (found.skipped() - above.size() > MOST_SKIPPED) {
       flushSoon();
     }

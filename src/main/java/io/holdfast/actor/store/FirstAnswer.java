@@ -24,7 +24,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
   /** A value of less {@link Weight} is neither too large nor too deep. */
-  private static final int SURELY_FITS = 64;
+  private static final int SURELY_FITS = 160;
   private static final String ERASED = "AnswerErased";
 
   /**

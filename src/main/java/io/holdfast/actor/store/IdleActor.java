@@ -3,10 +3,10 @@ package io.holdfast.actor.store;
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Answer;
+import io.holdfast.journal.format.PlainJson;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.value.Value;
-import io.holdfast.value.ValueJson;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -66,7 +66,7 @@ public record IdleActor(Captured state, Summary summary) {
   }
 
   private static long weigh(Value result) {
-    return result == null ? 0 : ValueJson.toBytes(result).length;
+    return result == null ? 0 : PlainJson.toBytes(result).length;
   }
 
   /** Is equal for two versions of one actor if nothing has changed in between. */

@@ -8,22 +8,19 @@ import io.holdfast.actor.store.EntryScan.Found;
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Replica.FactSink;
-import io.holdfast.journal.Replica.StreamedFacts;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -78,10 +75,10 @@ public final class KeptAnswers {
 
   static void apply(ActorFact fact, long incarnation, EntryStore store) {
     if (fact instanceof AnswerKept kept) {
-      write(List.of(entry(kept.id(), kept.untilMs(), kept.answer())), incarnation, kept.generation(), store);
+      store.write(spaceOf(incarnation, kept.generation()), List.of(entry(kept.id(), kept.untilMs(), kept.answer())));
     } else if (fact instanceof AnswersStored stored) {
-      write(stored.answers().stream().map(each -> entry(((StringValue) each.get(0)).value(),
-          ((IntValue) each.get(1)).value(), each.get(2))).toList(), incarnation, stored.generation(), store);
+      store.write(spaceOf(incarnation, stored.generation()), stored.answers().stream().map(each ->
+          entry(((StringValue) each.get(0)).value(), ((IntValue) each.get(1)).value(), each.get(2))).toList());
     } else if (fact instanceof AnswersCounted counted && counted.bytes() == 0) {
       store.forget(spaceOf(incarnation, counted.generation()));
     }
@@ -90,12 +87,6 @@ public final class KeptAnswers {
   /** The time takes the place of an entry's version. */
   private static Map.Entry<byte[], byte[]> entry(String id, long untilMs, Value answer) {
     return Map.entry(keyOf(id), EntryBytes.stored(untilMs, answer));
-  }
-
-  private static void write(List<Map.Entry<byte[], byte[]>> answers, long incarnation, long generation,
-      EntryStore store) {
-    store.write(spaceOf(incarnation, generation), answers);
-    answers.forEach(each -> store.answers.add(incarnation, each.getKey()));
   }
 
   /**
@@ -143,11 +134,12 @@ public final class KeptAnswers {
   /** Looks for an answer that has not expired. The actor must not change meanwhile. Completes on any thread. */
   public Future<Optional<FirstAnswer>> find(String id, long wallMs, long incarnation, EntryStore store) {
     byte[] key = keyOf(id);
-    if (generations.isEmpty() || !store.answers.mayHave(incarnation, key)) {
+    if (generations.isEmpty()) {
       return Future.succeededFuture(Optional.empty());
     }
-    List<Space> spaces = generations.keySet().stream().map(generation -> spaceOf(incarnation, generation)).toList();
-    return store.findInEach(spaces, key).map(found -> found.stream()
+    List<Space> spaces = new ArrayList<>(generations.size());
+    generations.forEach((generation, counted) -> spaces.add(spaceOf(incarnation, generation)));
+    return store.findInEach(spaces, key).map(found -> found.isEmpty() ? Optional.empty() : found.stream()
         .filter(stored -> EntryBytes.versionOf(stored) > wallMs).findAny()
         .map(stored -> FirstAnswer.read(EntryBytes.valueOf(stored))));
   }
@@ -201,18 +193,11 @@ public final class KeptAnswers {
 
   /** Of a packed actor, which may be null. */
   static List<AnswersCounted> generationsIn(Captured packed) {
-    return packed == null || packed.facts() == null ? List.of() : Arrays.stream(packed.facts())
-        .filter(fact -> StateNumbers.begins((byte[]) fact, COUNTED))
-        .map(fact -> (AnswersCounted) FactObject.STORED.facts().decode((byte[]) fact)).toList();
+    return EntryFacts.factsIn(packed, COUNTED, AnswersCounted.class);
   }
 
-  /** Returns the answers of a packed actor, for a snapshot or an export. */
-  static Stream<StreamedFacts> streamed(Captured packed, EntryStore store) {
-    return generationsIn(packed).stream()
-        .map(each -> sink -> give(packed.made().incarnation(), each.generation(), store, sink));
-  }
-
-  private static void give(long incarnation, long generation, EntryStore store, FactSink sink) throws IOException {
+  /** Gives the answers of one generation, for a snapshot or an export. */
+  static void give(long incarnation, long generation, EntryStore store, FactSink sink) throws IOException {
     for (KeyRange rest = KeyRange.ALL; rest != null;) {
       Found page = store.scanNow(spaceOf(incarnation, generation), new Asked(rest, false, PAGE, PAGE_BYTES));
       if (!page.entries().isEmpty()) {
@@ -224,18 +209,8 @@ public final class KeptAnswers {
 
   /** An {@link AnswersStored} as its codec writes it. The answers are JSON already, and ids need no escapes. */
   private static byte[] encode(long generation, List<Map.Entry<byte[], byte[]>> answers) {
-    byte[] empty = FactObject.STORED.facts().encode(new AnswersStored(generation, List.of()));
-    int end = empty.length - "]}]".length();
-    ByteArrayOutputStream out = new ByteArrayOutputStream(PAGE_BYTES / PAGE * answers.size());
-    out.write(empty, 0, end);
-    for (Map.Entry<byte[], byte[]> each : answers) {
-      byte[] stored = each.getValue();
-      out.writeBytes(((out.size() == end ? "[\"" : ",[\"") + new String(each.getKey(), StandardCharsets.US_ASCII)
-          + "\"," + EntryBytes.versionOf(stored) + ",").getBytes(StandardCharsets.US_ASCII));
-      out.write(stored, EntryBytes.lengthOfNumber(stored), EntryBytes.lengthOfJson(stored));
-      out.write(']');
-    }
-    out.write(empty, end, empty.length - end);
-    return out.toByteArray();
+    return EntryFacts.withRows(new AnswersStored(generation, List.of()), answers, (each, out) -> out.octet('"')
+        .raw(each.getKey(), 0, each.getKey().length).octet('"').octet(',')
+        .digits(EntryBytes.versionOf(each.getValue())));
   }
 }

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** What makes messages of one actor requests and tasks. These are facts of their own, beside those of the messages. */
@@ -124,8 +123,9 @@ public final class Outcomes {
     return expected.values().stream().anyMatch(one -> !one.dropped());
   }
 
-  Stream<ActorFact> snapshot() {
-    return Stream.concat(expected.values().stream(), failures.values().stream());
+  void addTo(List<ActorFact> snapshot) {
+    expected.forEach((number, one) -> snapshot.add(one));
+    failures.forEach((number, one) -> snapshot.add(one));
   }
 
   long failedBytes() {

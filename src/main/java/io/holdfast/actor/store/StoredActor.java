@@ -188,8 +188,10 @@ public final class StoredActor {
   // ---------------------------------------------------------------- the packed form
 
   public static Captured pack(Made made, Captured state) {
+    Object[] facts = new Object[state.facts().length];
+    Arrays.setAll(facts, i -> state.codec().encode(state.facts()[i]));
     return new Captured(made, state.factNumber(), List.copyOf(state.sessions()), List.copyOf(state.latest()),
-        List.copyOf(state.answers()), Arrays.stream(state.facts()).map(state.codec()::encode).toArray(), null);
+        List.copyOf(state.answers()), facts, null);
   }
 
   /** Decodes a packed actor, but not its state, which is the only fact of most. */
@@ -211,13 +213,17 @@ public final class StoredActor {
     }
     into.replay(new StoredRecord.Kept(packed.made(), packed.factNumber(), packed.sessions(), packed.latest(),
         packed.answers()));
-    into.replay(Arrays.stream(packed.facts()).map(byte[].class::cast).toList());
+    into.replay(Arrays.asList(Arrays.copyOf(packed.facts(), packed.facts().length, byte[][].class)));
   }
 
   /** Whether a text in its facts begins as the names of anonymous objects do. Cheaper than to decode them. */
   public static boolean mayReferToAnonymous(Captured packed) {
-    return packed != null && packed.facts() != null && Arrays.stream(packed.facts())
-        .anyMatch(fact -> mayReferToAnonymous((byte[]) fact));
+    for (Object fact : packed == null || packed.facts() == null ? new Object[0] : packed.facts()) {
+      if (mayReferToAnonymous((byte[]) fact)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static boolean mayReferToAnonymous(byte[] fact) {
@@ -226,11 +232,17 @@ public final class StoredActor {
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */
   public static Captured withSessions(Captured state, BiPredicate<String, Long> kept) {
-    int[] places = IntStream.range(0, state.sessions().size())
-        .filter(place -> kept.test(state.sessions().get(place).session(), state.latest().get(place))).toArray();
-    if (places.length == state.sessions().size()) {
+    int[] all = new int[state.sessions().size()];
+    int count = 0;
+    for (int place = 0; place < all.length; place++) {
+      if (kept.test(state.sessions().get(place).session(), state.latest().get(place))) {
+        all[count++] = place;
+      }
+    }
+    if (count == all.length) {
       return state;
     }
+    int[] places = Arrays.copyOf(all, count);
     List<Progress> sessions = List.copyOf(Arrays.stream(places).mapToObj(state.sessions()::get).toList());
     Set<String> ids = sessions.stream().map(Progress::session).collect(Collectors.toSet());
     return new Captured(state.made(), state.factNumber(), sessions,

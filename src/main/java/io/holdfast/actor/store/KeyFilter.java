@@ -1,30 +1,35 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.actor.store.EntryStore.Space;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
+import java.util.function.LongPredicate;
 import org.h2.mvstore.Cursor;
 
 /**
- * A Bloom filter of the {@link KeptAnswers} in one {@link ActorFile}. Nearly all idempotency keys are new, and the
- * filter says so without the disk. It is only a cache, of a limited size: a leader builds it from the file when a call
- * first needs it, and again when it is full, which also clears out the expired answers. Thread-safe.
+ * A Bloom filter of the keys that one {@link ActorFile} has in some of its spaces. Nearly all idempotency keys are new,
+ * and so is the key of an appended entry: the filter says so without the disk. It is only a cache, of a limited size.
+ * It is built from the file when reads in vain have cost about as much as that, and again when it is full, which also
+ * clears out the removed keys. Thread-safe.
  */
-final class AnswerFilter {
-  /** With so many answers in each word, about one new key in a hundred is looked up on disk. */
-  private static final int ANSWERS_PER_WORD = 4;
-  private static final int BITS_PER_ANSWER = 5;
+final class KeyFilter {
+  /** A build reads so many keys in the time of one lookup. */
+  private static final int KEYS_PER_MISS = 32;
+  /** With so many keys in each word, about one new key in a hundred is looked up on disk. */
+  private static final int KEYS_PER_WORD = 4;
+  private static final int BITS_PER_KEY = 5;
   private static final int FEWEST_WORDS = 16_384;
-  /** The filters of a host take at most this part of its heap, and twice that while they are built anew. */
+  /** The filters of one kind take at most this part of the heap, and twice that while they are built anew. */
   private static final int PART_OF_HEAP = 64;
   /** So many keys are read before a flush gets its turn. */
   private static final int AT_ONCE = 16_384;
+  /** After so many keys of other spaces, the rest of that space is skipped. It may have millions. */
+  private static final int MOST_PASSED = 32;
 
   private static final class Bits {
     private final long[] words;
-    private long answers;
+    private long keys;
     private long fullAt = Long.MAX_VALUE;
 
     Bits(int words) {
@@ -33,7 +38,7 @@ final class AnswerFilter {
 
     void add(long hash) {
       words[place(hash)] |= mask(hash);
-      answers++;
+      keys++;
     }
 
     boolean mayHave(long hash) {
@@ -46,7 +51,7 @@ final class AnswerFilter {
 
     private static long mask(long hash) {
       long mask = 0;
-      for (int i = 0; i < BITS_PER_ANSWER; i++) {
+      for (int i = 0; i < BITS_PER_KEY; i++) {
         mask |= 1L << (hash >>> 6 * i); // a shift uses the lowest six bits
       }
       return mask;
@@ -55,11 +60,14 @@ final class AnswerFilter {
 
   private final ActorFile file;
   private final IntSupplier partitions;
+  private final LongPredicate covers;
   private Bits current; // this and the rest: guarded by this; null until the first is built
   private Bits next; // null unless one is being built
   private boolean isBuilding;
+  private long misses; // since a build could have helped
 
-  AnswerFilter(ActorFile file, IntSupplier partitions) {
+  KeyFilter(ActorFile file, IntSupplier partitions, LongPredicate covers) {
+    this.covers = covers;
     this.file = file;
     this.partitions = partitions;
   }
@@ -73,51 +81,50 @@ final class AnswerFilter {
     return hash * 0x9E3779B97F4A7C15L ^ hash >>> Integer.SIZE;
   }
 
-  /** Call this after the store has the answer, so that a filter that is begun in between finds it there. */
-  synchronized void add(long incarnation, byte[] key) {
-    if (current != null) {
-      current.add(hash(incarnation, key));
+  /** Call this in the flush that writes the key. */
+  synchronized void add(Space space, byte[] key) {
+    if (current != null && covers.test(space.number())) {
+      current.add(hash(space.incarnation(), key));
     }
-    if (next != null) {
-      next.add(hash(incarnation, key));
+    if (next != null && covers.test(space.number())) {
+      next.add(hash(space.incarnation(), key));
     }
   }
 
-  /** Returns false only if the actor has no answer under this key. Does not block. */
-  boolean mayHave(long incarnation, byte[] key) {
-    boolean mayHave;
-    boolean isDue;
+  /** Returns false only if no flush has written this key. Does not block. */
+  synchronized boolean mayHave(Space space, byte[] key) {
+    return current == null || !covers.test(space.number()) || current.mayHave(hash(space.incarnation(), key));
+  }
+
+  /** A key was not found among so many in the file. Does not block. */
+  void missed(long stored) {
     synchronized (this) {
-      mayHave = current == null || current.mayHave(hash(incarnation, key));
-      isDue = !isBuilding && (current == null || current.answers >= current.fullAt) && file.isUsed()
-          && file.trouble() == null;
-      isBuilding |= isDue;
+      if (isBuilding || current != null && current.keys < current.fullAt || ++misses < stored / KEYS_PER_MISS
+          || file.trouble() != null) {
+        return;
+      }
+      isBuilding = true;
+      misses = 0;
     }
-    if (isDue) {
-      readOn(file.inBackground(this::begin));
-    }
-    return mayHave;
+    readOn(file.inBackground(() -> begin(stored)));
   }
 
   // ---------------------------------------------------------------- building it
 
-  /** Blocks. Afterwards, each answer is in the file or in the next filter. Returns the first key to read. */
-  private byte[] begin() {
+  /** Blocks. Afterwards, each key is in the file, or goes to the next filter. Returns the first key to read. */
+  private byte[] begin(long stored) {
     long mostWords = file.disk().heapBytes() / PART_OF_HEAP / partitions.getAsInt() / Long.BYTES;
-    long stored = file.read(open -> open.entries.sizeAsLong());
     long words = Math.max(FEWEST_WORDS, stored); // so it has room for several times as many
     Bits empty = new Bits((int) Math.max(1, Math.min(words, Math.min(mostWords, Integer.MAX_VALUE / 2))));
-    synchronized (this) {
-      next = empty;
-    }
-    try {
-      return file.whenFlushed(open -> KeyRange.ALL.low());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    file.whileUnchanged(() -> {
+      synchronized (this) {
+        next = empty;
+      }
+    });
+    return KeyRange.ALL.low();
   }
 
-  /** After a failure, which the file reports itself, the next call begins again. */
+  /** After a failure, which the file reports itself, further misses begin it again. */
   private void readOn(Future<byte[]> step) {
     step.onComplete(from -> {
       if (from.result() == null) {
@@ -131,6 +138,7 @@ final class AnswerFilter {
   /** Returns the key at which to go on, or null at the end. */
   private byte[] read(ActorMaps open, byte[] from) {
     Cursor<byte[], byte[]> keys = open.entries.cursor(from);
+    int others = 0;
     for (int left = AT_ONCE; keys.hasNext(); left--) {
       byte[] whole = keys.next();
       if (left == 0) {
@@ -138,12 +146,15 @@ final class AnswerFilter {
       }
       long incarnation = EntryBytes.numberIn(whole);
       byte[] inActor = afterNumber(whole);
-      if (KeptAnswers.isOwnSpace(EntryBytes.numberIn(inActor))) {
+      if (covers.test(EntryBytes.numberIn(inActor))) {
         synchronized (this) {
           next.add(hash(incarnation, afterNumber(inActor)));
         }
-      } else { // answers come first, and the actor may have millions of entries
-        keys = open.entries.cursor(EntryBytes.aboveAll(EntryBytes.number(incarnation)));
+        others = 0;
+      } else if (++others == MOST_PASSED) {
+        others = 0;
+        keys = open.entries.cursor(EntryBytes.aboveAll(
+            Arrays.copyOf(whole, whole.length - inActor.length + EntryBytes.lengthOfNumber(inActor))));
       }
     }
     return null;
@@ -155,7 +166,7 @@ final class AnswerFilter {
 
   private synchronized void end(boolean isComplete) {
     if (isComplete) { // one that is too small from the start is not built again and again
-      next.fullAt = Math.max((long) ANSWERS_PER_WORD * next.words.length, 2 * next.answers);
+      next.fullAt = Math.max((long) KEYS_PER_WORD * next.words.length, 2 * next.keys);
       current = next;
     }
     next = null;
