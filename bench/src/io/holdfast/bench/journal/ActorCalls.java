@@ -14,9 +14,6 @@ import org.HdrHistogram.Histogram;
  * Durable calls of many actors, against as many durable counters and as many persistent actors of Pekko. Each
  * contestant is a process of its own, and their rounds alternate.
  *
- * <p>Of 10,000 actors, one call at a time reaches too few before they are unloaded. Then most calls load their actor,
- * in code that the warm-up has not run. The other contestants keep theirs in memory, as Holdfast does with 500.
- *
  * <pre>java … io.holdfast.bench.journal.ActorCalls ROUNDS MILLIS ACTORS DIRECTORY PEKKO_CLASSPATH</pre>
  */
 public final class ActorCalls {
@@ -110,6 +107,7 @@ public final class ActorCalls {
       for (int i = 0; i < keepers.size(); i++) {
         KeeperProcess keeper = keepers.get(i);
         Figures figures = all.get(i);
+        keeper.prepare(KeeperProcess.WAKE);
         long cpuBefore = keeper.cpu().toNanos();
         Callers.Result result = keeper.round(inFlight, millis);
         figures.cpuNanos += keeper.cpu().toNanos() - cpuBefore;

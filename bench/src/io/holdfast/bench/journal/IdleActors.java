@@ -41,7 +41,8 @@ public final class IdleActors {
   private static void fill(Path data, int count) {
     Vertx vertx = HostKeeper.vertx();
     try {
-      Host host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
+      Host host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal"))
+          .setSpillBytes(JournalOptions.DEFAULT_SPILL_BYTES - 1)); // so that no actor stays in spare heap
       HostKeeper.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
       SharedObjects objects = HostKeeper.join(SharedObjects.connect(vertx));
       HostKeeper.join(objects.actor(Tally.class, "0").addAndRemind(1)); // what the first call sets up is no actor's

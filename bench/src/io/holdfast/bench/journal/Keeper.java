@@ -16,6 +16,10 @@ interface Keeper {
   default void prepare(String work) {
   }
 
+  /** Before a round, and not timed: brings back what has fallen idle. */
+  default void wake() {
+  }
+
   /** Runs what begins a round, on a thread that may call {@link #keep}. */
   default void run(Runnable begin) {
     begin.run();

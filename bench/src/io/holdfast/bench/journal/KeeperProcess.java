@@ -19,6 +19,9 @@ import org.HdrHistogram.Histogram;
 
 /** A keeper in a JVM of its own, which runs a round when it is told to. */
 final class KeeperProcess implements AutoCloseable {
+  /** In place of a kind of work: see {@link Keeper#wake}. */
+  static final String WAKE = "wake";
+
   private final String name;
   private final Process process;
   private final BufferedReader said;
@@ -117,7 +120,11 @@ final class KeeperProcess implements AutoCloseable {
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] parts = line.split(" ");
       if (parts.length == 1) {
-        keeper.prepare(line);
+        if (line.equals(WAKE)) {
+          keeper.wake();
+        } else {
+          keeper.prepare(line);
+        }
         out.println();
         continue;
       }

@@ -49,6 +49,15 @@ final class TallyKeeper implements Keeper {
     return kind.equals("senders") ? () -> tally.addAndSend(1, other) : () -> tally.add(1);
   }
 
+  /** Loads the actors again that were unloaded while other contestants ran. */
+  @Override
+  public void wake() {
+    if (host.actors().get(0).loaded() < host.actors().get(0).actors()) {
+      Fill.run(vertx, adds.size(), MADE_AT_ONCE, key -> adds.get(key).get());
+      finishRound();
+    }
+  }
+
   @Override
   public void keep(int ignored, Runnable kept) {
     next = (next + 1) % adds.size();

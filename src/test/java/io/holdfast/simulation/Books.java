@@ -101,14 +101,15 @@ final class Books {
     } else if (actor != null && record instanceof StoredRecord.Turn turn) {
       Book before = of(actor);
       Book after = before;
-      boolean marksOnlyKeys = true;
+      boolean isOnlyBookkeeping = true;
       for (byte[] bytes : turn.facts()) {
         Object fact = FactObject.STORED.facts().decode(bytes);
         after = apply(after, fact);
         noteWaiting(actor, fact);
-        marksOnlyKeys &= fact instanceof ActorFact.AnswersStored || fact instanceof ActorFact.StateNumbered;
+        isOnlyBookkeeping &= fact instanceof ActorFact.AnswersStored || fact instanceof ActorFact.StateNumbered
+            || fact instanceof ActorFact.EntriesMixed;
       }
-      if (turn.stamp() != null && !marksOnlyKeys) {
+      if (turn.stamp() != null && !isOnlyBookkeeping) {
         changed(turn.stamp(), before, new Book(actor, before.index() + 1, after.state(), after.lines()));
       } else {
         world.require(after == before, () -> actor + " has a change that its history would not show");

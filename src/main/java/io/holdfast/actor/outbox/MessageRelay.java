@@ -108,9 +108,6 @@ public final class MessageRelay {
 
     @Override
     void dispatch() {
-      if (lane.isUnsettled) {
-        settleAll();
-      }
       deliver(lane.target);
     }
 
@@ -260,6 +257,7 @@ public final class MessageRelay {
     assert lane.messages.isEmpty() || lane.messages.getLast().number < fact.number()
         : loop.defect("the messages of '" + sender.name + "' are out of order");
     lane.messages.add(new Message(fact, expected, trace, lane));
+    hurry(lane);
     if (lane.messages.size() == 1) {
       byHash.put(target.hash, target);
       target.byAge.add(lane);
@@ -341,6 +339,7 @@ public final class MessageRelay {
     Lane lane = laneOf(message.sender, message.call().object());
     if (lane != null) {
       lane.next = message;
+      hurry(lane);
     }
   }
 
@@ -398,6 +397,14 @@ public final class MessageRelay {
       }
     }
     settleAll();
+  }
+
+  /** The lane has another message, which leaves only when the end of this one is stored. */
+  private void hurry(Lane lane) {
+    if (lane.isUnsettled) {
+      lane.isUnsettled = false;
+      lane.sender.loop().run(this::settleAll);
+    }
   }
 
   private void settleByTime() {

@@ -508,7 +508,7 @@ public final class ActorShard {
     if (cell.isRemoved || !cell.isStored) {
       return Optional.empty();
     }
-    return Optional.of(cell.idle != null ? cell.idle : loaded.get(cell.name).capture());
+    return Optional.of(cell.idle != null ? cell.idle : cell.loaded.capture());
   }
 
   /** Adds the names of the objects that loaded actors refer to. */

@@ -49,7 +49,7 @@ final class SpareHeap implements LongSupplier {
       lookedNs = nowNs;
       Runtime jvm = Runtime.getRuntime();
       double withGarbage = (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
-      bytes = of(jvm.maxMemory(), withGarbage <= ALL_BELOW || jvm.maxMemory() <= NEEDED_BYTES ? withGarbage
+      bytes = of(jvm.maxMemory(), withGarbage <= ALL_BELOW / 2 || jvm.maxMemory() <= NEEDED_BYTES ? withGarbage
           : OldGeneration.fill());
     }
     return bytes;

@@ -41,11 +41,12 @@ public enum Setting {
   JOURNAL_SNAPSHOT_BYTES("journal.snapshotBytes", SettingKind.whole(1, 1L << 40, "bytes"),
       JournalOptions.DEFAULT_SNAPSHOT_BYTES,
       "The host writes a snapshot, and then shortens its log, after the log has grown by this much. If the latest "
-          + "snapshot is larger than that, its size counts instead."),
+          + "snapshot is larger than that, its size counts instead, or three times its size for many actors."),
   JOURNAL_SPILL_BYTES("journal.spillBytes", SettingKind.whole(1, 1L << 40, "bytes"),
       JournalOptions.DEFAULT_SPILL_BYTES,
       "A long durable queue keeps this much of its next items in the heap. Idle actors take four times as much, or a "
-          + "tenth of the heap if that is less. The rest goes to files in the data directory."),
+          + "tenth of the heap if that is less. The rest goes to files in the data directory. Below the default, actors "
+          + "use no spare heap either."),
   AUTHKEY_FILE("authkeyFile", SettingKind.optionalText(), null,
       "The file with the key that clients share. White space around it is ignored. Null: the variable "
           + "HOLDFAST_AUTHKEY, or else the file authkey in the data directory, which the first start creates."),
