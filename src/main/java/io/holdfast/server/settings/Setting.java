@@ -45,8 +45,8 @@ public enum Setting {
   JOURNAL_SPILL_BYTES("journal.spillBytes", SettingKind.whole(1, 1L << 40, "bytes"),
       JournalOptions.DEFAULT_SPILL_BYTES,
       "A long durable queue keeps this much of its next items in the heap. Idle actors take four times as much, or a "
-          + "tenth of the heap if that is less. The rest goes to files in the data directory. Below the default, actors "
-          + "use no spare heap either."),
+          + "tenth of the heap if that is less. The rest goes to files in the data directory. Below the default, "
+          + "actors use no spare heap either."),
   AUTHKEY_FILE("authkeyFile", SettingKind.optionalText(), null,
       "The file with the key that clients share. White space around it is ignored. Null: the variable "
           + "HOLDFAST_AUTHKEY, or else the file authkey in the data directory, which the first start creates."),
