@@ -206,7 +206,8 @@ public final class EntryStore {
 
   /** A rebuild has no other result than its file. */
   private long roomToGather() {
-    return takesAllMessages ? 0 : file.disk().gatheredBytes() / partitions.getAsInt();
+    long ofHost = takesAllMessages ? 0 : file.disk().gatheredBytes();
+    return ofHost == 0 ? 0 : ofHost / partitions.getAsInt();
   }
 
   private boolean mayBeBelow() {
