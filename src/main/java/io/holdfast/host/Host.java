@@ -286,8 +286,9 @@ public final class Host implements Shareable {
   }
 
   private void dropIdle() {
+    long sinceMs = clock.nowMs() - anonymousIdleMs; // first, or a pause would make what is touched here look idle
     sessions.attachedHere().forEach(session -> session.made().forEach(this::touch));
-    service.dropIdle(clock.nowMs() - anonymousIdleMs);
+    service.dropIdle(sinceMs);
   }
 
   /** A durable object of a cluster does not count: it may move to another host while a message is on its way. */
