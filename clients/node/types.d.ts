@@ -2051,10 +2051,10 @@ export interface Host {
       behind: number | null })[]; objects: number; bytes: number; spare: number })[]>;
 
   /**
-   * Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
-   * {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If
-   * the reader has 'fields', each result stays as it is stored, and may gain the version 'wanted', and 'converted'
-   * or 'error'. A user needs the permission for that operation.
+   * Runs actor_state, actor_states, search_states, total_states or actor_entries with these arguments, a list or a
+   * dict, for a reader such as {versions: [1]}. The class converts what other versions have stored, in memory,
+   * also for the conditions. If the reader has 'fields', each result stays as it is stored, and may gain the
+   * version 'wanted', and 'converted' or 'error'. A user needs the permission for that operation.
    */
   readAs(reader: { versions: readonly Integer[]; fields?: readonly unknown[] | null; schema?: unknown | null;
       upgrades?: boolean | null; inferred?: boolean | null }, operation: string, arguments: unknown): Promise<any>;
@@ -2088,6 +2088,17 @@ export interface Host {
       version: Integer; value: unknown })[]; removed: readonly unknown[] })[]): Promise<number>;
 
   /**
+   * Searches as actor_states does, and returns the first 'limit' (1 to 1000) states of all partitions, sorted by
+   * up to 4 paths such as placed, or -placed to descend. Null comes last, and names break ties. Pass 'next' as
+   * 'after' until it is null. 'read' says how many states were read, and 'index' has the paths of the index that
+   * was used.
+   */
+  searchStates(prefix: string, where?: readonly unknown[], orderBy?: readonly string[], after?: string, limit?:
+      Integer): Promise<{ states: ({ actor: string; key: string; number: number; version: number; state: any | null;
+      entries?: any | null; changed?: ({ name: string; cleared: boolean; put: ({ key: any; version: number; value: any
+      })[]; removed: any[] })[] | null })[]; next: string | null; read: number; index: string[] }>;
+
+  /**
    * Returns the metrics of this node since its start: for each operation of each type the calls, failures, waiting
    * calls and times; also objects, sessions, connections, bytes and refusals.
    */
@@ -2111,6 +2122,14 @@ export interface Host {
   storedCalls(types: readonly string[], after?: string, limit?: Integer): Promise<{ calls: ({ actor: string; id:
       string; kind: string; failed: boolean; call: { object: string; op: string; args: any }; names: string[] | null;
       slot: any | null; result_of: { object: string; op: string; args: any } | null })[]; next: string | null }>;
+
+  /**
+   * Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of their states. Sums
+   * of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state that it had during
+   * the call.
+   */
+  totalStates(prefix: string, where?: readonly unknown[], sum?: readonly string[]): Promise<{ count: number; sums:
+      any; read: number; index: string[] }>;
 
   /**
    * As migrate_actor, but stores nothing, needs no begin_migration, and says what would change. The version 0 is

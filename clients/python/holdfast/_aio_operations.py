@@ -332,10 +332,10 @@ class HostOperations(Proxy):
         return self._call("partitions")
 
     def read_as(self, reader: Dict[str, Any], operation: str, arguments: Any) -> Answer[Any]:
-        """Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a reader such as
-        {versions: [1]}. The class converts what other versions have stored, in memory, also for the conditions. If the
-        reader has 'fields', each result stays as it is stored, and may gain the version 'wanted', and 'converted' or
-        'error'. A user needs the permission for that operation."""
+        """Runs actor_state, actor_states, search_states, total_states or actor_entries with these arguments, a list or
+        a dict, for a reader such as {versions: [1]}. The class converts what other versions have stored, in memory,
+        also for the conditions. If the reader has 'fields', each result stays as it is stored, and may gain the version
+        'wanted', and 'converted' or 'error'. A user needs the permission for that operation."""
         return self._call("read_as", reader, operation, arguments)
 
     def reload(self) -> Answer[List[str]]:
@@ -361,6 +361,16 @@ class HostOperations(Proxy):
         for it and to watch, both on the actor's name."""
         return self._call("revert_actor", actor, number, state, [] if entries is None else entries)
 
+    def search_states(self, prefix: str, where: Optional[List[Any]] = None,
+                      order_by: Optional[List[str]] = None, after: str = '',
+                      limit: int = 100) -> Answer[Dict[str, Any]]:
+        """Searches as actor_states does, and returns the first 'limit' (1 to 1000) states of all partitions, sorted by
+        up to 4 paths such as placed, or -placed to descend. Null comes last, and names break ties. Pass 'next' as
+        'after' until it is null. 'read' says how many states were read, and 'index' has the paths of the index that was
+        used."""
+        return self._call("search_states", prefix, [] if where is None else where,
+                          [] if order_by is None else order_by, after, limit)
+
     def stats(self) -> Answer[Dict[str, Any]]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,
         waiting calls and times; also objects, sessions, connections, bytes and refusals."""
@@ -377,6 +387,13 @@ class HostOperations(Proxy):
         covers at most 'limit' (1 to 1000) calls, with their continuations. It may be short or even empty although
         'next' says that more follow; pass that as 'after'."""
         return self._call("stored_calls", types, after, limit)
+
+    def total_states(self, prefix: str, where: Optional[List[Any]] = None,
+                     sum: Optional[List[str]] = None) -> Answer[Dict[str, Any]]:
+        """Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of their states.
+        Sums of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state that it had
+        during the call."""
+        return self._call("total_states", prefix, [] if where is None else where, [] if sum is None else sum)
 
     def try_migration(self, actor: str, version: int, after: Optional[Any] = None) -> Answer[Dict[str, Any]]:
         """As migrate_actor, but stores nothing, needs no begin_migration, and says what would change. The version 0 is

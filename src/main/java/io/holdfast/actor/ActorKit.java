@@ -41,6 +41,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.binding.EntryModel;
+import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TypedProxies;
@@ -343,6 +344,17 @@ public final class ActorKit<T> {
           state -> read.add(record.cast(state)));
     }
     return read.stream().findAny();
+  }
+
+  /** Searches the states of all actors of the tested actor's type. */
+  public <S> KitSearch<S> states(Class<S> record) {
+    return states(declaration, record);
+  }
+
+  /** Searches the states of all actors that have this interface. */
+  public <S> KitSearch<S> states(Class<?> type, Class<S> record) {
+    return new KitSearch<>(() -> new KitData(table, classes), loop,
+        new ReadersClasses(ActorNames.type(ActorNames.of(type, "")), type, record, null), record, List.of(), List.of());
   }
 
   /** The stored entries of this name, in the order of their keys. Give the classes that they were stored with. */

@@ -58,6 +58,11 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
       return false;
     }
 
+    /** The error for its caller. */
+    default Throwable explained(Throwable why) {
+      return why;
+    }
+
     /** The stream has ended, and wants no more from such calls. */
     default void close() {
     }
@@ -248,7 +253,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   private void failed(Throwable why, boolean hasHost) {
     boolean isPassing = why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout;
     if (!isPassing || !hasHost || failures >= source.retries()) {
-      end(why);
+      end(source.explained(why));
       return;
     }
     isBusy = true;

@@ -20,8 +20,10 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.overview.TurnPage;
@@ -318,6 +320,18 @@ public interface HostOperations {
   Future<StatePage> actorStates(String prefix, @Default("[]") List<Value> where, @Default("\"\"") String after,
       @Default("100") int limit);
 
+  @Operation(value = "Searches as actor_states does, and returns the first 'limit' (1 to 1000) states of all "
+      + "partitions, sorted by up to 4 paths such as placed, or -placed to descend. Null comes last, and names break "
+      + "ties. Pass 'next' as 'after' until it is null. 'read' says how many states were read, and 'index' has the "
+      + "paths of the index that was used.", reads = true)
+  Future<SortedStates> searchStates(String prefix, @Default("[]") List<Value> where,
+      @Default("[]") List<String> orderBy, @Default("\"\"") String after, @Default("100") int limit);
+
+  @Operation(value = "Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of "
+      + "their states. Sums of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state "
+      + "that it had during the call.", reads = true)
+  Future<StateTotals> totalStates(String prefix, @Default("[]") List<Value> where, @Default("[]") List<String> sum);
+
   @Operation(value = "Returns at most 'limit' (1 to 1000) of the committed entries that an actor has under this name, "
       + "by their keys, or with 'reverse' the highest first. 'from' and 'through' are bounds that include their key, "
       + "and 'before' is one that does not. Keys that are numbers may be given as text. Pass 'next' as 'after' until "
@@ -328,7 +342,8 @@ public interface HostOperations {
       @Default("null") Optional<String> prefix, @Default("null") Optional<Value> after,
       @Default("false") boolean reverse, @Default("100") int limit);
 
-  @Operation(value = "Runs actor_state, actor_states or actor_entries with these arguments, a list or a dict, for a "
+  @Operation(value = "Runs actor_state, actor_states, search_states, total_states or actor_entries with these "
+      + "arguments, a list or a dict, for a "
       + "reader such as {versions: [1]}. The class converts what other versions have stored, in memory, also for the "
       + "conditions. If the reader has 'fields', each result stays as it is stored, and may gain the version "
       + "'wanted', and 'converted' or 'error'. A user needs the permission for that operation.", reads = true)

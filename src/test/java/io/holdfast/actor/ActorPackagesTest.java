@@ -21,7 +21,7 @@ class ActorPackagesTest {
   private static final String ROOT = "io.holdfast.actor";
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes/io/holdfast/actor");
   private static final DescribedPredicate<JavaClass> TOP = belongToAnyOf(Actors.class, ActorKit.class, KitHost.class,
-      KitData.class, KitVertx.class);
+      KitData.class, KitSearch.class, KitVertx.class);
 
   @Test
   void subPackagesHaveNoCycles() {

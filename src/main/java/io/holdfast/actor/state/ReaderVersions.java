@@ -120,7 +120,7 @@ public final class ReaderVersions {
   }
 
   /** The version that the reader wants; 0 if it takes any. */
-  long version() {
+  public long version() {
     long ofClass = running == null ? 0 : running.version();
     return reader == null ? ofClass : reader.versionBeside(ofClass);
   }

@@ -22,6 +22,7 @@ import io.holdfast.value.Weight;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,13 +46,16 @@ public final class StateCondition {
   private static final Pattern FOREIGN_SYNTAX =
       Pattern.compile("(?s)['‘“„].*['’”“]|%.+|.*\\p{L}%|\\*.*|.*\\*|None|NULL");
   private static final String ADVICE = ". If only some states have it, write ? behind its name";
+  /** The operator of a {@link StateColumn}, which holds for every state. */
+  private static final String ANY = "*";
 
-  private final StatePath path;
+  final StatePath path;
+  final ClassView view;
+  final boolean isAsStored; // it asks for what the class does not have, or says so
+  List<StatePart> latest; // of a column
   private final boolean mayBeUnknown;
   private final String operator;
-  private final ClassView view;
   private final Type ofPart; // of an element, if the value is compared with each
-  private final boolean isAsStored; // it asks for what the class does not have, or says so
   private final ComparedValue value;
   // What the states of this page have had.
   private boolean wasFound;
@@ -102,14 +106,18 @@ public final class StateCondition {
       throw new TooLarge("a search has at most " + MOST + " conditions, not " + where.size() + "; check the others "
           + "in your program");
     }
-    return where.stream().map(given -> inBestOf(views, given)).toList();
+    return where.stream().map(given -> inBestOf(views, view -> of(given, view))).toList();
   }
 
-  private static StateCondition inBestOf(List<ClassView> views, Value given) {
-    StateCondition best = of(given, views.get(0));
+  static StateColumn column(String path, List<ClassView> views) {
+    return new StateColumn(inBestOf(views, view -> new StateCondition(Value.of(path), ANY, Value.none(), false, view)));
+  }
+
+  private static StateCondition inBestOf(List<ClassView> views, Function<ClassView, StateCondition> given) {
+    StateCondition best = given.apply(views.get(0));
     for (int i = 1; i < views.size() && !best.mayBeUnknown && !best.fits(); i++) {
       if (best.isAsStored || views.get(i).version == best.view.version && best.ofPart instanceof Constants) {
-        StateCondition next = of(given, views.get(i));
+        StateCondition next = given.apply(views.get(i));
         best = next.fits() && next.ofPart instanceof Constants || best.isAsStored && !next.isAsStored ? next : best;
       }
     }
@@ -156,6 +164,11 @@ public final class StateCondition {
         .findFirst().orElse(null);
   }
 
+  /** What must stay the same from page to page. A bound may move, as in "due before now". */
+  public String outline() {
+    return path + operator + (isByOrder() ? "" : ValueParts.text(value.value));
+  }
+
   // ---------------------------------------------------------------- states
 
   /** The version in which it is written; 0 if it takes any state as it is stored. */
@@ -169,7 +182,7 @@ public final class StateCondition {
 
   /** With a class that is not strict, programs search for null to find the states that lack a new field. */
   boolean findsGaps() {
-    return value.value == Value.none() && !view.isStrict();
+    return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY);
   }
 
   /** Returns what it would compare in this state. */
@@ -191,11 +204,12 @@ public final class StateCondition {
   }
 
   private boolean holdsFor(StateSet state, List<StatePart> parts) {
-    boolean holds = false;
+    boolean holds = operator.equals(ANY);
+    latest = parts;
     for (StatePart part : parts) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
-      holds |= holdsFor(part);
+      holds |= !operator.equals(ANY) && holdsFor(part);
     }
     beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
     return holds;

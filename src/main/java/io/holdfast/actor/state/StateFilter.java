@@ -34,7 +34,8 @@ public final class StateFilter {
 
   private final ReaderVersions versions;
   private final long version;
-  private final List<StateCondition> conditions;
+  private final List<StateCondition> conditions = new ArrayList<>(); // those of the columns are the last
+  private final List<StateColumn> columns;
   private final boolean hidesNotes;
   private final boolean checks;
   private final Set<Value> components = new HashSet<>();
@@ -42,11 +43,23 @@ public final class StateFilter {
 
   /** With {@code checks}, it gathers what {@link #requireSensible} needs. Throws if a condition is malformed. */
   public StateFilter(List<Value> where, ReaderVersions versions, boolean hasNotes, boolean checks) {
+    this(where, List.of(), versions, hasNotes, checks);
+  }
+
+  /** Also reads these paths of each state that matches. */
+  public StateFilter(List<Value> where, List<String> paths, ReaderVersions versions, boolean hasNotes, boolean checks) {
     this.versions = versions;
     this.checks = checks;
     version = versions.version();
-    conditions = where.isEmpty() ? List.of() : StateCondition.of(where, views());
-    hidesNotes = hasNotes && !where.isEmpty();
+    List<ClassView> views = where.isEmpty() && paths.isEmpty() ? List.of() : views();
+    conditions.addAll(StateCondition.of(where, views));
+    columns = paths.stream().map(path -> StateCondition.column(path, views)).toList();
+    columns.forEach(each -> conditions.add(each.reader));
+    hidesNotes = hasNotes && !conditions.isEmpty();
+  }
+
+  public List<StateColumn> columns() {
+    return columns;
   }
 
   /** In the order in which they are tried. The first also takes the conditions that fit none. */
@@ -155,7 +168,12 @@ public final class StateFilter {
 
   /** A reader without a version gets a state as the conditions have seen it. Others get theirs from their own host. */
   public StateSet shown(StateSet stored) {
-    if (versions.reader != null || sights.isEmpty()) {
+    return versions.reader != null ? stored : asSeen(stored);
+  }
+
+  /** The state in the version in which the conditions have seen it. */
+  public StateSet asSeen(StateSet stored) {
+    if (sights.isEmpty()) {
       return stored;
     }
     long asked = conditions.stream().mapToLong(StateCondition::version).filter(each -> each != 0 && each != version)

@@ -329,6 +329,18 @@ final class StatePath {
     return part;
   }
 
+  /** Whether it leads to a part of each element of a list. The type must have the path. */
+  boolean entersList(Type type) {
+    Type part = type;
+    for (int i = 0; i < steps.size(); i++) {
+      if (holder(part, i) != part.core()) {
+        return true;
+      }
+      part = inner(part.core(), i);
+    }
+    return false;
+  }
+
   /** Returns the type of the elements if the step leads through a list, and else the same one. */
   private Type holder(Type type, int depth) {
     return isIndex(depth) ? type.core() : elementOf(type);

@@ -78,8 +78,10 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.overview.TurnPage;
@@ -141,8 +143,8 @@ public final class HostService implements HostOperations {
     this(settings, types, objects, actors, directory, ids, standIns,
         new Backups(() -> directory.copy(settings.getJournal()), ids, clock),
         new Listing(objects, actors, directory, clock), new FailedListing(actors, directory),
-        new StateService(actors, directory), new HistoryService(actors, directory), stats, overview, erasures, archives,
-        false, null);
+        new StateService(actors, directory, clock), new HistoryService(actors, directory), stats, overview, erasures,
+        archives, false, null);
   }
 
   private HostService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
@@ -463,7 +465,7 @@ public final class HostService implements HostOperations {
         : listing.everywhere(query, deadlineMs, node -> ask(node, "list", prefix, type, after, limit));
   }
 
-  private static void requireLimit(int limit) {
+  static void requireLimit(int limit) {
     if (limit < 1 || limit > LONGEST_PAGE) {
       throw new BadArguments("'limit' must be 1 to " + LONGEST_PAGE + ", not " + limit);
     }
@@ -571,20 +573,31 @@ public final class HostService implements HostOperations {
 
   @Override
   public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
-    return actorStates(prefix, List.of(Permission.ALL), where, after, limit, null);
+    return searches().unsorted(prefix, where, after, limit);
   }
 
-  /** @param patterns of the names that the caller may read */
-  Future<StatePage> actorStates(String prefix, List<String> patterns, List<Value> where, String after, int limit,
-      StateReader reader) {
-    requireLimit(limit);
-    return states.search(prefix, patterns, where, after, limit, reader);
+  @Override
+  public Future<SortedStates> searchStates(String prefix, List<Value> where, List<String> orderBy, String after,
+      int limit) {
+    return searches().sorted(prefix, where, orderBy, after, limit);
+  }
+
+  @Override
+  public Future<StateTotals> totalStates(String prefix, List<Value> where, List<String> sum) {
+    return searches().totals(prefix, where, sum);
   }
 
   @Override
   public Future<Value> readAs(StateReader reader, String operation, Value arguments) {
-    return readsFor(reader).read(operation, arguments, this, (prefix, where, after, limit, fixed) ->
-        actorStates(prefix, List.of(Permission.ALL), where, after, limit, fixed));
+    return readsFor(reader).read(operation, arguments, this, searches());
+  }
+
+  private PermittedSearches searches() {
+    return searches(prefix -> List.of(Permission.ALL));
+  }
+
+  PermittedSearches searches(Function<String, List<String>> patterns) {
+    return new PermittedSearches(states, running, patterns, null);
   }
 
   @Override

@@ -33,6 +33,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.object.Clock;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.FreedKeys;
@@ -90,13 +91,15 @@ final class StateService {
   private record FreeKeysOf(String prefix, Value asked) implements Message<Value> {
   }
 
+  final SortedSearches sorted;
   private final HostedActors actors;
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
 
-  StateService(HostedActors actors, Directory directory) {
+  StateService(HostedActors actors, Directory directory, Clock clock) {
     this.actors = actors;
     this.directory = directory;
+    sorted = new SortedSearches(actors, directory, clock);
     directory.answerAsLeader(SearchCalls.class, partition -> (from, said) -> {
       CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
       return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);

@@ -26,8 +26,10 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
+import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.overview.TurnPage;
@@ -226,12 +228,23 @@ final class UserService implements HostOperations {
 
   @Override
   public Future<StatePage> actorStates(String prefix, List<Value> where, String after, int limit) {
-    return search(prefix, where, after, limit, null);
+    return host.searches(this::readable).unsorted(prefix, where, after, limit);
+  }
+
+  @Override
+  public Future<SortedStates> searchStates(String prefix, List<Value> where, List<String> orderBy, String after,
+      int limit) {
+    return host.searches(this::readable).sorted(prefix, where, orderBy, after, limit);
+  }
+
+  @Override
+  public Future<StateTotals> totalStates(String prefix, List<Value> where, List<String> sum) {
+    return host.searches(this::readable).totals(prefix, where, sum);
   }
 
   @Override
   public Future<Value> readAs(StateReader reader, String operation, Value arguments) {
-    return host.readsFor(reader).read(operation, arguments, this, this::search);
+    return host.readsFor(reader).read(operation, arguments, this, host.searches(this::readable));
   }
 
   @Override
@@ -244,12 +257,12 @@ final class UserService implements HostOperations {
   }
 
   /** The search never looks at other actors, so neither its cursors nor its errors can tell of them. */
-  private Future<StatePage> search(String prefix, List<Value> where, String after, int limit, StateReader reader) {
+  private List<String> readable(String prefix) {
     List<String> patterns = user.readable(StateService.typeOf(prefix), WATCH);
     if (StateService.ranges(prefix, patterns).isEmpty()) {
       throw user.denied(prefix, WATCH);
     }
-    return host.actorStates(prefix, patterns, where, after, limit, reader);
+    return patterns;
   }
 
   @Override

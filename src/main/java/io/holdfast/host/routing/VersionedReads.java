@@ -12,7 +12,6 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
-import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
@@ -20,22 +19,20 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The host's {@code read_as} and {@code matching_states}, for one call. */
 final class VersionedReads {
   /** The operations that it runs. */
-  static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries");
+  static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries", "search_states",
+      "total_states");
   private static final TypeModel HOST = TypeModel.of(HostOperations.class);
   private static final int MOST_VERSIONS = 100;
   private static final int MOST_FIELDS = 10_000;
   private static final int MOST_STATES = 1_000;
-
-  /** A search among the actors that the caller may read. */
-  interface PermittedSearch {
-    Future<StatePage> run(String prefix, List<Value> where, String after, int limit, StateReader reader);
-  }
 
   private final HostedActors actors;
   private final StateReader reader;
@@ -55,19 +52,15 @@ final class VersionedReads {
   }
 
   /** The host and the search check the caller's permissions. */
-  @SuppressWarnings("unchecked") // the arguments are bound to the parameters of the operation
-  Future<Value> read(String name, Value arguments, HostOperations host, PermittedSearch search) {
+  Future<Value> read(String name, Value arguments, HostOperations host, PermittedSearches searches) {
     if (name == null || !READS.contains(name)) {
       throw new BadArguments("'operation' is one of " + String.join(", ", READS) + "; call any other directly");
     }
     OperationModel operation = HOST.operation(name);
     Object[] given = operation.bind(Arguments.of(arguments));
     String actor = (String) given[0];
-    if (name.equals("actor_states")) {
-      String type = StateService.typeOf(actor);
-      StateReader fixed = reader.beside(actors.classes().versionOf(type)); // the leaders may run other versions
-      return search.run(actor, (List<Value>) given[1], (String) given[2], (int) given[3], fixed).compose(page ->
-          new VersionedReads(actors, fixed).show(operation.resultValue(page), "states", type, null, null));
+    if (name.endsWith("_states")) {
+      return search(operation, given, searches);
     }
     Future<Value> stored;
     try {
@@ -82,9 +75,30 @@ final class VersionedReads {
         : show(List.of(answer), type, null, null, follows).map(one -> one.get(0)));
   }
 
+  @SuppressWarnings("unchecked") // the arguments are bound to the parameters of the operation
+  private Future<Value> search(OperationModel operation, Object[] given, PermittedSearches searches) {
+    String prefix = (String) given[0];
+    List<Value> where = (List<Value>) given[1];
+    String type = StateService.typeOf(prefix);
+    boolean isUnsorted = operation.name().equals("actor_states"); // only that can leave upgrades to the reader
+    StateReader fixed = (isUnsorted ? reader
+        : new StateReader(reader.versions(), reader.fields(), reader.schema(), Optional.empty(), reader.inferred()))
+        .beside(actors.classes().versionOf(type)); // the leaders may run other versions
+    if (operation.name().equals("total_states")) {
+      return searches.as(fixed).totals(prefix, where, (List<String>) given[2]).map(operation::resultValue);
+    }
+    Future<?> found = isUnsorted ? searches.as(fixed).unsorted(prefix, where, (String) given[2], (int) given[3])
+        : searches.as(fixed).sorted(prefix, where, (List<String>) given[2], (String) given[3], (int) given[4]);
+    return found.compose(page ->
+        new VersionedReads(actors, fixed).show(operation.resultValue(page), "states", type, null, null));
+  }
+
   private Future<Value> show(Value page, String part, String type, String entries, String key) {
-    return show(((ListValue) ((DictValue) page).get(part)).items(), type, entries, key, false)
-        .map(shown -> DictValue.of(part, Value.list(shown), "next", ((DictValue) page).get("next")));
+    return show(((ListValue) ((DictValue) page).get(part)).items(), type, entries, key, false).map(shown -> {
+      Map<Value, Value> parts = new LinkedHashMap<>(((DictValue) page).entries());
+      parts.put(Value.of(part), Value.list(shown));
+      return new DictValue(parts);
+    });
   }
 
   private Future<List<Value>> show(List<Value> items, String type, String entries, String key, boolean follows) {

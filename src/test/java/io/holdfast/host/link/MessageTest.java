@@ -49,6 +49,7 @@ class MessageTest {
         actors.free-keys(prefix, asked)
         actors.history(query)
         actors.offered(version)
+        actors.slice(slice, reader)
         actors.states(query)
         actors.states-as(query, reader)
         actors.turns(query)

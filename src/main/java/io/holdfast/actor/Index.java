@@ -1,0 +1,36 @@
+package io.holdfast.actor;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares an index on the states of a {@link Strict} actor. Put it on the actor's interface, or on its class.
+ *
+ * <p>An index changes what a search costs, never what it finds. {@code @Index({"customer", "placed"})} serves searches
+ * for one customer, also within a range of {@code placed}, or sorted by it in either direction. Hosts build a new index
+ * while they serve. A class has at most eight.
+ */
+@Documented
+@Inherited
+@Repeatable(Index.Indexes.class)
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Index {
+  /** One to four paths into the state, such as {@code address.city}. Each leads through records to a single value. */
+  String[] value();
+
+  /** The compiler puts several indexes of a class into this. */
+  @Documented
+  @Inherited
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.TYPE)
+  @interface Indexes {
+    /** The indexes. */
+    Index[] value();
+  }
+}

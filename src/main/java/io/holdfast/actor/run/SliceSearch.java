@@ -1,0 +1,92 @@
+package io.holdfast.actor.run;
+
+import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.search.BestStates;
+import io.holdfast.actor.search.BestStates.RankedState;
+import io.holdfast.actor.search.ExactSum;
+import io.holdfast.actor.search.SearchSlice;
+import io.holdfast.actor.search.SearchSlice.SlicePlace;
+import io.holdfast.actor.search.SearchSlice.SliceResult;
+import io.holdfast.actor.search.SearchTerms;
+import io.holdfast.actor.state.ReaderVersions;
+import io.holdfast.actor.state.StateColumn;
+import io.holdfast.actor.state.StateFilter;
+import io.holdfast.actor.store.StateNumbers.NumberedState;
+import io.vertx.core.Future;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Runs one {@link SearchSlice} in one table: it keeps the first states that match, or adds them up. */
+@ApiStatus.Internal
+public final class SliceSearch {
+  private final ActorTable table;
+  private final SearchSlice slice;
+  private final SearchTerms terms;
+  private final long version;
+  private final boolean checksStates;
+  private final StateFilter filter;
+  private final StateScan scan;
+  private final BestStates best;
+  private final List<ExactSum> sums = new ArrayList<>();
+  private long count;
+
+  private SliceSearch(ActorTable table, SearchSlice slice, ReaderVersions versions) {
+    this.table = table;
+    this.slice = slice;
+    terms = slice.terms();
+    version = versions.version();
+    ActorClass code = table.classes.find(terms.type());
+    boolean isDeclared = code != null && code.schema().isPresent();
+    checksStates = !isDeclared && slice.from().read() == 0;
+    filter = new StateFilter(terms.where(), terms.paths(), versions, code == null || code.writesNotes(), checksStates);
+    if (isDeclared) { // before any state, so that all partitions refuse the same searches, with or without an index
+      filter.requireSensible();
+    }
+    for (StateColumn column : filter.columns()) {
+      if (terms.limit() > 0) {
+        column.requireSortable();
+      } else {
+        column.requireNumber();
+        sums.add(ExactSum.of(BigDecimal.ZERO, column.kindOfZero()));
+      }
+    }
+    scan = new StateScan(table, filter, terms.limit() > 0 ? this::rank : this::add);
+    best = new BestStates(terms.limit(), slice.before());
+  }
+
+  /** Reads about so many actors at most. Completes on any thread. */
+  public static Future<SliceResult> run(ActorTable table, SearchSlice slice, ReaderVersions versions, int most) {
+    return StateScan.guarded(table, slice.terms().type(), true,
+        () -> new SliceSearch(table, slice, versions).run(most));
+  }
+
+  private Future<SliceResult> run(int most) {
+    return StateScan.offLoop(table, () -> scan.read(terms.names(), slice.from().name(), most)).compose(next -> {
+      if (checksStates) {
+        filter.requireSensible();
+      }
+      return scan.confirm(new SliceResult(best.list(), best.before(), count, sums, scan.states(), List.of(), version,
+          next.map(name -> new SlicePlace("", name, slice.from().read() + scan.states()))));
+    });
+  }
+
+  private boolean rank(String name, NumberedState state) {
+    String key = terms.keyOf(name, filter.columns());
+    if (key.compareTo(slice.after()) > 0 && key.compareTo(best.before()) < 0) {
+      best.add(new RankedState(key, StateScan.bytesOf(name, state) + key.length(),
+          (terms.showsConverted() ? state.with(filter.asSeen(state.state())) : state).shown(name)));
+    }
+    return true;
+  }
+
+  private boolean add(String name, NumberedState state) {
+    count++;
+    for (int i = 0; i < sums.size(); i++) {
+      int path = i;
+      filter.columns().get(i).addTo((number, kind) -> sums.set(path, sums.get(path).plus(ExactSum.of(number, kind))));
+    }
+    return true;
+  }
+}
