@@ -3,9 +3,11 @@ package io.holdfast.overview;
 import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.schema.Warnings;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -25,10 +27,12 @@ import org.jetbrains.annotations.ApiStatus;
  * @param tasks those that they have made, sorted by name
  * @param warnings what their class does that may lose data; at most ten sentences
  * @param versions empty if all states and entries have the version of the class, and it stores that version
+ * @param indexes empty if its class declares none
  */
 public record ActorUse(String type, long actors, long loaded, long onDisk, long waiting,
     Optional<Overview.Event> delay, long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls,
-    List<TaskUse> tasks, List<String> warnings, @AbsentIfEmpty Optional<VersionUse> versions) {
+    List<TaskUse> tasks, List<String> warnings, @AbsentIfEmpty Optional<VersionUse> versions,
+    @AbsentIfEmpty Optional<List<IndexUse>> indexes) {
   private static final int MOST_STALLS = 3;
 
   /**
@@ -51,6 +55,14 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         .collect(Collectors.toMap(TaskUse::name, use -> use, TaskUse::plus, TreeMap::new)).values());
     warnings = warnings == null ? List.of() // from a host before version 0.5
         : warnings.stream().distinct().limit(Warnings.MOST).toList();
+  }
+
+  /** Without indexes. */
+  public ActorUse(String type, long actors, long loaded, long onDisk, long waiting, Optional<Overview.Event> delay,
+      long failed, Optional<Overview.Event> lastFailure, Long kept, List<Stall> stalls, List<TaskUse> tasks,
+      List<String> warnings, Optional<VersionUse> versions) {
+    this(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks, warnings, versions,
+        Optional.empty());
   }
 
   /** Without warnings and versions. */
@@ -81,6 +93,18 @@ public record ActorUse(String type, long actors, long loaded, long onDisk, long 
         kept + other.kept, Stream.concat(stalls.stream(), other.stalls.stream()).toList(),
         Stream.concat(tasks.stream(), other.tasks.stream()).toList(),
         Stream.concat(warnings.stream(), other.warnings.stream()).toList(),
-        Stream.concat(versions.stream(), other.versions.stream()).reduce(VersionUse::plus));
+        Stream.concat(versions.stream(), other.versions.stream()).reduce(VersionUse::plus), indexes)
+        .withIndexes(other.indexes.orElse(List.of()), List.of());
+  }
+
+  /** Adds indexes, and the warnings about those that are missing. */
+  @ApiStatus.Internal
+  public ActorUse withIndexes(List<IndexUse> more, List<String> advice) {
+    List<IndexUse> all = List.copyOf(Stream.concat(indexes.orElse(List.of()).stream(), more.stream())
+        .collect(Collectors.toMap(IndexUse::paths, use -> use,
+            BinaryOperator.minBy(Comparator.comparingInt(IndexUse::percent)), LinkedHashMap::new)).values());
+    return new ActorUse(type, actors, loaded, onDisk, waiting, delay, failed, lastFailure, kept, stalls, tasks,
+        Stream.concat(warnings.stream(), advice.stream()).toList(), versions,
+        all.isEmpty() ? Optional.empty() : Optional.of(all));
   }
 }

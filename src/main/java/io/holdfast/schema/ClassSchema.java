@@ -37,6 +37,7 @@ public final class ClassSchema {
   private final Map<String, Type> entries;
   private final Map<String, CallSchema> operations;
   private final Map<String, CallSchema> tasks;
+  private volatile List<IndexSchema> indexes; // null until they are needed
 
   private ClassSchema(DictValue document) {
     this.document = document;
@@ -91,7 +92,8 @@ public final class ClassSchema {
     Map<Value, Value> part = new LinkedHashMap<>(TypeParser.dict(document).entries());
     Map<Value, Value> definitions = TypeParser.dict(part.remove(Value.of("$defs"))).entries();
     (withState ? Stream.of("tasks", "x-claims")
-        : Stream.of("tasks", "x-claims", "state", "entries", "entries_as_stored")).map(Value::of).forEach(part::remove);
+        : Stream.of("tasks", "x-claims", "state", "entries", "entries_as_stored", "indexes"))
+        .map(Value::of).forEach(part::remove);
     Map<Value, Value> calls = new LinkedHashMap<>(TypeParser.dict(part.get(Value.of("operations"))).entries());
     calls.keySet().retainAll(operations.stream().map(Value::of).collect(Collectors.toSet()));
     part.put(Value.of("operations"), new DictValue(calls));
@@ -101,7 +103,7 @@ public final class ClassSchema {
 
   /** Whether the other schema says the same, and perhaps more about entries. */
   public boolean isCompletedBy(ClassSchema other) {
-    return Stream.of("version", "state", "operations", "tasks")
+    return Stream.of("version", "state", "operations", "tasks", "indexes")
         .allMatch(part -> Objects.equals(document.get(part), other.document.get(part)))
         && TypeParser.dict(other.document.get("$defs")).entries().entrySet()
             .containsAll(TypeParser.dict(document.get("$defs")).entries().entrySet());
@@ -142,6 +144,25 @@ public final class ClassSchema {
 
   public Type state() {
     return state;
+  }
+
+  /** Returns the schema with these indexes. Throws as {@link IndexSchema#allOf}. */
+  public ClassSchema withIndexes(List<List<String>> paths) {
+    Map<Value, Value> parts = new LinkedHashMap<>(document.entries());
+    parts.put(Value.of("indexes"), Value.from(paths));
+    ClassSchema indexed = paths.isEmpty() ? this : parse(new DictValue(parts));
+    indexed.indexes = IndexSchema.allOf(indexed);
+    return indexed;
+  }
+
+  /** Empty if one is malformed, because a host of version 0.5 has taken such a class unchecked. */
+  public List<IndexSchema> indexes() {
+    try {
+      indexes = indexes != null ? indexes : IndexSchema.allOf(this);
+    } catch (IllegalArgumentException malformed) {
+      indexes = List.of();
+    }
+    return indexes;
   }
 
   public Map<String, Type> entries() {

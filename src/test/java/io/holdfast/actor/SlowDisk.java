@@ -9,6 +9,8 @@ import java.util.Queue;
 /** A disk to which each idle actor goes at once, and which reads and writes only when the test says so. */
 public final class SlowDisk {
   public boolean isFull;
+  /** It is full after room was taken so many more times. */
+  public int roomFor = Integer.MAX_VALUE;
   public long dataBytes;
   /** With little, messages are deferred and their arguments go to disk. */
   public long heapBytes = 1L << 30;
@@ -27,7 +29,7 @@ public final class SlowDisk {
 
       @Override
       public void takeRoom(long bytes) throws IOException {
-        if (isFull) {
+        if (isFull || roomFor-- <= 0) {
           throw new IOException("the disk is full");
         }
       }

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,6 +147,15 @@ public final class ActorClasses implements Shareable {
     listeners.add(listener);
     listener.run();
     return () -> listeners.remove(listener);
+  }
+
+  /** As {@link #whenChanged}, with the schemas of the classes by their types. */
+  public Runnable whenSchemasChange(Consumer<Map<String, ClassSchema>> listener) {
+    return whenChanged(() -> {
+      Map<String, ClassSchema> running = new TreeMap<>();
+      byType.forEach((type, code) -> code.schema().ifPresent(its -> running.put(type, its)));
+      listener.accept(running);
+    });
   }
 
   public KnownSchemas schemas() {

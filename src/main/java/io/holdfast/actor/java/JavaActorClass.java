@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.Downgrade;
+import io.holdfast.actor.Index;
 import io.holdfast.actor.TimeLimit;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
@@ -119,7 +120,10 @@ public final class JavaActorClass implements ActorClass {
     CallSchemas schemas = new CallSchemas();
     ClassSchema described = schemas.ofActor(type.model(), state,
         entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())),
-        entries.values().stream().filter(each -> each.upgrade() == null).map(EntryForm::name).sorted().toList());
+        entries.values().stream().filter(each -> each.upgrade() == null).map(EntryForm::name).sorted().toList())
+        .withIndexes(Stream.of(type.model().declaration(), state.type())
+            .flatMap(each -> Stream.of(each.getAnnotationsByType(Index.class))).map(each -> List.of(each.value()))
+            .distinct().toList());
     if (reports) {
       Stream.of(schemas.ignoredMarks(), VersionMarks.ofMethods(state.type(), type.model()),
           VersionMarks.ofState(state, type.model().declaration(), entries.values()))

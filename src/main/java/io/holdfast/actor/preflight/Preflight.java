@@ -15,6 +15,7 @@ import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.Type;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -117,6 +118,11 @@ public final class Preflight {
   }
 
   private void compare(Declared type) {
+    try {
+      type.schema().map(ClassSchema::parse).ifPresent(IndexSchema::allOf);
+    } catch (IllegalArgumentException unfit) {
+      report.add(type.name(), "indexes", Severity.STUCK, "hosts would refuse the class: " + unfit.getMessage());
+    }
     ActorSchemas known = schemasOf(type.name());
     List<Value> all = new ArrayList<>(known == null ? List.of() : known.remembered());
     Optional<Value> running = known == null ? Optional.empty() : known.running();

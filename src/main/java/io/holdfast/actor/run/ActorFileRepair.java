@@ -10,6 +10,7 @@ import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
+import io.vertx.core.Future;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
@@ -36,6 +37,7 @@ public final class ActorFileRepair {
 
   /** As {@link #rebuild}, also for an intact file: its free blocks and its outdated actors have removed data. */
   public static void rewrite(ActorTable table, Replica.StoredRecords journal) {
+    table.indexes.whenCurrent(Future::succeededFuture); // the heap, too, lets go of the rows of removed states
     if (table.file.isLost() || table.file.flushIfBegun()) {
       replace(table, journal);
     }
@@ -44,6 +46,7 @@ public final class ActorFileRepair {
   private static void replace(ActorTable table, Replica.StoredRecords journal) {
     ActorFile file = table.file;
     ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk(), Map.of());
+    copy.file.indexes.follow(table.classes::whenSchemasChange);
     try {
       file.replace(() -> {
         // A turn that has changed the file may not have given its record to the journal yet.

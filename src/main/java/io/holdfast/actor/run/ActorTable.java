@@ -90,6 +90,7 @@ public final class ActorTable {
   final LongAdder loadedBytes = new LongAdder();
   private final ConcurrentSkipListMap<String, ActorCell> cells = new ConcurrentSkipListMap<>(); // in the heap
   public final ActorFile file;
+  final TableIndexes indexes;
   private final DiskReminders reminders;
   final ActorTotals totals;
   private final Map<String, ActorCounts> counts;
@@ -115,6 +116,7 @@ public final class ActorTable {
     failureLog = new FailureLog(loops.get(0));
     reminders = new DiskReminders(this, loops.get(0));
     shards = loops.stream().map(loop -> new ActorShard(this, loop)).toList();
+    indexes = new TableIndexes(this, shards);
     outboxes = new Outboxes(host, classes, journal, failureLog, loops.get(0), senders, stored.backlog);
     Map<ActorShard, List<ActorCell>> toLookAt = new HashMap<>();
     for (StoredActor actor : stored.handOver()) {
@@ -131,6 +133,7 @@ public final class ActorTable {
     toLookAt.forEach((shard, own) -> shard.loop.run(() -> shard.begin(own.iterator())));
     stopListening = classes.whenChanged(() -> {
       unfit.clear();
+      indexes.classesChanged();
       shards.forEach(shard -> shard.loop.run(shard::classesChanged));
       loops.get(0).run(reminders::classesChanged);
       loops.get(0).run(outboxes::classesChanged);
@@ -341,6 +344,7 @@ public final class ActorTable {
   void left(ActorCell cell) {
     senders.remove(cell);
     cells.remove(cell.name, cell);
+    indexes.mark(cell);
   }
 
   void remove(ActorCell cell) {
@@ -418,7 +422,7 @@ public final class ActorTable {
             Optional.ofNullable(classes.find(type.type)).map(code -> code.warnings().list()).orElse(List.of()),
             type.versions.use(classes.versionOf(type.type), classes.storedVersion(type.type))))
         .filter(use -> use.actors() > 0 || use.failed() > 0 || classes.find(use.type()) != null)
-        .sorted(Comparator.comparing(ActorUse::type)).toList();
+        .map(indexes::addTo).sorted(Comparator.comparing(ActorUse::type)).toList();
   }
 
   /** The calls of operations that are queued at these actors, for finding deadlocks. */

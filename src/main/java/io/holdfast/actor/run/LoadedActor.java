@@ -189,6 +189,7 @@ public final class LoadedActor implements ActorSite {
     cell.shard.weigh(this);
     cell.shard.planReminder(cell);
     cell.shard.reads.changed(cell.name);
+    cell.shard.table.indexes.mark(cell);
     journal().skipNumbers(StateNumbers.sum(runtime, data()));
   }
 

@@ -4,18 +4,24 @@ import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.search.BestStates;
 import io.holdfast.actor.search.BestStates.RankedState;
 import io.holdfast.actor.search.ExactSum;
+import io.holdfast.actor.search.IndexWalk;
+import io.holdfast.actor.search.IndexWalk.Candidates;
 import io.holdfast.actor.search.SearchSlice;
 import io.holdfast.actor.search.SearchSlice.SlicePlace;
 import io.holdfast.actor.search.SearchSlice.SliceResult;
 import io.holdfast.actor.search.SearchTerms;
+import io.holdfast.actor.state.IndexRange;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.state.StateColumn;
 import io.holdfast.actor.state.StateFilter;
 import io.holdfast.actor.store.StateNumbers.NumberedState;
+import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Runs one {@link SearchSlice} in one table: it keeps the first states that match, or adds them up. */
@@ -63,13 +69,53 @@ public final class SliceSearch {
   }
 
   private Future<SliceResult> run(int most) {
-    return StateScan.offLoop(table, () -> scan.read(terms.names(), slice.from().name(), most)).compose(next -> {
-      if (checksStates) {
-        filter.requireSensible();
-      }
-      return scan.confirm(new SliceResult(best.list(), best.before(), count, sums, scan.states(), List.of(), version,
-          next.map(name -> new SlicePlace("", name, slice.from().read() + scan.states()))));
+    boolean sorts = !terms.orderBy().isEmpty();
+    List<IndexRange> ranges = slice.from().scans() ? List.of() : filter.ranges(sorts);
+    if (ranges.isEmpty() && !slice.from().scans()) {
+      table.indexes.lacks(terms.type(), terms.names(), () -> filter.idealIndex(sorts));
+    }
+    // If the states come in the wanted order, one more than the page may do. Otherwise the slices grow.
+    int wanted = (int) Math.min(most, terms.limit() + 1 + 3 * slice.from().read());
+    String after = isByName() && slice.from().name().isEmpty() ? SortKey.nameIn(terms.type(), slice.after(), 0)
+        : slice.from().name();
+    int byName = isByName() ? wanted : most;
+    return table.indexes.whenCurrent(() -> {
+      Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName));
+      return read(found, after, found.index().isEmpty() ? byName : Integer.MAX_VALUE)
+          .compose(next -> found.durable().compose(durable -> scan.confirm(result(found, next))));
     });
+  }
+
+  private boolean isByName() {
+    return terms.limit() > 0 && terms.orderBy().isEmpty();
+  }
+
+  private Candidates candidates(List<IndexRange> ranges, int wanted, Function<IndexWalk, Candidates> byName) {
+    for (IndexRange range : ranges) {
+      Candidates found = !range.isSorted() || !slice.from().name().isEmpty() ? null : table.indexes.walk(terms.type(),
+          terms.names(), range, walk -> walk.sorted(slice, wanted, 2 * StateSearch.MOST_ACTORS));
+      found = found != null ? found : table.indexes.walk(terms.type(), terms.names(), range, byName);
+      if (found != null) {
+        return found;
+      }
+    }
+    return Candidates.all(terms.names());
+  }
+
+  /** Returns where to go on. Sorted candidates are read to their end, because a name is no place among them. */
+  private Future<Optional<String>> read(Candidates found, String after, int most) {
+    return scan.read(found.names(), after, most).compose(next -> found.isSorted() && next.isPresent()
+        ? StateScan.offLoop(table, () -> read(found, next.get(), most))
+        : Future.succeededFuture(next.or(found::until)));
+  }
+
+  private SliceResult result(Candidates found, Optional<String> next) {
+    if (checksStates) {
+      filter.requireSensible();
+    }
+    return new SliceResult(best.list(), best.before(), count, sums, scan.states(), found.index(), version,
+        next.map(at -> new SlicePlace(found.isSorted() ? at : isByName() ? SortKey.ofName(at) : "",
+            found.isSorted() ? "" : at, slice.from().read() + scan.actors(), found.index().isEmpty())));
   }
 
   private boolean rank(String name, NumberedState state) {

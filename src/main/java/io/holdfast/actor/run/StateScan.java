@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Reads the states of one table for one page or slice of a search, in the order of the names.
@@ -111,6 +113,11 @@ final class StateScan {
     return cells.isEmpty() ? scan(true) : look(cells).compose(looked -> scanOffLoop(true));
   }
 
+  /** How many actors the latest {@link #read} has passed, with or without a state. */
+  int actors() {
+    return actors;
+  }
+
   /** How many states it has read so far. */
   long states() {
     return states;
@@ -167,6 +174,23 @@ final class StateScan {
 
   private static String beginning(String range) {
     return range.endsWith("*") ? range.substring(0, range.length() - 1) : range;
+  }
+
+  /** Whether each range has so few actors that no index is needed. Blocks. */
+  static boolean areFew(ActorTable table, List<String> ranges) {
+    return ranges.stream().allMatch(range -> Stream.of(
+        StreamSupport.stream(table.cellsFrom(beginning(range), true).spliterator(), false).map(cell -> cell.name),
+        table.file.names(beginning(range), true, NAMES_AT_ONCE).stream().map(Named::name))
+        .allMatch(names -> names.skip(NAMES_AT_ONCE - 1).limit(1).noneMatch(name -> covers(range, name))));
+  }
+
+  static boolean covers(List<String> ranges, String name) {
+    for (String range : ranges) {
+      if (covers(range, name)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean covers(String range, String name) {

@@ -1,7 +1,9 @@
 package io.holdfast.actor.run;
 
 import io.holdfast.actor.code.ActorClass;
+import io.holdfast.actor.search.IndexWalk.Candidates;
 import io.holdfast.actor.state.ClassView;
+import io.holdfast.actor.state.IndexRange;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.state.StateFilter;
@@ -13,6 +15,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
 
 /** One page of an unsorted search in one table, in the order of the names. It keeps nothing between pages. */
@@ -63,12 +66,33 @@ public final class StateSearch implements StateScan.MatchTaker {
   private Future<FoundStates> run() {
     StateScan scan = new StateScan(table, filter, this);
     int most = query.where.isEmpty() ? query.limit + 1 : MOST_ACTORS;
-    return StateScan.offLoop(table, () -> scan.read(query.names, query.after, most)).compose(next -> {
+    List<IndexRange> ranges = ranges();
+    return table.indexes.whenCurrent(() -> {
+      Candidates all = ranges.stream()
+          .map(range -> table.indexes.walk(query.type, query.names, range, walk -> walk.byName(query.after, most)))
+          .filter(Objects::nonNull).findFirst().orElse(Candidates.all(query.names));
+      return scan.read(all.names(), query.after, most).compose(next -> all.durable().map(next.or(all::until)));
+    }).compose(next -> {
       if (query.checks && (filter.hasSeenStates() || query.isLast)) {
         filter.requireSensible();
       }
       return scan.confirm(new FoundStates(new StatePage(found, next), filter.hasSeenStates()));
     });
+  }
+
+  private List<IndexRange> ranges() {
+    List<IndexRange> ranges = filter.ranges(false);
+    if (ranges.isEmpty() && query.after.isEmpty()) {
+      table.indexes.lacks(query.type, query.names, () -> filter.idealIndex(false));
+    }
+    try {
+      if (!ranges.isEmpty()) {
+        filter.requireSensible();
+      }
+      return ranges;
+    } catch (HoldfastException doubtful) { // a state outside the range may show that the conditions make sense
+      return List.of();
+    }
   }
 
   @Override

@@ -19,10 +19,11 @@ public record SearchSlice(SearchTerms terms, String after, String before, SliceP
    *
    * @param key all states up to this key were read
    * @param name all actors up to this one were read
-   * @param read how many states that were
+   * @param read about how many actors that were
+   * @param scans whether the slice before has found no index worth using
    */
-  public record SlicePlace(String key, String name, long read) {
-    static final SlicePlace START = new SlicePlace("", "", 0);
+  public record SlicePlace(String key, String name, long read, boolean scans) {
+    static final SlicePlace START = new SlicePlace("", "", 0, false);
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.holdfast.actor.search;
 
-import io.holdfast.actor.state.SortKey;
 import io.holdfast.actor.state.StateColumn;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.schema.SortKey;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Objects;

@@ -6,6 +6,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Scalar;
 import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Union;
 import io.holdfast.schema.ValueParts;
@@ -103,6 +104,12 @@ final class ComparedValue {
   /** Returns why no part with this type can be compared with the value, or null. */
   String misfit(Type type) {
     return reading(type).misfit;
+  }
+
+  /** Returns the one {@link SortKey} with which it compares parts of this type, or null. */
+  String sortKey(Type type) {
+    String key = SortKey.of(reading(type).key);
+    return withQuotes != null || key.equals(SortKey.NULL) && (isByOrder || value != Value.none()) ? null : key;
   }
 
   private Reading reading(Type type) {

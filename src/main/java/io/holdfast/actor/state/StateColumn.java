@@ -3,6 +3,7 @@ package io.holdfast.actor.state;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.schema.ScalarKind;
+import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
 import io.holdfast.value.Value;
 import java.util.function.BiConsumer;
@@ -18,14 +19,9 @@ public final class StateColumn {
     this.reader = reader;
   }
 
-  /** Whether each value of this type is null or has an order. */
-  static boolean isSortable(Type type) {
-    return type.kind() != null && type.kind() != ScalarKind.BYTES && type.kind() != ScalarKind.PERIOD;
-  }
-
   /** Throws {@link BadArguments} if the class declares something else. */
   public void requireSortable() {
-    if (!mayBe(StateColumn::isSortable)) {
+    if (!mayBe(SortKey::isSortable)) {
       throw new BadArguments("cannot sort by '" + reader.path + "': it is not one value with an order; choose a "
           + "number, a text, a time, a flag or an enum that is in no list");
     }

@@ -1,13 +1,16 @@
 package io.holdfast.actor.state;
 
 import io.holdfast.actor.state.ComparedValue.Outcome;
+import io.holdfast.actor.state.IndexRange.KeyBound;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
@@ -162,6 +165,18 @@ public final class StateCondition {
     return FURTHER.matcher(word).results().map(found -> found.group(1))
         .filter(name -> isComponent.test(Value.of(name)) || isComponent.test(Value.of(Names.snakeCase(name))))
         .findFirst().orElse(null);
+  }
+
+  /** Returns null unless an index of that class could have its path. */
+  List<Field> columnIn(ClassSchema running) {
+    return isAsStored || view.schema != running ? null : path.columnIn(running.state());
+  }
+
+  /** Returns null unless an index of that class could serve it. */
+  KeyBound boundIn(ClassSchema running) {
+    List<Field> column = operator.equals("!=") || operator.equals(ANY) ? null : columnIn(running);
+    String key = column == null ? null : value.sortKey(ofPart);
+    return key == null ? null : new KeyBound(column, operator, key);
   }
 
   /** What must stay the same from page to page. A bound may move, as in "due before now". */

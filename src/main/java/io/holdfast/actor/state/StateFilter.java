@@ -2,10 +2,12 @@ package io.holdfast.actor.state;
 
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
+import io.holdfast.actor.state.IndexRange.KeyBound;
 import io.holdfast.actor.state.ReaderVersions.Sight;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,6 +63,24 @@ public final class StateFilter {
 
   public List<StateColumn> columns() {
     return columns;
+  }
+
+  /** The indexes of the running class that serve it, the best first. If it sorts, then by its first column. */
+  public List<IndexRange> ranges(boolean sorts) {
+    return versions.running == null ? List.of() : IndexRange.among(versions.running.indexes(), bounds(), order(sorts));
+  }
+
+  /** The paths of an index that would serve it; empty if none could. */
+  public List<String> idealIndex(boolean sorts) {
+    return IndexRange.ideal(bounds(), order(sorts));
+  }
+
+  private List<KeyBound> bounds() {
+    return conditions.stream().map(each -> each.boundIn(versions.running)).filter(Objects::nonNull).toList();
+  }
+
+  private List<Field> order(boolean sorts) {
+    return sorts ? columns.get(0).reader.columnIn(versions.running) : null;
   }
 
   /** In the order in which they are tried. The first also takes the conditions that fit none. */

@@ -8,6 +8,7 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
 import io.holdfast.schema.Type.Mapping;
@@ -327,6 +328,21 @@ final class StatePath {
       part = inner(holder(part, i), i);
     }
     return part;
+  }
+
+  /** Returns the fields on its way, or null unless it leads only through records to a value with an order. */
+  List<Field> columnIn(Type type) {
+    List<Field> fields = new ArrayList<>();
+    Type part = type;
+    for (int i = 0; i < steps.size(); i++) {
+      Field field = field(part.fields()::find, i);
+      if (field == null) {
+        return null;
+      }
+      fields.add(field);
+      part = field.type();
+    }
+    return SortKey.isSortable(part) ? fields : null;
   }
 
   /** Whether it leads to a part of each element of a list. The type must have the path. */

@@ -80,6 +80,7 @@ public final class ActorFile {
   private record Change(String name, long incarnation, IdleActor after) {
   }
 
+  public final IndexRows indexes = new IndexRows(this);
   private final ActorDisk disk;
   private final IntSupplier partitions;
   private final EntryStore entries;
@@ -228,6 +229,7 @@ public final class ActorFile {
     afterReads(() -> batch.stream().filter(change -> change.after == null) // an earlier read may have seen them
         .forEach(change -> removed.remove(change.incarnation)));
     isUsed = true;
+    indexes.planStep();
     if (trouble != null) {
       trouble = null;
       log.info("idle actors and entries are written to disk again");
@@ -251,8 +253,10 @@ public final class ActorFile {
     Map<String, Long> senders = new TreeMap<>();
     Map<String, Long> reminders = new TreeMap<>();
     batch.forEach(change -> actors.put(change.incarnation, change));
+    indexes.begin(open);
     actors.forEach((key, change) -> {
       byte[] before = change.after == null ? open.actors.remove(key) : open.actors.put(key, change.after.encode());
+      indexes.change(change.name, key, before, change.after);
       Summary former = before == null ? Summary.NOTHING : IdleActor.summary(ByteBuffer.wrap(before));
       boolean hasMessages = change.after != null && change.after.summary().hasMessages();
       if (hasMessages != former.hasMessages() || trouble != null) {
@@ -272,6 +276,7 @@ public final class ActorFile {
       }
       commitIfDue(open);
     });
+    indexes.write(open, (row, value) -> set(open, open.indexes, row, value));
     endedReminders.forEach(key -> reminders.putIfAbsent(key, null));
     names.forEach((key, incarnation) -> set(open, open.names, key, incarnation));
     senders.forEach((key, incarnation) -> set(open, open.senders, key, incarnation));
@@ -279,6 +284,7 @@ public final class ActorFile {
     ofEntries.write(open, (key, stored) -> set(open, open.entries, key, stored));
     open.commit(this::takeRoom);
     endedReminders.clear();
+    indexes.written(open);
     report(open.dataBytes());
     return null;
   }
@@ -361,6 +367,7 @@ public final class ActorFile {
           latestEarliestMs = Math.max(latestEarliestMs, actor.summary().earliestMs());
           taker.accept(actor);
         }
+        indexes.written(open);
         return open.dataBytes();
       }));
     }
@@ -702,6 +709,7 @@ public final class ActorFile {
   /** Deletes the file. Does not block, and never fails. */
   public Future<Void> close() {
     isClosed = true;
+    indexes.close();
     entries.close();
     return !hasChanged ? Future.succeededFuture() : this.<Void>inBackground(() -> {
       opening.writeLock().lock();

@@ -29,6 +29,8 @@ public final class ActorMaps {
   final MVMap<String, Long> reminders;
   /** As {@link EntryStore} writes them. */
   public final MVMap<byte[], byte[]> entries;
+  /** As {@link IndexRows} writes them. */
+  final MVMap<String, String> indexes;
   final CompactFile file;
   private final MVStore store;
   private volatile long committed;
@@ -95,6 +97,7 @@ public final class ActorMaps {
       store.setVersionsToKeep(2); // with fewer, a failed write could damage what the latest commit refers to
       actors = open("actors", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE);
       names = open("names", StringDataType.INSTANCE, LongDataType.INSTANCE);
+      indexes = open("indexes", StringDataType.INSTANCE, StringDataType.INSTANCE);
       senders = open("senders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       reminders = open("reminders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       entries = open("entries", new SortedBytes(), ByteArrayDataType.INSTANCE);

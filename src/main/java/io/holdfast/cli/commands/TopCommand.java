@@ -166,6 +166,7 @@ public final class TopCommand implements CliCommand {
       use.lastFailure().filter(isNew).ifPresent(failure -> out.println(TextTable.plain("Latest failure of "
           + use.type() + ", " + Ages.text(failure.agoMs()) + " ago: " + failure.text())));
       use.versions().ifPresent(versions -> out.println(TextTable.plain(versionsOf(use.type(), versions))));
+      use.indexes().ifPresent(indexes -> out.println(TextTable.plain(indexesOf(use))));
       use.warnings().forEach(warning -> out.println(TextTable.plain("Warning for " + use.type() + ": " + warning)));
       if (use.kept() > 0) {
         out.println("'holdfast failed " + use.type() + "/' lists, retries and discards what has failed.");
@@ -175,6 +176,14 @@ public final class TopCommand implements CliCommand {
       out.println();
       printTasks(out, overview.actors());
     }
+  }
+
+  private static String indexesOf(ActorUse use) {
+    return "Indexes of " + use.type() + ": " + use.indexes().orElseThrow().stream()
+        .map(index -> "(" + String.join(", ", index.paths()) + ") is "
+            + (index.percent() < 100 ? index.percent() + "% built" : "ready")).collect(Collectors.joining("; "))
+        + (use.versions().filter(all -> all.otherStates() > 0).isEmpty() ? "."
+            : ". Every search also reads the states of another version.");
   }
 
   private static String versionsOf(String type, VersionUse use) {

@@ -94,6 +94,7 @@ public final class Partition implements Replica {
     ledger = ledgers.make(index);
     services = ofLog.with(ofLog.journal(), ledger, ofLog.shortOfMemory());
     replayed = empty();
+    replayed.actors().file.indexes.follow(actors.classes()::whenSchemasChange);
     schemas = replayed.schemas();
   }
 

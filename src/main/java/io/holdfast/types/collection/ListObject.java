@@ -132,7 +132,7 @@ public final class ListObject extends SequenceObject<ListFact> implements Shared
 
   /** Where a range begins: any place, or the end. */
   private int start(Value start) {
-    long asked = Index.argument(start);
+    long asked = ItemIndex.argument(start);
     long from = asked < 0 ? asked + state.items.size() : asked;
     if (from < 0 || from > state.items.size()) {
       throw new Failed("IndexError", "list index out of range");

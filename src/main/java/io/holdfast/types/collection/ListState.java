@@ -70,7 +70,7 @@ final class ListState {
     } else if (fact instanceof Repeated repeated) {
       become(SequenceObject.repeated(items, repeated.times()));
     } else if (fact instanceof ChangedWithin changed) {
-      int place = (int) Index.argument(changed.path().get(0));
+      int place = (int) ItemIndex.argument(changed.path().get(0));
       set(place, NestedCall.changed(items.get(place), changed.path(), 1, changed.facts()));
     } else {
       become(new ArrayList<>(0)); // gives the room back, too

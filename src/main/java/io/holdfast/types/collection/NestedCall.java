@@ -81,7 +81,7 @@ final class NestedCall {
     if (items == null) {
       throw new Failed("TypeError", "'" + kind + "' object is not subscriptable");
     }
-    int place = Index.subscript(step, items.size(), kind, "");
+    int place = ItemIndex.subscript(step, items.size(), kind, "");
     places.add(Value.of(place));
     return items.get(place);
   }
@@ -208,7 +208,7 @@ final class NestedCall {
       return new DictValue(entries);
     }
     List<Value> items = new ArrayList<>(value instanceof ListValue list ? list.items() : ((TupleValue) value).items());
-    int index = Index.within(Index.argument(place), items.size());
+    int index = ItemIndex.within(ItemIndex.argument(place), items.size());
     items.set(index, changed(items.get(index), places, from + 1, facts));
     return value instanceof ListValue ? new ListValue(items) : new TupleValue(items);
   }

@@ -60,7 +60,7 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
 
   @Override
   public Future<Void> insert(Value index, Value item) {
-    long asked = Index.argument(index);
+    long asked = ItemIndex.argument(index);
     int size = items().size();
     requireRoom(size + 1L);
     long place = asked < 0 ? asked + size : asked;
@@ -70,11 +70,11 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
 
   @Override
   public Future<Value> pop(Value index) {
-    long asked = Index.argument(index);
+    long asked = ItemIndex.argument(index);
     if (items().isEmpty()) {
       throw new Failed("IndexError", "pop from empty " + kind);
     }
-    int place = Index.within(asked, items().size());
+    int place = ItemIndex.within(asked, items().size());
     if (place < 0) {
       throw new Failed("IndexError", "pop index out of range");
     }
@@ -95,8 +95,8 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
 
   @Override
   public Future<Integer> index(Value item, Value start, Value stop) {
-    int from = Index.searchBound(start, items().size());
-    int to = Index.searchBound(stop, items().size());
+    int from = ItemIndex.searchBound(start, items().size());
+    int to = ItemIndex.searchBound(stop, items().size());
     int offset = from < to ? items().subList(from, to).indexOf(item) : -1;
     if (offset < 0) {
       throw new Failed("ValueError", notFound(item));
@@ -152,11 +152,11 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
   }
 
   final int place(Value index) {
-    return Index.subscript(index, items().size(), kind, "");
+    return ItemIndex.subscript(index, items().size(), kind, "");
   }
 
   final int assignable(Value index) {
-    return Index.subscript(index, items().size(), kind, "assignment ");
+    return ItemIndex.subscript(index, items().size(), kind, "assignment ");
   }
 
   @Override
@@ -246,7 +246,7 @@ abstract class SequenceObject<F> extends Nestable<F> implements SequenceOperatio
 
   /** How many times the items are to be repeated, when the result is not too long. */
   int timesOf(Value times) {
-    long count = Index.times(times);
+    long count = ItemIndex.times(times);
     int size = items().size();
     if (size == 0) {
       return 0;

@@ -17,12 +17,12 @@ record Slice(int start, int step, int count, boolean simple) {
 
   /** @throws Failed with CPython's type and message, when the three are no slice */
   static Slice of(Value start, Value stop, Value step, int length) {
-    long by = step == NoneValue.NONE ? 1 : Math.max(-Long.MAX_VALUE, Index.clamped(step));
+    long by = step == NoneValue.NONE ? 1 : Math.max(-Long.MAX_VALUE, ItemIndex.clamped(step));
     if (by == 0) {
       throw new Failed("ValueError", "slice step cannot be zero");
     }
-    int from = start == NoneValue.NONE ? by < 0 ? length - 1 : 0 : bound(Index.clamped(start), by, length);
-    int to = stop == NoneValue.NONE ? by < 0 ? -1 : length : bound(Index.clamped(stop), by, length);
+    int from = start == NoneValue.NONE ? by < 0 ? length - 1 : 0 : bound(ItemIndex.clamped(start), by, length);
+    int to = stop == NoneValue.NONE ? by < 0 ? -1 : length : bound(ItemIndex.clamped(stop), by, length);
     long count = by < 0 ? to < from ? (from - to - 1) / -by + 1 : 0 : from < to ? (to - from - 1) / by + 1 : 0;
     int shortStep = count > 1 ? (int) by : by < 0 ? -1 : 1;
     return new Slice(from, shortStep, (int) count, by == 1);

@@ -6,6 +6,7 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.IndexSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
@@ -68,6 +69,15 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */
   public Optional<ClassSchema> parseSchema() {
     return schema.map(ClassSchema::parse).or(() -> state.map(StateOutline::toSchema));
+  }
+
+  /** Throws {@link BadArguments} if an index of a new offer does not fit the class */
+  void requireFitIndexes() {
+    try {
+      parseSchema().ifPresent(IndexSchema::allOf);
+    } catch (IllegalArgumentException unfit) {
+      throw new BadArguments(unfit.getMessage());
+    }
   }
 
   /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */

@@ -483,6 +483,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
   @Override
   public Future<Void> offerActor(String type, String id, HostedClass described) {
     Optional<ActorRules> rules = ActorRules.in(argumentOfCall(2, "described")); // no fact can have them
+    rules.ifPresent(ActorRules::requireFitIndexes);
     WorkerTraits traits = WorkerTraits.in(argumentOfCall(2, "described"));
     if (!traits.rejoins() && !staying(id).actors().containsKey(type) && isRollingBack(type)) {
       return awaitHost(host -> host.admitWorker(type) // first, or this worker would count as code that still runs

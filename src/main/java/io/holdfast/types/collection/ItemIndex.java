@@ -11,8 +11,8 @@ import io.holdfast.value.Value;
  * A value used as a position or a count, as CPython's sequences take it: an int, a bool or a member of an enumeration
  * of ints, each use with its errors.
  */
-final class Index {
-  private Index() {
+final class ItemIndex {
+  private ItemIndex() {
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.holdfast.actor.state;
+package io.holdfast.schema;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -22,14 +22,25 @@ public final class SortKey {
   /** The characters of a text, or the digits of a number, that count. */
   private static final int LONGEST = 256;
   private static final int SHORT_EXPONENT = 60;
+  private static final int SPAN = 1 + Long.BYTES + Integer.BYTES;
   private static final char END = 0;
   private static final int WIDE = 0x80;
 
   private SortKey() {
   }
 
+  /** Whether each value of this type is null or has an order. */
+  public static boolean isSortable(Type type) {
+    return type.kind() != null && type.kind() != ScalarKind.BYTES && type.kind() != ScalarKind.PERIOD;
+  }
+
+  /** Whether other values may have the same key, because only their beginning counts. */
+  public static boolean mayBeCut(String key) {
+    return key.length() > LONGEST;
+  }
+
   /** Takes what {@link ScalarKind#key} returns, or null. The first letter keeps the kinds apart. */
-  static String of(Object key) {
+  public static String of(Object key) {
     if (key instanceof String text) {
       return text(text);
     } else if (key instanceof BigDecimal number) {
@@ -57,7 +68,7 @@ public final class SortKey {
   }
 
   private static String span(char kind, long whole, int fraction) {
-    return new String(ByteBuffer.allocate(1 + Long.BYTES + Integer.BYTES).put((byte) kind)
+    return new String(ByteBuffer.allocate(SPAN).put((byte) kind)
         .putLong(whole ^ Long.MIN_VALUE).putInt(fraction).array(), StandardCharsets.ISO_8859_1);
   }
 
@@ -100,6 +111,27 @@ public final class SortKey {
           : first == WIDE && at + 2 < keys.length() ? (char) (keys.charAt(++at) << 8 | keys.charAt(++at)) : first);
     }
     return name.toString();
+  }
+
+  /** Returns where the ascending key of a value or a name ends that begins at this position. Takes any text. */
+  public static int end(String keys, int from) {
+    int at = from + 1;
+    switch (at < keys.length() ? keys.charAt(from) : END) {
+      case 'h', '/' -> {
+        while (at < keys.length() && keys.charAt(at) != END) {
+          at += keys.charAt(at) == 1 ? 2 : keys.charAt(at) < WIDE ? 1 : 3;
+        }
+        at++;
+      }
+      case 'd', 'f' -> {
+        int sign = keys.charAt(from) == 'd' ? 0xff : 0;
+        int exponent = keys.charAt(at) ^ sign;
+        at = Math.max(at, keys.indexOf(END ^ sign, at + (exponent == '\1' || exponent == '\177' ? SPAN : 1)) + 1);
+      }
+      case 'i', 'j', 'k', 'l' -> at = from + SPAN;
+      default -> { }
+    }
+    return Math.min(at, keys.length());
   }
 
   /** Turns the key of one value into that for the other direction. */

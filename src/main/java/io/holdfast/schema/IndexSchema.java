@@ -1,0 +1,173 @@
+package io.holdfast.schema;
+
+import io.holdfast.error.HoldfastException;
+import io.holdfast.schema.Fields.Field;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
+import io.holdfast.value.UnsetNotes;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * An index that a class declares. It turns a stored state into sortable keys without the class's code, and without
+ * the schemas of other versions, so that a state always gives the same keys. Immutable.
+ */
+@ApiStatus.Internal
+public final class IndexSchema {
+  /** In place of the keys of a state that only the class can interpret. It is below all keys. */
+  public static final String UNDECIDED = "\0";
+  public static final int MOST_PATHS = 4;
+  private static final int MOST = 8;
+  private static final int DEEPEST = 8;
+  private static final int FINGERPRINT_LETTERS = 8;
+
+  private final long version;
+  private final Type state;
+  private final List<String> paths;
+  private final List<List<Field>> columns;
+  private final String fingerprint;
+
+  private IndexSchema(ClassSchema schema, List<String> paths) {
+    this.paths = paths;
+    version = schema.version();
+    state = schema.state();
+    if (!schema.isStrict()) {
+      throw refusal("needs a strict class, because other classes guess how text compares; mark the class @Strict, or "
+          + "in Python strict=True");
+    }
+    columns = paths.stream().map(this::column).toList();
+    if (paths.isEmpty() || paths.size() > MOST_PATHS || Set.copyOf(columns).size() < paths.size()) {
+      throw refusal("must have 1 to " + MOST_PATHS + " different paths; correct it");
+    }
+    UUID hash = UUID.nameUUIDFromBytes((version + columns.stream().map(this::describe).toList().toString())
+        .getBytes(StandardCharsets.UTF_8));
+    fingerprint = Base64.getUrlEncoder().encodeToString(ByteBuffer.allocate(Long.BYTES)
+        .putLong(hash.getMostSignificantBits()).array()).substring(0, FINGERPRINT_LETTERS);
+  }
+
+  /** Reads the indexes of a class. Throws an {@link IllegalArgumentException} that says what is wrong with one. */
+  public static List<IndexSchema> allOf(ClassSchema schema) {
+    Value declared = Objects.requireNonNullElse(schema.toValue().get("indexes"), Value.list());
+    if (!(declared instanceof ListValue all) || all.items().size() > MOST
+        || !all.items().stream().allMatch(ListValue.class::isInstance)) {
+      throw new IllegalArgumentException("a class has at most " + MOST + " indexes, each a list of paths; leave the "
+          + "others out");
+    }
+    return all.items().stream()
+        .map(each -> new IndexSchema(schema, ((ListValue) each).items().stream().map(ValueParts::text).toList()))
+        .toList();
+  }
+
+  private List<Field> column(String path) {
+    List<Field> fields = new ArrayList<>();
+    Type holder = state;
+    for (String name : path.split("\\.", DEEPEST)) {
+      Field field = Optional.ofNullable(holder.fields().find(Value.of(name))).orElse(holder.fields()
+          .find(Value.of(name.replaceAll("(?<=.)\\p{Lu}", "_$0").toLowerCase(Locale.ROOT))));
+      if (field == null) {
+        throw refusal("has a path that the class lacks: the state has no component '"
+            + HoldfastException.shortened(path) + "'; " + (name.startsWith("-")
+                ? "leave out the minus, because an index serves both directions"
+                : holder.isRecord() ? "choose among " + holder.fields().names()
+                : "choose a path that leads only through records"));
+      }
+      fields.add(field);
+      holder = field.type();
+    }
+    if (!SortKey.isSortable(holder)) {
+      throw refusal("cannot sort by '" + path + "'; choose a number, a text, a time, a flag or an enum");
+    }
+    return fields;
+  }
+
+  private IllegalArgumentException refusal(String why) {
+    return new IllegalArgumentException("the index (" + HoldfastException.shortened(String.join(", ", paths)) + ") "
+        + why);
+  }
+
+  private String describe(List<Field> column) {
+    List<Object> all = new ArrayList<>();
+    Type type = state;
+    for (Field field : column) {
+      all.add(Arrays.asList(field.name(), field.formerly(), field.otherNames(), textOf(field.absent()),
+          textOf(field.omitted()), field.mayBeOmitted() ? type.fields().names() : null));
+      type = field.type().core();
+    }
+    return all.toString() + (type instanceof Constants constants ? List.of(textOf(Value.list(constants.values())),
+        constants.byFormer.entrySet().stream().map(Object::toString).sorted().toList()) : type);
+  }
+
+  private static String textOf(Value value) {
+    return value == null ? "" : ValueJson.toText(value);
+  }
+
+  /** As the class declares them. */
+  public List<String> paths() {
+    return paths;
+  }
+
+  /** The fields through which each path leads. */
+  public List<List<Field>> columns() {
+    return columns;
+  }
+
+  /** Changes with all that gives the keys their meaning, and with nothing else. Its length is fixed. */
+  public String fingerprint() {
+    return fingerprint;
+  }
+
+  /** Returns the {@link SortKey}s of all paths, one after the other, or {@link #UNDECIDED}. */
+  public String keysOf(long storedVersion, DictValue stored) {
+    String keys = "";
+    for (List<Field> column : columns) {
+      String key = storedVersion == version ? keyOf(column, stored) : null;
+      if (key == null) {
+        return UNDECIDED;
+      }
+      keys = keys.concat(key);
+    }
+    return keys;
+  }
+
+  private String keyOf(List<Field> column, DictValue stored) {
+    Value part = stored;
+    Type type = state;
+    for (Field field : column) {
+      if (!(part instanceof DictValue record)) {
+        return null;
+      }
+      part = record.entries().get(field.name());
+      part = part != null ? part : missing(field, type.fields(), (DictValue) UnsetNotes.hidden(record, true));
+      if (part == null || part == Value.none()) {
+        return part == null ? null : SortKey.NULL;
+      }
+      type = field.type().core();
+    }
+    Object read = type instanceof Constants constants && !constants.hasOrHad(part) ? null
+        : ((Type.Single) type).read(part);
+    return read == null ? null : SortKey.of(((Type.Single) type).key(read));
+  }
+
+  /** What a search sees for a field that is not stored under its name. Null if it may be under an unknown name. */
+  private static Value missing(Field field, Fields declared, DictValue record) {
+    List<Value> others = record.entries().keySet().stream().filter(name -> declared.get(name) == null).toList();
+    if (!others.isEmpty()) {
+      return others.size() == 1 && !field.mayBeOmitted() && !field.isIn(record.entries())
+          && field.formerly().containsAll(others) ? record.entries().get(others.get(0)) : null;
+    }
+    return field.isIn(record.entries()) ? field.in(record)
+        : field.mayBeOmitted() ? Objects.requireNonNullElse(field.omitted(), Value.none()) : field.absent();
+  }
+}
