@@ -272,6 +272,16 @@ class IndexesTest {
   }
 
   @Test
+  void aSortedSearchGoesOnByNameIfTooManyActorsTie() {
+    ActorKit<Ranked> kit = ActorKit.of(FirstRanked.class, "a");
+    IntStream.range(0, 8_300).forEach(i -> kit.actor(Ranked.class, "r" + i).score(i < 9 ? 2 : 1));
+    KitSearch<FirstRank> all = kit.states(FirstRank.class);
+    assertThat(all.orderBy("-points").page(20).read()).isEqualTo(21);
+    assertThat(all.orderBy("-points", "points").page(20).states()).isEqualTo(all.orderBy("-points").page(20).states());
+    assertThat(all.where("points>1").totals().read()).isEqualTo(9);
+  }
+
+  @Test
   void frequentSearchesWithoutAnIndexAreNamedForAWhile() {
     ActorKit<Purchase> kit = ActorKit.of(PlainPurchase.class, "a");
     IntStream.range(0, 1_000).forEach(i -> kit.actor(Purchase.class, "p" + i).set(Bought.of("ann", i)));

@@ -80,7 +80,7 @@ public final class SliceSearch {
         : slice.from().name();
     int byName = isByName() ? wanted : most;
     return table.indexes.whenCurrent(() -> {
-      Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName));
+      Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName, IndexWalk.MOST_ROWS));
       return read(found, after, found.index().isEmpty() ? byName : Integer.MAX_VALUE)
           .compose(next -> found.durable().compose(durable -> scan.confirm(result(found, next))));
     });

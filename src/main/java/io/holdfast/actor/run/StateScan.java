@@ -178,7 +178,7 @@ final class StateScan {
 
   /** Whether each range has so few actors that no index is needed. Blocks. */
   static boolean areFew(ActorTable table, List<String> ranges) {
-    return ranges.stream().allMatch(range -> Stream.of(
+    return ranges.stream().filter(range -> range.endsWith("*")).allMatch(range -> Stream.of(
         StreamSupport.stream(table.cellsFrom(beginning(range), true).spliterator(), false).map(cell -> cell.name),
         table.file.names(beginning(range), true, NAMES_AT_ONCE).stream().map(Named::name))
         .allMatch(names -> names.skip(NAMES_AT_ONCE - 1).limit(1).noneMatch(name -> covers(range, name))));

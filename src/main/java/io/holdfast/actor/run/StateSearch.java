@@ -25,6 +25,8 @@ public final class StateSearch implements StateScan.MatchTaker {
   public static final int MOST_ACTORS = 4_096;
   /** It ends before its states have more, unless that is the first. */
   private static final int MOST_PAGE_BYTES = 256 << 10;
+  /** Of an index. Each page passes them again, and may be short. */
+  private static final int MOST_ROWS = 16_384;
 
   /**
    * @param names in their order: single ones, and beginnings that end with a star. No two overlap
@@ -69,7 +71,8 @@ public final class StateSearch implements StateScan.MatchTaker {
     List<IndexRange> ranges = ranges();
     return table.indexes.whenCurrent(() -> {
       Candidates all = ranges.stream()
-          .map(range -> table.indexes.walk(query.type, query.names, range, walk -> walk.byName(query.after, most)))
+          .map(range -> table.indexes.walk(query.type, query.names, range,
+              walk -> walk.byName(query.after, most, MOST_ROWS)))
           .filter(Objects::nonNull).findFirst().orElse(Candidates.all(query.names));
       return scan.read(all.names(), query.after, most).compose(next -> all.durable().map(next.or(all::until)));
     }).compose(next -> {

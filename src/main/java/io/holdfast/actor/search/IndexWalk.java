@@ -25,7 +25,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class IndexWalk {
   /** A slice passes at most so many rows. If each had to pass more, a scan would cost less. */
-  private static final int MOST_ROWS = 131_072;
+  public static final int MOST_ROWS = 131_072;
 
   /**
    * What to read.
@@ -65,8 +65,13 @@ public final class IndexWalk {
     overrides = heap.unsettledOverrides();
   }
 
-  /** Returns the first candidates behind that name, or null if a scan costs less. */
-  public Candidates byName(String after, int most) {
+  /** Returns the first candidates behind that name, or null if it would have to pass more rows. */
+  public Candidates byName(String after, int most, int mostRows) {
+    boolean isByName = range.open() == 0; // then it can begin and end early
+    if (!isByName && file.estimate(range.prefix() + range.low(), range.prefix() + range.high()) > mostRows) {
+      return null;
+    }
+    rowsLeft = mostRows;
     BiPredicate<String, String> taker = (row, name) -> {
       boolean isOver = name.compareTo(after) > 0 && names.add(name) && names.size() > most;
       hasMore |= isOver;
@@ -74,7 +79,6 @@ public final class IndexWalk {
     };
     String behind = after.startsWith(type + "/") ? SortKey.ofName(after) + SortKey.ABOVE : "";
     walk(IndexSchema.UNDECIDED, 0, behind, SortKey.ABOVE, false, taker);
-    boolean isByName = range.open() == 0; // then it can begin and end early
     walk(range.prefix(), range.open(), isByName ? behind : range.low(), range.high(), false,
         taker.or((row, name) -> !isByName));
     return rowsLeft < 0 ? null : found(false, hasMore ? names.last() : null);
@@ -141,7 +145,7 @@ public final class IndexWalk {
     String ofHeap = next(inHeap);
     String ofFile = next(inFile);
     String stop = null;
-    while (stop == null && (ofHeap != null || ofFile != null) && --rowsLeft >= 0) {
+    while (stop == null && (ofHeap != null || ofFile != null) && rowsLeft >= 0) {
       boolean isOfHeap = ofFile == null || ofHeap != null && ofHeap.compareTo(ofFile) > 0 == descends;
       String row = isOfHeap ? ofHeap : ofFile;
       ofHeap = isOfHeap ? next(inHeap) : ofHeap;
@@ -149,7 +153,7 @@ public final class IndexWalk {
       String name = nameIn(row, prefix.length(), open);
       if (!isOfHeap && heap.has(name)) {
         Optional.ofNullable(overrides.get(name)).ifPresent(awaited::add);
-      } else if (isWanted.test(name) && !taker.test(row, name)) {
+      } else if (--rowsLeft >= 0 && isWanted.test(name) && !taker.test(row, name)) {
         stop = row;
       }
     }

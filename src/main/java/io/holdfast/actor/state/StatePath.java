@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. For one thread. */
@@ -42,6 +43,7 @@ final class StatePath {
   static final int DEEPEST = 8;
   private static final int LONGEST = 1_000;
   private static final int MOST_NAMED = 50;
+  private static final Pattern POSITION = Pattern.compile("-?\\d{1,18}");
 
   /**
    * What a path leads to in one state.
@@ -77,7 +79,7 @@ final class StatePath {
       throw new TooLarge("the path '" + this + "' is too long; a path has at most " + DEEPEST
           + " parts and " + LONGEST + " characters");
     }
-    steps = names.stream().map(name -> name.matches("-?\\d{1,18}")
+    steps = names.stream().map(name -> POSITION.matcher(name).matches()
         ? List.of(Value.of(name), Value.of(Long.parseLong(name)))
         : List.of(Value.of(name), Value.of(Names.snakeCase(name)))).toList();
     steps.forEach(step -> keys.add(new IdentityHashMap<>()));

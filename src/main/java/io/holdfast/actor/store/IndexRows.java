@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
+import org.h2.mvstore.MVMap;
 import org.h2.mvstore.RootReference;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -56,6 +57,36 @@ public final class IndexRows {
 
     /** No row equals a bound. */
     Iterator<String> between(String low, String high, boolean descends);
+
+    /** About how many rows that would give; 0 if it cannot tell without reading them. */
+    default long estimate(String low, String high) {
+      return 0;
+    }
+  }
+
+  private record FileRows(MVMap<String, String> map, RootReference<String, String> root, String id)
+      implements RowSource {
+
+    @Override
+    public Iterator<String> between(String low, String high, boolean descends) {
+      Iterator<String> rows = map.cursor(root, id + (descends ? high : low), id + (descends ? low : high), descends);
+      return new Iterator<>() {
+        @Override
+        public boolean hasNext() {
+          return rows.hasNext();
+        }
+
+        @Override
+        public String next() {
+          return rows.next().substring(id.length());
+        }
+      };
+    }
+
+    @Override
+    public long estimate(String low, String high) {
+      return map.getKeyIndex(id + low) - map.getKeyIndex(id + high); // the place of an absent key is negative
+    }
   }
 
   private final ActorFile file;
@@ -120,21 +151,8 @@ public final class IndexRows {
   public <T> T read(String id, Function<RowSource, T> task) {
     return !file.isUsed() ? task.apply(RowSource.NONE) : file.read(open -> {
       RootReference<String, String> now = open.indexes.flushAndGetRoot();
-      return !BUILT.equals(open.indexes.get(now.root, PROGRESS + id)) ? null : task.apply((low, high, descends) -> {
-        Cursor<String, String> rows = open.indexes.cursor(now, id + (descends ? high : low),
-            id + (descends ? low : high), descends);
-        return new Iterator<>() {
-          @Override
-          public boolean hasNext() {
-            return rows.hasNext();
-          }
-
-          @Override
-          public String next() {
-            return rows.next().substring(id.length());
-          }
-        };
-      });
+      return BUILT.equals(open.indexes.get(now.root, PROGRESS + id)) ? task.apply(new FileRows(open.indexes, now, id))
+          : null;
     });
   }
 

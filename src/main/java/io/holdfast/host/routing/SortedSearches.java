@@ -78,6 +78,9 @@ final class SortedSearches {
   }
 
   private Future<SliceResult> ask(int partition, SearchSlice slice, StateReader reader) {
+    if (directory.isAlone() && actors.tableOf(partition).isPresent()) { // no message has to carry the states
+      return here(partition, slice, reader);
+    }
     return directory.askLeader(partition, new ReadSlice(JavaValues.toValue(slice), JavaValues.toValue(reader)))
         .recover(e -> Future.failedFuture(e instanceof NoSuchOperation
             ? new NoSuchOperation("a leader is too old to sort or count actors; upgrade it")
