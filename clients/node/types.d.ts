@@ -2038,10 +2038,10 @@ export interface Host {
       kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
       text: string } | null })[]; warnings: string[]; versions?: { version: number; downgraded: boolean; other_states:
-      number; other_entries: number } | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' |
-      'failed'; what: string; count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups?:
-      ({ archive: string; age_ms: number | null; every_ms: number; silent_ms: number; problem: string; late_ms: number
-      })[] | null }>;
+      number; other_entries: number } | null; indexes?: ({ paths: string[]; percent: number })[] | null })[]; losses: ({
+      object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest:
+      string })[]; partitions?: number | null; backups?: ({ archive: string; age_ms: number | null; every_ms: number;
+      silent_ms: number; problem: string; late_ms: number })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
