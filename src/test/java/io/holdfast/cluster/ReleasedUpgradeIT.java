@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.client.ActorSearch;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations.Listed;
@@ -19,6 +20,7 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Arguments;
 import io.holdfast.types.SharedCounter;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -147,6 +149,25 @@ class ReleasedUpgradeIT {
     upgrade(leader);
     awaitOwnProtocol(jar);
     Calls.await(walk.get(), "the call");
+  }
+
+  @ReleaseTest
+  @Test
+  void aReleasedHostOrLeaderRefusesToSortAndToCount() throws Exception {
+    Path jar = RELEASED.resolve("124251ae").resolve("host.jar");
+    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+    HostProcess leader = cluster.owner();
+    HostProcess upgraded = cluster.others().get(0);
+    upgrade(upgraded);
+    for (HostProcess host : List.of(leader, upgraded)) {
+      ActorSearch<?> all = cluster.connect(vertx, host).states("postman/", DictValue.class);
+      for (Future<?> refused : List.of(all.page(1), all.count(), all.orderBy().toList())) {
+        assertThatThrownBy(refused::await)
+            .hasMessageContaining((host == leader ? "this host" : "a leader") + " is too old to sort or count");
+      }
+    }
+    makeLeader(upgraded);
+    assertThat(cluster.connect(vertx, upgraded).states("postman/", DictValue.class).count().await()).isZero();
   }
 
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
