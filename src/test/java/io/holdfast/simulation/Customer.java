@@ -4,6 +4,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
+import io.holdfast.actor.Index;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.error.HoldfastException;
@@ -129,6 +130,8 @@ public interface Customer {
 
   /** Version 1. */
   @Strict
+  @Index("amount")
+  @Index({"note", "bookings"})
   class InEuros extends Actor<Sum> implements Customer {
     final Entries<String, Sum> lines = entries(LINES, String.class, Sum.class);
 

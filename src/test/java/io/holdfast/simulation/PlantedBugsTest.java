@@ -9,6 +9,7 @@ import static io.holdfast.simulation.Workload.Kind.ORDERS;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
 import static io.holdfast.simulation.Workload.Kind.REMINDERS;
 import static io.holdfast.simulation.Workload.Kind.SEARCHES;
+import static io.holdfast.simulation.Workload.Kind.SORTING;
 import static io.holdfast.simulation.Workload.Kind.UNDOS;
 import static io.holdfast.simulation.Workload.Kind.VERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,6 +118,10 @@ class PlantedBugsTest {
         "!field.in(seen).equals(each.seen())", "false", "$revert has changed the books wrongly"),
     GIVES_UP_A_READ_WITH_ITS_LEADER(SEARCHES, "host.routing.StateService",
         "tries > 1", "false", "a failover"),
+    SEARCHES_AN_INDEX_THAT_LAGS(SORTING, "actor.run.TableIndexes",
+        "own.hasAny = true;", "", "a sorted page"),
+    INDEXES_EUROS_AS_CENTS(SORTING, "schema.IndexSchema",
+        "storedVersion == version ?", "true ?", ""),
     FOUNDS_WITH_ANY_HOSTS(null, "host.cluster.Founders",
         "2 * away.size() < deciding.size()", "true", "a second log"),
     IGNORES_WHAT_HOSTS_HAVE_ACCEPTED(null, "host.cluster.Founding",

@@ -1,6 +1,5 @@
 package io.holdfast.simulation;
 
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
@@ -72,12 +71,7 @@ final class SearchesWorkload extends Workload {
         }
         (books.of(book.actor()) == book ? quiet : busy).reach(book.actor());
       });
-    })).recover(tolerate(this::lacksCode));
-  }
-
-  /** Only a host of version 2 can convert (docs/deploy.md). */
-  private boolean lacksCode(Throwable failure) {
-    return failure instanceof Unavailable && failure.getMessage().contains("whose class has version 2");
+    })).recover(tolerate(Workload::lacksCode));
   }
 
   private void shown(Stream<Book> possible, StoredState read) {

@@ -2,6 +2,7 @@ package io.holdfast.simulation;
 
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.Value;
@@ -31,7 +32,8 @@ abstract class Workload {
     SEARCHES(SearchesWorkload::new),
     VERSIONS(VersionsWorkload::new),
     EDITS(EditsWorkload::new),
-    UNDOS(UndosWorkload::new);
+    UNDOS(UndosWorkload::new),
+    SORTING(SortingWorkload::new);
 
     final Function<Scene, Workload> factory;
 
@@ -151,6 +153,11 @@ abstract class Workload {
           .recover(tolerate(e -> e instanceof StaleToken && books.of(actor) != seen
               || e instanceof NoSuchObject && seen.exists() && !books.since(seen).allMatch(Book::exists)));
     });
+  }
+
+  /** Only a host of version 2 can convert (docs/deploy.md). */
+  static boolean lacksCode(Throwable failure) {
+    return failure instanceof Unavailable && failure.getMessage().contains("whose class has version 2");
   }
 
   /** For {@code recover}: turns these failures into null. */
