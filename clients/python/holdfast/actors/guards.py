@@ -133,23 +133,25 @@ class ClassWatch:
         self._lock = threading.Lock()
         self._running = self._changes = 0
         self._changed = ""
-        self._calls: Dict[str, int] = collections.Counter()
+        self._calls: Dict[str, int] = {}
         self.warned: Set[str] = set()  # or found to need no warning
         self.outliving: Set[str] = set()  # attributes that every instance gets from its factory
         self.slots = [name for base in self._bases for name, each in vars(base).items()
                       if isinstance(each, types.MemberDescriptorType)]
+        self.usual = frozenset((*attributes(kind), *_OF_ACTOR))  # members of an instance that need no watch
         self._save()
 
     def is_thorough(self, method: str) -> bool:
-        self._calls[method] += 1
-        return self._calls[method] <= THOROUGH_CALLS
+        count = self._calls[method] = self._calls.get(method, 0) + 1
+        return count <= THOROUGH_CALLS
 
     def begin(self, is_thorough: bool) -> Optional[int]:
         """What has changed while no call ran, the program has set on purpose. @return the argument for end()"""
         if self._changes and not is_thorough and not self._rules.is_strict:
             return None  # the class has its warning, and may change what it shares in every call
         with self._lock:
-            if not self._running and (self._has_other_members() or self._changed_parts(is_thorough)):
+            if not self._running and (self._has_other_members() or (self._small or self._large)
+                                      and self._changed_parts(is_thorough)):
                 self._save()
             self._running += 1
             return self._changes
@@ -160,8 +162,8 @@ class ClassWatch:
             return None
         with self._lock:
             self._running -= 1
-            parts, has_other_members = self._changed_parts(is_thorough), self._has_other_members()
-            if parts or has_other_members:
+            parts = self._changed_parts(is_thorough) if self._small or self._large else []
+            if parts or self._has_other_members():
                 members = self._changed_members()
                 names = [part.name for part in parts] + [name for _, name, _ in members]
                 if self._rules.is_strict:
@@ -256,7 +258,7 @@ watch_of = cached(ClassWatch)
 
 def members_of(actor: Any) -> Dict[str, Any]:
     """The attributes of the instance itself."""
-    own = dict(vars(actor))
+    own: Dict[str, Any] = vars(actor).copy()
     for name in watch_of(type(actor)).slots:
         if hasattr(actor, name):
             own[name] = getattr(actor, name)
@@ -267,13 +269,17 @@ class InstanceWatch:
     """Watches what the constructor has given one instance beside its state."""
 
     def __init__(self, actor: Any, is_thorough: bool) -> None:
-        self._kind = type(actor)
-        self._before = self._others(members_of(actor))
-        self._parts = [part for name, value in self._before.items()
-                       for part in _parts(name, value, None if is_thorough else MOST_WATCHED)]
+        self._kind, members = type(actor), members_of(actor)
+        self._usual = watch_of(self._kind).usual
+        self._before = {} if self._usual.issuperset(members) else self._others(members)
+        self._parts: List[_Part] = []
+        for name in self._before:
+            self._parts += _parts(name, members[name], None if is_thorough else MOST_WATCHED)
 
     def check(self, members: Dict[str, Any]) -> None:
         """@param members: of the instance, after the call"""
+        if not self._parts and self._usual.issuperset(members):
+            return
         kind, rules = self._kind, rules_of(self._kind)
         for name, value in self._others(members).items():
             before = self._before.get(name, _ABSENT)

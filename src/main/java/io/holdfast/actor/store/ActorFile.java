@@ -179,7 +179,7 @@ public final class ActorFile {
     flushLater();
   }
 
-  /** Writes all changes so far. After a failure, the next flush writes them again. */
+  /** Writes all changes so far, but only some {@link GatheredChanges}. After a failure, the next writes them again. */
   public void flush() {
     synchronized (flushing) {
       hasChanged = true;
@@ -201,6 +201,9 @@ public final class ActorFile {
       }
       written(batch);
       ofEntries.end(true);
+      if (entries.gatheredBytes() > 0) {
+        flushLater();
+      }
     }
   }
 
@@ -285,7 +288,7 @@ public final class ActorFile {
     open.commit(this::takeRoom);
     endedReminders.clear();
     indexes.written(open);
-    report(open.dataBytes());
+    report(open.dataBytes() + entries.gatheredBytes());
     return null;
   }
 
@@ -336,7 +339,7 @@ public final class ActorFile {
     T run(ActorMaps open) throws IOException;
   }
 
-  /** Runs the task while the file has all changes so far, and does not change. */
+  /** Runs the task after a flush, while the file does not change. */
   <T> T whenFlushed(FileTask<T> task) throws IOException {
     synchronized (flushing) {
       if (trouble != null) { // the next flush has only the entries of the one that has failed
@@ -446,7 +449,7 @@ public final class ActorFile {
 
   /** Does not block. A change may free far more of the file than it takes of the heap, so it must not wait for more. */
   void flushLater() {
-    if (hasChanged && !isBehind) {
+    if (!isBehind && (hasChanged || entries.usesSpareHeap())) {
       isBehind = true;
       planUpkeep();
     }
@@ -472,6 +475,7 @@ public final class ActorFile {
       boolean isNeededAgain = true;
       try {
         if (before == null && (isBehind || trouble != null)) {
+          entries.upkeep();
           flush();
         }
         Aim aim = isBusy || before == Aim.BUSY ? Aim.BUSY : Aim.AT_REST;
