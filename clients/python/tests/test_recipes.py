@@ -1,23 +1,30 @@
 """Runs the Python of docs/recipes.md. Its clients call a host, and kits play what takes time."""
+import contextlib
+import os
 import pathlib
+import random
 import re
+import subprocess
 import sys
+import tempfile
 import threading
 import types
 import unittest
-from concurrent.futures import Future
-from datetime import timedelta
+from concurrent.futures import Future, ThreadPoolExecutor
+from datetime import date, timedelta
+from decimal import Decimal
 from typing import Any, Iterator
 from unittest import mock
 
 import holdfast
 from holdfast import ActorKit, Message
 
-from .host import starts_hosts
+from .host import PYTHONPATH, starts_hosts
+from .seeds import SEED
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "recipes.md"
 BLOCKS = re.findall(r"^```python\n(.*?)^```", PAGE.read_text(encoding="utf-8"), re.M | re.S)
-CLIENTS = {block.split()[0]: block for block in BLOCKS if "m.actor(" in block}  # by the name of their proxy
+CLIENTS = {block.split()[0]: block for block in BLOCKS if " m." in block}  # by the name of their first variable
 
 page: Any = types.ModuleType("recipes_page")
 sys.modules[page.__name__] = page  # so that annotations and pickles find its classes
@@ -39,7 +46,8 @@ class ClientsTest(unittest.TestCase):
         cls.addClassCleanup(private.shutdown)
         cls.m = holdfast.Manager(private._host.bridge, private._host.key)
         cls.addClassCleanup(cls.m.shutdown)
-        cls.m.run_actors(page.Export, page.Tender, page.Chat, page.Expense, page.Draft)
+        cls.m.run_actors(page.Export, page.Tender, page.Chat, page.Expense, page.Draft, page.Address, page.User,
+                         page.Account, page.Subscription)
 
     def run_client(self, name: str, **given: Any) -> dict[str, Any]:
         variables = dict(vars(page), m=self.m, **given)
@@ -47,7 +55,7 @@ class ClientsTest(unittest.TestCase):
         return variables
 
     def test_each_client_of_the_page_has_a_test(self) -> None:
-        self.assertEqual(["export", "tender", "chat", "expense", "draft"], list(CLIENTS))
+        self.assertEqual(["export", "tender", "chat", "expense", "draft", "user", "account", "report"], list(CLIENTS))
 
     def test_a_client_waits_for_the_outcome_of_an_export(self) -> None:
         with own_code("write_file", lambda query: query + ".csv"):
@@ -96,6 +104,76 @@ class ClientsTest(unittest.TestCase):
 
     def test_a_client_saves_a_draft(self) -> None:
         self.assertEqual("Dear Bob", self.run_client("draft")["text"])
+
+    def test_a_client_gets_an_address(self) -> None:
+        self.assertEqual("ann@example.org", self.run_client("user")["email"])
+
+    def test_users_who_race_leave_no_duplicate_and_no_claim_without_its_user(self) -> None:
+        users, prizes, draw = ["racer%d" % n for n in range(4)], ["prize%d" % n for n in range(6)], random.Random(SEED)
+
+        def change(user: str, email: str) -> None:
+            with contextlib.suppress(ValueError):
+                self.m.actor(page.User, user).change_email(email)
+        with ThreadPoolExecutor(6) as threads:
+            list(threads.map(change, draw.choices(users, k=100), draw.choices(prizes, k=100)))
+        emails = {user: self.m.until(page.User, user, lambda now: now.wanted is None, 60).email for user in users}
+        self.assertTrue(any(emails.values()))
+        for prize in prizes:
+            owners = [user for user in users if emails[user] == prize]
+            self.assertLessEqual(len(owners), 1)
+            # This waits, because a release may still be under way.
+            self.assertIn(owners, ([now.owner] if now else [] for now in self.m.follow(page.Address, prize)))
+
+    def test_a_transfer_arrives(self) -> None:
+        self.m.actor(page.Account, "bob").open(0)
+        self.run_client("account")
+        self.assertEqual(2_500, self.m.until(page.Account, "bob", lambda now: now.cents, 60).cents)
+        self.assertEqual(7_500, self.m.state(page.Account, "ann").cents)
+
+    def test_the_revenue_of_each_month(self) -> None:
+        for key, plan, day, amount in map(str.split, ("ann pro 2026-11-30 0.10", "bob pro 2026-11-01 0.20",
+                                                      "ann pro 2026-12-01 19.90", "cy team 2026-12-24 99.00")):
+            self.m.actor(page.Subscription, key).pay(plan, day, page.Payment(date.fromisoformat(day), Decimal(amount)))
+        with tempfile.TemporaryDirectory() as directory:
+            rows = self.run_client("report", directory=pathlib.Path(directory))["report"].read_text().splitlines()
+            self.assertEqual((4, '{"plan": "pro", "day": "2026-11-30", "amount": "0.10"}'), (len(rows), rows[0]))
+            if "HOLDFAST_TEST_PACKAGES" in os.environ:  # PythonClientIT installs DuckDB for a release
+                query = PAGE.read_text(encoding="utf-8").split("```sql")[1].split("```")[0]
+                script = "import duckdb\nfor row in duckdb.sql(%r).fetchall(): print(*row)" % query
+                said = subprocess.check_output([sys.executable, "-c", script], cwd=directory, text=True,
+                                               env=dict(os.environ, PYTHONPATH=PYTHONPATH))
+                self.assertEqual(["2026-11 pro 0.30", "2026-12 pro 19.90", "2026-12 team 99.00"], said.splitlines())
+
+
+class UserTest(unittest.TestCase):
+    def test_an_address_has_one_owner_until_that_owner_takes_another(self) -> None:
+        kit = ActorKit(page.User, "bob", page.Address)
+        for user, wanted, got in map(str.split, ("ann a@x a@x", "ann a@x a@x", "bob b@x b@x", "bob A@x b@x",
+                                                 "bob a@x b@x", "ann c@x c@x", "bob a@x a@x", "ann b@x b@x")):
+            kit.other(page.User, user).change_email(wanted)
+            self.assertEqual(got, kit.state_of(page.User, user).email)
+
+    def test_a_claim_with_an_unknown_outcome_is_released(self) -> None:
+        kit = ActorKit(page.User, "ann")
+        kit.stub("address/a@x", mock.Mock(side_effect=holdfast.Unavailable("no leader")))
+        kit.actor.change_email("a@x")
+        self.assertRaisesRegex(ValueError, "under way", kit.actor.change_email, "b@x")
+        kit.discard(kit.failed[0])
+        self.assertEqual((None, Message("address/a@x", "release", ["ann"])), (kit.state.email, kit.sent[-1]))
+
+
+class AccountTest(unittest.TestCase):
+    def test_a_refused_transfer_comes_back_but_a_discarded_one_waits_for_a_person(self) -> None:
+        kit = ActorKit(page.Account, "ann")
+        kit.actor.open(100)
+        kit.actor.transfer("nobody", 30)
+        for cents in 101, -1:
+            self.assertRaises(ValueError, kit.actor.transfer, "ann", cents)
+        self.assertEqual(100, kit.state.cents)
+        kit.stub("account/away", mock.Mock(side_effect=holdfast.Unavailable("no leader")))
+        kit.actor.transfer("away", 30)
+        kit.discard(kit.failed[0])
+        self.assertEqual((70, ["refund"]), (kit.state.cents, [each.message.op for each in kit.failed]))
 
 
 class ExportTest(unittest.TestCase):

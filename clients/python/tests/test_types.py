@@ -133,8 +133,9 @@ async def use(m: Shop, plain: holdfast.Manager) -> int:
 # What the examples of a guide take for granted.
 GIVEN = {
     "python-entrance": "import typing\njobs: typing.Any\n",
-    "recipes": "import holdfast, typing\nm = holdfast.Manager()\nwrite_file: typing.Callable[[str], str]\n"
-               "fetch_price: typing.Callable[[str], int]\nmodel: typing.Any\nshow: typing.Any\n",
+    "recipes": "import holdfast, pathlib, typing\nm = holdfast.Manager()\nwrite_file: typing.Callable[[str], str]\n"
+               "fetch_price: typing.Callable[[str], int]\nmodel: typing.Any\nshow: typing.Any\n"
+               "directory: pathlib.Path\n",
     "tracing": "import holdfast, typing\njobs = holdfast.Manager().Queue()\n"
                "tracer: typing.Any\npropagate: typing.Any\npaint: typing.Any\n",
 }

@@ -97,6 +97,14 @@ class PythonClientIT extends ContractHost {
 
   @ReleaseTest
   @Test
+  void theRecipeForReportsWorksWithDuckDb() throws IOException {
+    PythonPackage duckDb = PythonPackage.install("duckdb");
+    PythonScript.unittest(duckDb.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",
+        duckDb.folder().toString()), SECONDS, "tests.test_recipes.ClientsTest.test_the_revenue_of_each_month");
+  }
+
+  @ReleaseTest
+  @Test
   void unsetFieldsAreStoredWithTheirValues() throws IOException {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     PythonScript.unittest(pydantic.python(), Map.of("HOLDFAST_COMMAND", command(), "HOLDFAST_TEST_PACKAGES",

@@ -2,6 +2,7 @@ package io.holdfast.recipes;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Entries;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskContext;
 import io.holdfast.error.HoldfastException;
@@ -10,9 +11,12 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -269,6 +273,142 @@ final class Recipes {
 
     @Override public Future<Void> expire() {
       delete();
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("address")
+  public interface Address {
+    @Internal Future<Void> claim(String user);
+
+    @Internal Future<Void> release(String user);
+  }
+
+  @SharedType("user")
+  public interface User {
+    record State(String email, String wanted) {} // wanted is null unless a change is under way
+
+    Future<Void> changeEmail(String email);
+
+    @Internal Future<Void> settle(boolean claimed);
+  }
+
+  @Strict
+  public static class AddressActor extends Actor<AddressActor.State> implements Address {
+    public record State(String owner) {}
+
+    @Override protected State initial() {
+      return new State(null);
+    }
+
+    @Override public Future<Void> claim(String user) {
+      if (state().owner() != null && !state().owner().equals(user)) {
+        return Future.failedFuture("this address is taken");
+      }
+      setState(new State(user));
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Void> release(String user) {
+      if (user.equals(state().owner())) {
+        delete();
+      }
+      return Future.succeededFuture();
+    }
+  }
+
+  @Strict
+  public static class UserActor extends Actor<User.State> implements User {
+    @Override protected State initial() {
+      return new State(null, null);
+    }
+
+    @Override public Future<Void> changeEmail(String email) {
+      String wanted = email.toLowerCase(Locale.ROOT);
+      if (state().wanted() != null) {
+        return Future.failedFuture("another change is under way");
+      } else if (!wanted.equals(state().email())) {
+        setState(new State(state().email(), wanted));
+        request(Address.class, wanted, Address::claim, key()).then(User::settle, true).orElse(User::settle, false);
+      }
+      return Future.succeededFuture();
+    }
+
+    @Override public Future<Void> settle(boolean claimed) {
+      String unused = claimed ? state().email() : state().wanted();
+      if (unused != null) {
+        send(Address.class, unused, Address::release, key());
+      }
+      setState(new State(claimed ? state().wanted() : state().email(), null));
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("account")
+  public interface Account {
+    record State(boolean opened, long cents) {}
+
+    Future<Void> open(long cents);
+
+    Future<Void> transfer(String to, long cents);
+
+    @Internal Future<Void> credit(long cents);
+
+    @Internal Future<Void> refund(HoldfastException error, long cents);
+  }
+
+  @Strict
+  public static class AccountActor extends Actor<Account.State> implements Account {
+    @Override protected State initial() {
+      return new State(false, 0);
+    }
+
+    @Override public Future<Void> open(long cents) {
+      return state().opened() ? Future.failedFuture("this account is open already") : add(cents);
+    }
+
+    @Override public Future<Void> transfer(String to, long cents) {
+      if (cents <= 0 || cents > state().cents()) {
+        return Future.failedFuture("the amount must be positive, and at most the balance");
+      }
+      request(Account.class, to, Account::credit, cents).orElse(Account::refund, cents);
+      return add(-cents); // committed together with the request
+    }
+
+    @Override public Future<Void> credit(long cents) {
+      return state().opened() ? add(cents) : Future.failedFuture("there is no such account");
+    }
+
+    @Override public Future<Void> refund(HoldfastException error, long cents) {
+      return error.is(HoldfastException.Unknown.class) ? Future.failedFuture("was it credited?") : add(cents);
+    }
+
+    private Future<Void> add(long cents) {
+      setState(new State(true, state().cents() + cents));
+      return Future.succeededFuture();
+    }
+  }
+
+  @SharedType("subscription")
+  public interface Subscription {
+    record State(String plan) {}
+
+    record Payment(LocalDate day, BigDecimal amount) {}
+
+    Future<Void> pay(String plan, String invoice, Payment payment);
+  }
+
+  @Strict
+  public static class SubscriptionActor extends Actor<Subscription.State> implements Subscription {
+    private final Entries<String, Payment> payments = entries("payments", String.class, Payment.class);
+
+    @Override protected State initial() {
+      return new State("free");
+    }
+
+    @Override public Future<Void> pay(String plan, String invoice, Payment payment) {
+      setState(new State(plan));
+      payments.put(invoice, payment);
       return Future.succeededFuture();
     }
   }

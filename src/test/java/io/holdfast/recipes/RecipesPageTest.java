@@ -8,9 +8,17 @@ import io.holdfast.actor.Actors;
 import io.holdfast.actor.DoNotRetry;
 import io.holdfast.client.AnswerStream;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.PythonPackage;
+import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Seeds;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.recipes.Recipes.Account;
+import io.holdfast.recipes.Recipes.AccountActor;
+import io.holdfast.recipes.Recipes.AddressActor;
 import io.holdfast.recipes.Recipes.Assistant;
 import io.holdfast.recipes.Recipes.Chat;
 import io.holdfast.recipes.Recipes.ChatActor;
@@ -22,32 +30,43 @@ import io.holdfast.recipes.Recipes.Export;
 import io.holdfast.recipes.Recipes.ExportActor;
 import io.holdfast.recipes.Recipes.Exporter;
 import io.holdfast.recipes.Recipes.ModelAssistant;
+import io.holdfast.recipes.Recipes.Subscription;
+import io.holdfast.recipes.Recipes.SubscriptionActor;
 import io.holdfast.recipes.Recipes.Suppliers;
 import io.holdfast.recipes.Recipes.Tender;
 import io.holdfast.recipes.Recipes.TenderActor;
+import io.holdfast.recipes.Recipes.User;
+import io.holdfast.recipes.Recipes.UserActor;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.Writer;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The Java of {@code docs/recipes.md}. Its clients call a host in this process, and kits play what takes time. */
 @Timeout(60)
@@ -69,7 +88,7 @@ class RecipesPageTest {
   static void startHost() {
     vertx = Vertx.vertx();
     vertx.deployVerticle(Actors.of(ExportActor.class, TenderActor.class, ChatActor.class, ExpenseActor.class,
-            DraftActor.class)
+            DraftActor.class, AddressActor.class, UserActor.class, AccountActor.class, SubscriptionActor.class)
         .withTasks(Exporter.class, query -> query.equals(SLOW) ? SLOW_URL.join() : query + ".csv")
         .withTasks(Suppliers.class, supplier -> Future.succeededFuture(100L * supplier.length()))
         .withTasks(Assistant.class, new ModelAssistant(question ->
@@ -92,7 +111,7 @@ class RecipesPageTest {
     String tested = unindented(Files.readString(HERE.resolve("Recipes.java"))
         + Files.readString(HERE.resolve("RecipesPageTest.java")));
     assertThat(BLOCK.matcher(Files.readString(Path.of("docs/recipes.md"))).results().map(block -> block.group(1)))
-        .hasSize(12).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
+        .hasSize(18).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
             .as("this package has the block%n%s", block).isTrue());
   }
 
@@ -295,6 +314,109 @@ class RecipesPageTest {
     assertThat(kit.restart().advance(Duration.ofDays(29)).actor().text().await()).isEqualTo("Dear Bob");
     assertThat(kit.advance(Duration.ofDays(1)).actor().text().await()).isEmpty();
     assertThat(kit.isDeleted()).isTrue();
+  }
+
+  @Test
+  void anAddressHasOneOwnerUntilThatOwnerTakesAnother() {
+    User user = objects.actor(User.class, "ann");
+    Future<String> email = user.changeEmail("Ann@example.org") // the old address if the new one is taken
+        .compose(asked -> objects.until(user, User.State.class, now -> now.wanted() == null)).map(User.State::email);
+
+    assertThat(email.await()).isEqualTo("ann@example.org");
+    ActorKit<User> bob = ActorKit.of(Actors.of(UserActor.class, AddressActor.class), User.class, "bob");
+    List.of("a@x", "a@x").forEach(bob.actor(User.class, "ann")::changeEmail);
+    List.of("b@x", "A@x", "a@x").forEach(bob.actor()::changeEmail);
+    assertThat(bob.state(User.State.class)).contains(new User.State("b@x", null));
+    bob.actor(User.class, "ann").changeEmail("c@x").await();
+    bob.actor().changeEmail("a@x").await();
+    assertThat(bob.state(User.State.class)).contains(new User.State("a@x", null));
+  }
+
+  @Test
+  void usersWhoRaceForAddressesLeaveNoDuplicateAndNoClaimWithoutItsUser() {
+    Random random = new Random(Seeds.of(1));
+    for (int round = 0; round < 20; round++) {
+      Future.join(Stream.generate(() -> objects.actor(User.class, "racer" + random.nextInt(4))
+          .changeEmail("prize" + random.nextInt(6))).limit(10).toList()).otherwiseEmpty().await();
+    }
+    Map<String, String> owners = new HashMap<>();
+    for (String user : List.of("racer0", "racer1", "racer2", "racer3")) {
+      String email = objects.until(objects.actor(User.class, user), User.State.class, now -> now.wanted() == null)
+          .await().email();
+      assertThat(email == null ? null : owners.put(email, user)).as("another owner of %s", email).isNull();
+    }
+    assertThat(owners).isNotEmpty();
+    for (int prize = 0; prize < 6; prize++) {
+      String owner = owners.get("prize" + prize);
+      Promise<Void> settled = Promise.promise(); // a release may still be under way
+      StateStream<AddressActor.State> claims = objects.follow("address/prize" + prize, AddressActor.State.class);
+      claims.endHandler(settled::complete).handler(now -> {
+        if (Objects.equals(owner, now.exists() ? now.state().owner() : null)) {
+          claims.close();
+        }
+      });
+      settled.future().await();
+    }
+  }
+
+  @Test
+  void aTransferArrives() {
+    Account bob = objects.actor(Account.class, "bob");
+    bob.open(0).await();
+    Account account = objects.actor(Account.class, "ann");
+    Future<Void> debited = account.open(10_000).compose(opened -> account.transfer("bob", 2_500));
+
+    debited.await();
+    assertThat(objects.until(bob, Account.State.class, now -> now.cents() > 0).await().cents()).isEqualTo(2_500);
+    assertThat(objects.state(account, Account.State.class).await().state().cents()).isEqualTo(7_500);
+  }
+
+  @Test
+  void aRefusedTransferComesBackButADiscardedOneWaitsForAPerson() {
+    ActorKit<Account> kit = ActorKit.of(AccountActor.class, "ann");
+    kit.actor().open(100).await();
+    kit.actor().transfer("nobody", 30).await();
+    assertThat(List.of(kit.actor().transfer("ann", 101), kit.actor().transfer("ann", -1))).allMatch(Future::failed);
+    assertThat(kit.state(Account.State.class)).contains(new Account.State(true, 100));
+
+    kit.stub("account/away", call -> {
+      throw new HoldfastException.Unavailable("its partition has no leader");
+    }).actor().transfer("away", 30).await();
+    kit.discard(kit.failed().get(0));
+    assertThat(kit.state(Account.State.class)).contains(new Account.State(true, 70));
+    assertThat(kit.failed()).singleElement().asString().contains("refund", "was it credited?");
+  }
+
+  @ReleaseTest
+  @Timeout(300)
+  @Test
+  void duckDbAddsUpTheRevenueOfEachMonth(@TempDir Path directory) throws IOException {
+    for (String line : List.of("ann pro 2026-11-30 0.10", "bob pro 2026-11-01 0.20", "ann pro 2026-12-01 19.90",
+        "cy team 2026-12-24 99.00")) {
+      String[] words = line.split(" ");
+      objects.actor(Subscription.class, words[0]).pay(words[1], words[2],
+          new Subscription.Payment(LocalDate.parse(words[2]), new BigDecimal(words[3]))).await();
+    }
+    try (Writer out = Files.newBufferedWriter(directory.resolve("payments.jsonl"))) { // not on an event loop
+      for (var found : objects.states(Subscription.class, Subscription.State.class).toList().await()) {
+        var payments = objects.entries(found.stored().actor(), "payments", String.class, Subscription.Payment.class);
+        for (var payment : payments.collect(Collectors.toList()).await()) {
+          out.write(JsonObject.of("plan", found.state().plan(), "day", payment.value().day().toString(),
+              "amount", payment.value().amount().toPlainString()) + "\n");
+        }
+      }
+    }
+
+    PythonPackage duckDb = PythonPackage.install("duckdb");
+    String query = Files.readString(Path.of("docs/recipes.md")).split("```sql")[1].split("```")[0];
+    Path script = Files.writeString(directory.resolve("query.py"), """
+        import duckdb, os, sys
+        os.chdir(os.path.dirname(__file__))
+        for row in duckdb.sql(sys.argv[1]).fetchall():
+            print(*row)
+        """);
+    assertThat(PythonScript.run(duckDb.python(), Map.of("PYTHONPATH", duckDb.folder().toString()), script, query))
+        .containsExactly("2026-11 pro 0.30", "2026-12 pro 19.90", "2026-12 team 99.00");
   }
 
   @Test
