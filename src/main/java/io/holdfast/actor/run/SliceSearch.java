@@ -49,6 +49,7 @@ public final class SliceSearch {
     filter = new StateFilter(terms.where(), terms.paths(), versions, code == null || code.writesNotes(), checksStates);
     if (isDeclared) { // before any state, so that all partitions refuse the same searches, with or without an index
       filter.requireSensible();
+      filter.requireOrders();
     }
     for (StateColumn column : filter.columns()) {
       if (terms.limit() > 0) {

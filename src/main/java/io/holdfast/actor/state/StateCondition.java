@@ -317,6 +317,13 @@ public final class StateCondition {
     }
   }
 
+  /** Refuses a bound for what has no order. {@link #requireSensible} notices that only after it has met a state. */
+  void requireOrder() {
+    if (isByOrder() && !isAsStored && (ofPart.kind() == ScalarKind.FLAG || ValueParts.hasParts(value.value))) {
+      throw new BadArguments("'" + path + "' cannot be compared with " + value + " by " + operator + "; use = or !=");
+    }
+  }
+
   private void requireOneValue(Set<Value> components) {
     String further = furtherIn(value.word, name -> components.contains(name)
         || view.schema != null && view.schema.state().fields().find(name) != null);

@@ -207,6 +207,11 @@ public final class StateFilter {
     return !components.isEmpty();
   }
 
+  /** See {@link StateCondition#requireOrder}. */
+  public void requireOrders() {
+    conditions.forEach(StateCondition::requireOrder);
+  }
+
   /** See {@link StateCondition#requireSensible}. */
   public void requireSensible() {
     conditions.forEach(each -> each.requireSensible(components));
