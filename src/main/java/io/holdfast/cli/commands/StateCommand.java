@@ -10,7 +10,10 @@ import io.holdfast.client.PagedStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.model.JavaValues;
+import io.holdfast.schema.Type;
 import io.holdfast.schema.forms.Decoder;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
@@ -23,6 +26,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +44,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "state", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
-      "Show, mend or follow the state of an actor, or find actors by their states.",
+      "Show, mend or follow the state of an actor, or find, sort and count actors by their states.",
       "One state is printed as JSON; --json adds its number and version. A search and --follow print a line of that "
           + "for each state, and --entries one for each entry. The host logs who mends."
     },
@@ -52,6 +56,8 @@ import picocli.CommandLine.Parameters;
       "  holdfast state room/lobby --entries posts --reverse --limit 20",
       "  holdfast state room/lobby --entries posts --key 7 --set text=removed",
       "  holdfast state order/ --where status=PAYING --where 'placed<2026-12-01T10:00Z'",
+      "  holdfast state order/ --where customer=ann --order-by=-placed --limit 20",
+      "  holdfast state order/ --where status=PAYING --sum total",
       "",
       "Exit codes: 0 success, even if a search finds nothing; 1 the actor has no state or no such entries, or the "
           + "host refused; 2 bad usage; 3 no connection, or access denied."
@@ -60,6 +66,7 @@ import picocli.CommandLine.Parameters;
 public final class StateCommand implements CliCommand {
   /** JSON leaves these as they are, and a terminal may obey them. */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]");
+  private static final int LARGEST_PAGE = 1_000;
 
   @Mixin
   private ClientOptions client;
@@ -70,6 +77,21 @@ public final class StateCommand implements CliCommand {
   @Option(names = "--where", paramLabel = "CONDITION",
       description = "Find only states for which this holds: a component, one of = != < <= > >=, and a value.")
   private List<String> where = new ArrayList<>();
+
+  @Option(names = "--order-by", paramLabel = "PATH", split = ",",
+      description = "Sort a search by this component; --order-by=-PATH puts the highest first. With --json, each line "
+          + "is then a page, with its cursor.")
+  private List<String> orderBy = new ArrayList<>();
+
+  @Option(names = "--after", paramLabel = "CURSOR", description = "Continue a sorted search that --limit has ended.")
+  private String cursor;
+
+  @Option(names = "--count", description = "Print only how many actors a search finds.")
+  private boolean count;
+
+  @Option(names = "--sum", paramLabel = "PATH", split = ",",
+      description = "Print only the count, and the sum of this component.")
+  private List<String> sum = new ArrayList<>();
 
   @Option(names = "--limit", paramLabel = "N", description = "End a search, --follow or --entries after so many lines.")
   private Long limit;
@@ -129,7 +151,13 @@ public final class StateCommand implements CliCommand {
     boolean changes = !set.isEmpty() || !unset.isEmpty() || replace != null || version != null;
     boolean mends = changes || delete;
     boolean bounds = Stream.of(from, through, before, prefix).anyMatch(Objects::nonNull);
-    if (entries == null && (bounds || key != null || reverse)) {
+    boolean sorts = !orderBy.isEmpty() || cursor != null;
+    boolean totals = count || !sum.isEmpty();
+    if (!searches && (sorts || totals)) {
+      throw UsageException.of("ACTORS", actors, "--order-by, --after, --count and --sum search a type; give TYPE/");
+    } else if (totals && (sorts || limit != null)) {
+      throw new UsageException("--count and --sum cover all that is found; leave out --order-by, --after and --limit");
+    } else if (entries == null && (bounds || key != null || reverse)) {
       throw new UsageException("--key, --from, --through, --before, --prefix and --reverse choose among entries; give "
           + "--entries NAME as well");
     } else if (entries != null && (searches || follow)) {
@@ -149,7 +177,12 @@ public final class StateCommand implements CliCommand {
     } else if (limit != null && (limit < 1 || !searches && !follow && entries == null)) {
       throw UsageException.of("--limit", limit, "give 1 or more, with a search, --follow or --entries");
     }
-    if (entries != null && mends) {
+    if (totals) {
+      return client.converse(terminal, objects -> printTotals(terminal, search(objects)));
+    } else if (sorts) {
+      return client.converse(terminal, objects -> printPages(terminal,
+          search(objects).orderBy(orderBy.toArray(String[]::new)), cursor, limit == null ? Long.MAX_VALUE : limit, 0));
+    } else if (entries != null && mends) {
       Optional<Value> value = Optional.ofNullable(replace).map(this::valueOfEntry);
       return client.converse(terminal, objects -> read(objects).compose(now -> typed(objects, now, value,
           typed -> mendEntry(terminal, objects, now, typed))));
@@ -195,6 +228,36 @@ public final class StateCommand implements CliCommand {
       search = search.where(condition);
     }
     return search;
+  }
+
+  private Future<Integer> printTotals(Terminal terminal, ActorSearch<DictValue> search) {
+    return search.totals(sum.toArray(String[]::new)).map(totals -> {
+      println(terminal, Json.encode(Encoder.plain(JavaValues.toValue(totals), Type.ANYTHING)));
+      return ExitCode.OK;
+    });
+  }
+
+  /** @param read how many states the hosts have read for the earlier pages */
+  private Future<Integer> printPages(Terminal terminal, ActorSearch<DictValue> search, String after, long left,
+      long read) {
+    return search.page((int) Math.min(left, LARGEST_PAGE), after).compose(page -> {
+      List<String> states = page.states().stream().map(ActorState::toString).toList();
+      if (client.json()) {
+        println(terminal, "{\"states\":[" + String.join(",", states) + "],\"next\":"
+            + Json.encode(page.next().orElse(null)) + ",\"read\":" + page.read() + ",\"index\":"
+            + Json.encode(page.index()) + "}");
+      } else {
+        states.forEach(state -> println(terminal, state));
+      }
+      if (page.next().isPresent() && left > states.size() && !terminal.out().checkError()) {
+        return printPages(terminal, search, page.next().get(), left - states.size(), read + page.read());
+      } else if (!client.json()) { // not in the output, which programs read as states
+        terminal.say("states read: " + (read + page.read()) + (page.index().isEmpty() ? ", without an index"
+            : ", by the index (" + Terminal.oneLine(String.join(", ", page.index())) + ")")
+            + page.next().map(next -> "; for the next page, add --after=" + next).orElse(""));
+      }
+      return Future.succeededFuture(ExitCode.OK);
+    });
   }
 
   private Future<Integer> follow(Terminal terminal, SharedObjects objects) {
