@@ -25,7 +25,8 @@ CHAPTERS: Dict[str, List[Class]] = {
     "The manager": [manager.Manager, manager.Named, objects.Objects, _operations.HostOperations, futures.PoolExecutor],
     "Proxies": [holdfast.Proxy, _operations.ObjectOperations, *PROXIES, _operations.NamespaceOperations],
     "Actors": [holdfast.Actor, holdfast.Entries, holdfast.Message, holdfast.ActorState, holdfast.TaskAttempt,
-               holdfast.TaskContext, holdfast.Formerly, holdfast.ActorKit],
+               holdfast.TaskContext, holdfast.Formerly, holdfast.ActorKit, holdfast.Search, holdfast.Page,
+               holdfast.Totals],
     "What methods return": [holdfast.Held, locks._Half, proxies.Inner, pool.Pool, pipelines.Pipeline, calls.Batch,
                             together.Together, calls.Answer, calls.Fact, calls.State, calls.Successor,
                             holdfast.Unreadable, consumer.Consumer, consumer.Job],
@@ -200,7 +201,7 @@ def error(name: str) -> Sequence[str]:
 def blocks() -> Iterator[str]:
     exported = [getattr(holdfast, name)
                 for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "internal", "log_filter", "reads",
-                             "register_conversion", "returned", "task"]]
+                             "register_conversion", "returned", "search", "task"]]
     yield INTRODUCTION.rstrip()
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter

@@ -17,6 +17,7 @@ from .holds import Held
 from .manager import Manager
 from .proxy import Proxy, pinned
 from .proxies import operations_of
+from .searches import AsyncSearch as AsyncSearch, Page as Page, Search as Search, Totals as Totals, search as search
 from .state_calls import ActorState as ActorState
 from .unreadable import Unreadable
 from .versions import version as _version

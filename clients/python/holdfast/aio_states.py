@@ -11,6 +11,7 @@ from .namesakes import chosen_by
 from .questions import Asking, is_question
 from .readers import Undecided, aread_as, reader_of
 from .remembered_schemas import OtherSchemas, with_schemas
+from .searches import Page, Totals, answer_of
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
 from .times import Time
@@ -73,6 +74,10 @@ class States:
     async def _read_states(self, ask: Callable[[Any], Awaitable[R]]) -> R:
         host = await self._host_of_states()
         return await _read(Reading(host, self._line.settings.patience), lambda: ask(host))
+
+    async def _search(self, kind: Any, operation: str, args: Tuple[Any, ...]) -> Union[Page[Any], Totals]:
+        answer = await self._read_states(lambda host: aread_as(host, reader_of(kind, None, True), operation, *args))
+        return await self._converted(kind, partial(answer_of, kind, answer))
 
     async def _matches(self, page: Undecided) -> List[Data]:
         try:

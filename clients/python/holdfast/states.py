@@ -8,6 +8,7 @@ from .namesakes import chosen_by, states_or_namesake
 from .questions import Asking, is_question
 from .readers import Undecided, read_as, reader_of
 from .remembered_schemas import OtherSchemas, schemas_from
+from .searches import Page, Totals, answer_of
 from .state_calls import (PAGE, ActorState, Bound, Change, Data, Following, Reading, Where, conditions, entry_reader,
                           found_in, mending, typed)
 from .times import Time
@@ -63,6 +64,10 @@ class States:
         host = self._host_of_states()
         return _read(Reading(host, self._line.settings.patience), lambda: ask(host))
 
+    def _search(self, kind: Any, operation: str, args: Tuple[Any, ...]) -> Union[Page[Any], Totals]:
+        answer = self._read_states(lambda host: read_as(host, reader_of(kind, None, True), operation, *args))
+        return answer_of(kind, answer, self._schemas_of(kind))
+
     def _matches(self, page: Undecided) -> List[Data]:
         try:
             return page.matches(page.question and self._read_states(lambda host: host.matching_states(*page.question)))
@@ -92,6 +97,7 @@ class States:
     @chosen_by(states_or_namesake)
     def states(self, type: Union[str, Type[A]], where: Where = None, *, prefix: str = "") -> Iterator[ActorState[Any]]:
         """Finds actors by their states, page by page as you read: `for key, state in m.states(Order)`.
+        To sort or count them, call `holdfast.search`.
 
         @param where: `{"status": Status.PAYING}` for equality, or conditions such as `[("total", ">=", 100)]`
         @param prefix: the beginning of the keys"""

@@ -216,12 +216,16 @@ class PrivateHostTest(unittest.TestCase):
         self.assertEqual(2, len(expected))
         self.assert_prints(expected, program)
 
-    def test_the_programs_of_the_guide_to_states(self) -> None:
+    def test_the_programs_of_the_guides_to_states_and_searches(self) -> None:
         program, expected = examples_of("states.md")
         self.assertGreater(len(expected), 8)
         # The guide's consumer runs for ever, so the test ends it after its first job.
         bounded = program.replace("changes.consume()", "itertools.islice(changes.consume(), 1)")
-        self.assert_prints(expected, "import itertools\n" + bounded)
+        searches, found = examples_of("searches.md")
+        self.assertEqual(5, len(found))
+        searches = searches.replace('"order"', '"sorted_order"').replace("m = holdfast.Manager()", "")  # one host
+        by_index = "while not anns.page(9).index: pass\nprint(anns.page(9).read)"
+        self.assert_prints([*expected, *found, "3"], "import itertools\n" + bounded + searches + by_index)
 
     def test_the_classes_of_the_guide_to_deployments(self) -> None:
         page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")

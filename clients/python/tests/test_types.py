@@ -59,6 +59,8 @@ class Order(holdfast.Actor, type="order", changes_to="order-changes"):
 
 for key, order in m.states(Order, where=[("total", ">=", 100)]):
     text = order.total  # type: ignore[assignment]
+text = holdfast.search(m, Order).order_by("-total").page(1).states[0].state.total  # type: ignore[assignment]
+count = sum(order["total"] for _, order in holdfast.search(m, "order"))
 count = m.state(Order, 42).total  # type: ignore[union-attr]
 count = m.until(Order, 42, lambda now: now.total > 1).total + m.until("order", 42, lambda now: now["total"])["total"]
 count = len(m.until(m.actor(Order, 42), lambda order: order.last(), lambda lines: lines[0].isupper(), timeout=1))
@@ -123,6 +125,8 @@ async def use(m: Shop, plain: holdfast.Manager) -> int:
     await cart.ad(1)  # type: ignore[misc]
     print(cart.count)  # type: ignore[misc]
     await m.actor("cart", 1).anything()
+    text = (await holdfast.search(m, Cart).order_by("count").page(1)).states[0].state.count  # type: ignore[assignment]
+    holdfast.search(m, "cart").count()  # type: ignore[unused-coroutine]
     reached = await m.until(cart, lambda asked: asked.add(1), bool)
     text = reached  # type: ignore[assignment]
     async for total in m.follow(cart, lambda asked: asked.total()):

@@ -6,8 +6,8 @@ import inspect
 import re
 import threading
 from datetime import datetime, timedelta, timezone
-from typing import (Any, Callable, ClassVar, Coroutine, Dict, List, NamedTuple, Optional, Tuple, Type, TypeVar, Union,
-                    overload)
+from typing import (Any, Callable, ClassVar, Coroutine, Dict, List, NamedTuple, Optional, Sequence, Tuple, Type,
+                    TypeVar, Union, overload)
 
 from .._operations import ObjectOperations
 from ..actor_names import Key, actor_at, class_at, defined, is_name
@@ -23,6 +23,7 @@ from .data.state_forms import restore, state_of
 from .data.values import register_conversion as register_conversion
 from .entries import Entries as Entries
 from .names import Yielding, keywords_of
+from .paths import indexes_in
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .uses import Use, require_called, use_of_attribute, use_of_result
@@ -189,7 +190,8 @@ class Actor:
     causes a warning. `version=2` has upgrade() convert earlier states, and a classmethod
     `downgrade(cls, version, state)` converts them back for `holdfast migrate --to`.
     With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
-    `changes_to="cart-changes"`, each change of a state is put into that queue."""
+    `changes_to="cart-changes"`, each change of a state is put into that queue. A strict class can have
+    `indexes=[("customer", "placed")]`, which make searches fast."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
     _version: ClassVar[int] = 1
@@ -197,15 +199,20 @@ class Actor:
     _factory: ClassVar[Any] = None
     _holdfast_limit_ms: ClassVar[Optional[int]] = None
     _holdfast_changes_to: ClassVar[Optional[str]] = None
+    _holdfast_indexes: ClassVar[List[List[str]]] = []
     _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
-                          changes_to: Optional[str] = None, strict: Optional[bool] = None, **others: Any) -> None:
-        given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict}
+                          changes_to: Optional[str] = None, strict: Optional[bool] = None,
+                          indexes: Optional[Sequence[Sequence[str]]] = None, **others: Any) -> None:
+        given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict,
+                                 "indexes": indexes}
         theirs = keywords_of(cls.__mro__[cls.__mro__.index(Actor) + 1:], given)
         super().__init_subclass__(**others, **theirs)
-        time_limit, changes_to, strict = (None if name in theirs else each for name, each in given.items())
+        time_limit, changes_to, strict, indexes = (None if name in theirs else each for name, each in given.items())
+        if indexes is not None:
+            cls._holdfast_indexes = indexes_in(cls.__name__, indexes)
         if strict is not None:
             if not isinstance(strict, bool):
                 raise TypeError("%s has strict=%r; use True or False" % (cls.__name__, strict))

@@ -35,6 +35,7 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
     return {"version": kind._version, "strict": rules_of(kind).is_strict, "state": nodes.of_record(state_shape(kind)),
             "entries": {name: nodes.of(shape_of(form.values)) for name, form in declared(kind).items()},
             "entries_as_stored": [name for name, form in declared(kind).items() if form.upgrade is None],
+            **({"indexes": kind._holdfast_indexes} if kind._holdfast_indexes else {}),
             "operations": operations,
             "tasks": {each.name: nodes.of_method(Method(each.function, each.name, formerly=former_names(each)))
                       for each in tasks},

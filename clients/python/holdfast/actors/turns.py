@@ -29,6 +29,7 @@ from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, wat
 from .late import Remains
 from .own_errors import error_in as error_in
 from .own_errors import error_of_question as error_of_question
+from .paths import check_indexes
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
 from .tasks import Task
 from .unawaited import Unawaited, require_awaited
@@ -66,12 +67,13 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
     actor_at(kind, "")
     declared(kind)
     check_marks(kind)
+    check_indexes(kind)
     require_readable(kind, _initial(kind))
     tasks = list(tasks)
     schema = schema_of(kind, tasks)
     if not (is_sent := is_within_limits(schema)):
         rules_of(kind).warn("its schema has more than %d bytes or %d levels, so hosts and other versions do not learn "
-                            "its defaults and former names. Use smaller defaults" % (MOST_BYTES, DEEPEST),
+                            "its defaults, former names and indexes. Use smaller defaults" % (MOST_BYTES, DEEPEST),
                             if_strict="the same applies")
     renamed = renamed_methods(kind)
     operations = {**kind._methods, **{old: kind._methods[name] for old, name in renamed.items()}}

@@ -19,6 +19,7 @@ from ...errors import (BY_CODE, BadArguments, Denied, NoSuchObject, NoSuchOperat
                       Unknown)
 from ...notes import without_notes
 from ...outages import tell
+from ...searches import Page, Totals, answer_of
 from ...times import Span, in_ms
 from ...values import encoded
 from .. import Actor, Effects, Message, Recorder, migration, split
@@ -32,14 +33,16 @@ from ..data.values import COLLECTIONS, PLAIN
 from ..entries import declared
 from ..entries.entry_drafts import EntryEffects
 from ..own_errors import ORIGIN, origin_of
-from ..states import changed
+from ..states import changed, instance
 from ..tasks import Task
 from . import kit_migration
 from .kit_answers import DEEPEST, KitAnswers, is_too_deep
+from .kit_conditions import Candidate
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
 from .kit_loads import Load, weight
 from .kit_preflight import KitPreflight
 from .kit_schemas import KitSchemas
+from .kit_searches import KitSearches
 from .kit_tasks import KitTasks, awaited
 from .letters import Letter
 from .report import PreflightReport, report_of
@@ -72,7 +75,8 @@ class _KitProxy(Recorder):
 class ActorKit(Generic[A]):
     """Runs actors without a host. When a call returns, its messages are delivered. Time passes when the test says so.
 
-    `sent` has all messages and requests so far. `failures` has the errors that no refused() has handled."""
+    `sent` has all messages and requests so far. `failures` has the errors that no refused() has handled.
+    `holdfast.search` takes a kit in place of a manager."""
 
     def __init__(self, kind: Type[A], key: Key, *others: Type[Actor]) -> None:
         """
@@ -98,11 +102,13 @@ class ActorKit(Generic[A]):
         self._tasks = KitTasks(self._deliver, self._run, self._reader)
         self._schemas = KitSchemas()
         self._answers = KitAnswers()
+        self._searches = KitSearches()
         self._downgraded_to: Dict[str, int] = defaultdict(int)  # by type
         self._tasks_made = 0
         self._planned: Dict[str, Dict[Letter, None]] = {}  # by actor: the letters that may yet continue or be cancelled
         self._delivers = False
         self._changes = 0  # gives the numbers of states
+        self._numbers: Dict[str, int] = defaultdict(int)  # by actor
         self.restart(kind, *others)
 
     @property
@@ -136,6 +142,20 @@ class ActorKit(Generic[A]):
         known = {name: each for name, each in stored.described().items() if name in declared(type(made))}
         actor_turns.give_entries(made, known, stored.page, reader, "kit.state is a copy; use kit.mend()")
         return cast(B, made)
+
+    def _search(self, kind: Any, operation: str, args: Tuple[Any, ...]) -> Union[Page[Any], Totals]:
+        prefix = args[0]
+        running = self._class_of(prefix)
+        if running is None:
+            raise NoSuchObject("the kit has no actors '%s'; give it the class" % prefix)
+        reader = running if isinstance(kind, str) else kind
+        schemas = self._other_schemas(reader)
+        stored = [{"actor": name, "key": unquote(name.partition("/")[2]), "number": self._numbers[name],
+                   "version": version, "state": copy.deepcopy(state),
+                   "entries": {its: each["size"] for its, each in self._entries[name].described().items()}}
+                  for name, (version, state) in self._states.items() if name.startswith(prefix)]
+        candidates = [Candidate(each, instance(reader, each, schemas)) for each in stored]
+        return answer_of(kind, getattr(self._searches, operation)(reader, candidates, *args), schemas)
 
     def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":
         """Mends the state of the actor under test, as `m.mend()` does: the function changes it in place. Unlike
@@ -649,6 +669,8 @@ class ActorKit(Generic[A]):
         if effects["state"] is not None:
             self._states[name] = effects["version"], effects["state"]
         self._entries[name].commit(effects)
+        if effects["state"] is not None or effects.get("entries"):
+            self._numbers[name] = max(self._numbers[name] + 1, self._changes)
         own = self._reminders.setdefault(name, {})
         for cancelled in effects["cancelled"]:
             del own[cancelled]

@@ -40,6 +40,8 @@ class PythonClientIT extends ContractHost {
   private static final List<String> SLOW_PARTS = List.of("tests.test_migration.WorkerTest",
       "tests.test_contract.ContractTest.test_asyncio", "tests.test_kit_keys.KitKeysTest.test_a_host_agrees",
       "tests.test_pydantic.AgeingTest.test_on_a_host",
+      "tests.test_searches.HostContractTest.test_the_kit_agrees_on_each_type",
+      "tests.test_searches.HostContractTest.test_a_host_takes_each_index_that_the_kit_takes",
       "tests.test_actors.PrivateHostTest.test_a_type_beyond_the_limit_is_refused",
       "tests.test_actors.PrivateHostTest.test_calls_beyond_the_threads_of_a_worker_wait");
 

@@ -1,0 +1,254 @@
+"""Sorted searches, totals and the declarations of indexes, in the kit and on a host."""
+import asyncio
+import dataclasses
+import enum
+import itertools
+import json
+import pathlib
+import unittest
+from datetime import date, datetime, time, timedelta, timezone
+from decimal import Decimal
+from typing import Any, Callable, Literal, Optional, Union
+from unittest import mock
+from uuid import UUID
+
+import holdfast
+import holdfast.aio
+from holdfast import Actor, ActorKit, BadArguments, search, searches
+from holdfast.actor_names import defined
+
+from .host import slow, starts_hosts
+
+CONTRACT = json.loads((pathlib.Path(__file__).resolve().parents[2] / "contract/searches/cases.json").read_bytes())
+NOON = datetime(2026, 12, 1, 12, tzinfo=timezone.utc)
+
+
+class Status(enum.Enum):
+    OPEN, PAID, CANCELLED = "open", "paid", "cancelled"
+
+
+@dataclasses.dataclass
+class Address:
+    city: str
+
+
+class Purchase(Actor, type="purchase", strict=True, indexes=[("customer", "placed"), ("status", "total")]):
+    customer: str = ""
+    status: Status = Status.OPEN
+    items: int = 0
+    total: Decimal = Decimal(0)
+    weight: Optional[float] = None
+    placed: Optional[datetime] = None
+    gift: bool = False
+    address: Optional[Address] = None
+    tags: list[str] = []
+
+    def fill(self) -> None:
+        readers = {"status": Status, "total": Decimal, "placed": datetime.fromisoformat,
+                   "address": lambda fields: Address(**fields)}
+        for name, value in CONTRACT["states"][self.key].items():
+            setattr(self, name, readers[name](value) if value and name in readers else value)
+
+
+class Sample(Actor, type="sample", strict=True):
+    """Has the types that the contract leaves out."""
+
+    day: date = date.min
+    at: datetime = NOON
+    opens: time = time()
+    term: timedelta = timedelta()
+    id: UUID = UUID(int=0)
+    size: Literal["s", "m"] = "s"
+    status: Status = Status.OPEN
+    code: str = ""
+    flag: bool = False
+    real: float = 0
+    either: Union[int, str] = 0
+    anything: Any = None
+    prices: dict[str, Decimal] = {}
+    stops: list[Address] = []
+    marks: set[int] = set()
+
+    def fill(self) -> None:
+        n = int(self.key)
+        self.day, self.at, self.opens = date(2026, 12, 3 - n), NOON + timedelta(hours=n), time(9 + n)
+        self.term, self.id, self.size = timedelta(hours=n), UUID(int=n), "sms"[n]
+        self.status, self.code, self.flag = list(Status)[n], ["10", "9", "x"][n], n == 1
+        self.real, self.either, self.anything = [0.1, float("inf"), -1.0][n], [7, "a", 3][n], [2, None, 1.5][n]
+        self.prices, self.stops = {"tea": Decimal(n) * 5} if n else {}, [Address("Ulm"), Address("Rom")][n:]
+        self.marks = set(range(n))
+
+
+class Loose(Sample, type="loose_sample", strict=False):
+    pass
+
+
+del defined["purchase"], defined["sample"], defined["loose_sample"]  # or other tests' private hosts would run them
+KEYS = {Purchase: list(CONTRACT["states"]), Sample: "012", Loose: "012"}
+# For each path, what a program or a person may compare it with. The last values of most are slips.
+COMPARED: dict[str, list[Any]] = {
+    "day": [date(2026, 12, 2), "2026-12-02", "2.12.2026"], "at": [NOON, "2026-12-01T14:00+01:00", "today"],
+    "opens": [time(10), "10:00"], "term": [timedelta(hours=1), "90m", "PT1H"], "id": [UUID(int=1)], "size": ["m", "xl"],
+    "status": [Status.PAID, "OPEN", "lost"], "code": ["9", 9], "flag": [True, "no", "maybe"], "real": [0.1, "x"],
+    "either": [7, "a"], "anything": [2, None], "prices.tea": [Decimal("5.0"), None], "stops.city": ["Ulm"],
+    "stops.0.city": ["Rom"], "stops.0": [Address("Rom")], "stops": [[]], "marks": [1, {0, 1}], "stops.town": ["Ulm"],
+    "gone?": [1], "prices.tea?": [6], "gone": [1]}
+
+
+def filled_kit() -> ActorKit[Purchase]:
+    kit = ActorKit(Purchase, "a", Sample, Loose)
+    fill(kit.other)
+    return kit
+
+
+def fill(actor: Callable[..., Any]) -> None:
+    for kind, keys in KEYS.items():
+        for key in keys:
+            actor(kind, key).fill()
+
+
+class KitContractTest(unittest.TestCase):
+    source: Any
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.source = filled_kit()
+
+    def check(self, case: dict[str, Any], kind: Any) -> None:
+        found = search(self.source, kind, case.get("where"), prefix=case.get("prefix", ""))
+        if "sum" in case:
+            totals, kinds = found.totals(*case["sum"]), Purchase.__annotations__ | {"weight": float}
+            self.assertEqual((case["count"], case["count"]), (totals.count, found.count()))
+            self.assertEqual({path: (kinds[path], kinds[path](text)) for path, text in case["sums"].items()},
+                             {path: (type(total), total) for path, total in totals.sums.items()})
+        for limit in (1, 2, 100) if "order_by" in case else ():
+            with mock.patch.object(searches, "PAGE", limit):
+                keys = [key for key, _ in found.order_by(*case["order_by"])]
+            self.assertEqual(case["keys"], keys)
+
+    def test_the_cases_of_the_contract(self) -> None:
+        for case, kind in zip(CONTRACT["cases"], itertools.cycle((Purchase, "purchase"))):
+            with self.subTest(case["name"], kind=kind):
+                if "error" in case:
+                    self.assertRaisesRegex(getattr(holdfast, case["error"]), case["says"], self.check, case, kind)
+                else:
+                    self.check(case, kind)
+
+    def test_a_page_has_typed_states_and_says_what_it_has_cost(self) -> None:
+        page = search(self.source, Purchase).order_by("-items").page(1)
+        self.assertEqual((Decimal("9.90"), 8, []), (page.states[0].state.total, page.read, page.index))
+        self.assertEqual("9.90", search(self.source, "purchase", prefix="b").page(1).states[0].state["total"])
+
+    def test_a_cursor_serves_only_its_own_search_whose_bounds_may_move(self) -> None:
+        def page(after: Optional[str], customer: str = "ann", most: int = 9, order: str = "total") -> Any:
+            where = [("customer", "=", customer), ("items", "<", most)]
+            return search(self.source, Purchase, where).order_by(order).page(2, after)
+        cursor = page(None).next
+        self.assertEqual(("c", None), (page(cursor, most=8).states[0].key, page(cursor).next))
+        self.assertRaisesRegex(BadArguments, "another search", page, cursor, customer="bob")
+        self.assertRaisesRegex(BadArguments, "another search", page, cursor, order="-total")
+        self.assertRaisesRegex(BadArguments, "not the 'next'", page, cursor[:-3])
+
+    def test_slips_are_refused(self) -> None:
+        for limit in 0, 1001:
+            self.assertRaisesRegex(BadArguments, "1000", search(self.source, Purchase).page, limit)
+        for where in "items", "items=1 and gift=no", "customer=an*", "tags=[", [("items", "in", [1])]:
+            self.assertRaises(BadArguments, search(self.source, Purchase, where).count)
+        self.assertRaises(holdfast.TooLarge, search(self.source, Purchase, ["items=1"] * 17).count)
+        self.assertRaises(holdfast.NoSuchObject, search(self.source, "purchases").count)
+        self.assertRaisesRegex(TypeError, "argument of its own", search(self.source, Purchase).order_by, ["items"])
+        self.assertRaisesRegex(TypeError, "a manager or a kit", search, Purchase, {"customer": "ann"})
+
+
+@starts_hosts
+class HostContractTest(KitContractTest):
+    @classmethod
+    def setUpClass(cls) -> None:
+        private = holdfast.Manager()
+        cls.addClassCleanup(private.shutdown)
+        cls.at = private._host.bridge, private._host.key
+        cls.source = holdfast.Manager(*cls.at)
+        cls.addClassCleanup(cls.source.shutdown)
+        cls.source.run_actors(*KEYS)
+        fill(cls.source.actor)
+
+    @slow
+    def test_the_kit_agrees_on_each_type(self) -> None:
+        def answer(source: Any, kind: Any, where: Any = None, order: Any = (), total: Any = None) -> Any:
+            try:
+                found = search(source, kind, where)
+                return repr(found.totals(total).sums) if total else [key for key, _ in found.order_by(*order)]
+            except BadArguments:
+                return "refused"
+        kit = filled_kit()
+        for path, values in COMPARED.items():
+            asked: list[Any] = [{"order": ["-" + path]}, {"total": path}]
+            for operator, value in itertools.product(("=", "!=", ">"), values):
+                asked.append({"where": [(path, operator, value)]})
+                asked += [{"where": path + operator + value}] if isinstance(value, str) else []
+            for kind, each in itertools.product([Sample, Loose] if path == "code" else [Sample], asked):
+                with self.subTest(kind.__name__, **each):
+                    self.assertEqual(answer(self.source, kind, **each), answer(kit, kind, **each))
+
+    def test_with_asyncio(self) -> None:
+        async def main() -> None:
+            async with holdfast.aio.Manager(*self.at) as m:
+                anns = search(m, Purchase, {"customer": "ann"}).order_by("-placed")
+                with mock.patch.object(searches, "PAGE", 2):
+                    self.assertEqual(["10.10", "-0.05", "100"], [str(each.total) async for _, each in anns])
+                self.assertEqual(3, await anns.count())
+                self.assertEqual({"total": Decimal("110.05")}, (await anns.totals("total")).sums)
+                with mock.patch.object(type(m.host), "_call", side_effect=holdfast.NoSuchOperation("none")):
+                    with self.assertRaisesRegex(holdfast.NoSuchOperation, "too old"):
+                        await anns.page(1)
+        asyncio.run(main())
+
+    def test_an_old_host_is_not_asked_for_an_unsorted_page(self) -> None:
+        with mock.patch.object(type(self.source.host), "_call", side_effect=holdfast.NoSuchOperation("none")) as asked:
+            self.assertRaisesRegex(holdfast.NoSuchOperation, "too old", search(self.source, Purchase).page, 1)
+            self.assertRaisesRegex(holdfast.NoSuchOperation, "too old", search(self.source, "purchase").count)
+        self.assertNotIn("actor_states", str(asked.call_args_list))
+
+    @slow
+    def test_a_host_takes_each_index_that_the_kit_takes(self) -> None:
+        taken = [(path,) for path in COMPARED if not refusal([(path,)])]
+        self.assertGreater(len(taken), 8)
+        self.source.run_actors(indexed(taken[:8], "first_indexes"), indexed(taken[8:], "other_indexes"),
+                               indexed([("address.city",)], "inner_index", Purchase))
+
+
+def indexed(indexes: Any, name: str = "indexed", base: Any = Sample) -> Any:
+    type("Indexed", (base,), {}, type=name, indexes=indexes)
+    return defined.pop(name)
+
+
+def refusal(indexes: Any, base: Any = Sample) -> str:
+    try:
+        ActorKit(indexed(indexes, base=base), 1)
+        return ""
+    except TypeError as error:
+        return str(error)
+
+
+class IndexesTest(unittest.TestCase):
+    def test_a_wrong_declaration_is_refused(self) -> None:
+        for says, wrong in {"a tuple of paths": ["day", ("day", "at"), [{"day"}], [(1,)]],
+                            "at most 8": [[("day",)] * 9, [()], [("at", "at")], [("at", "day", "id", "size", "term")]],
+                            "no component 'dya'": [[("at", "dya")]], "both directions": [[("-day",)], [("day?",)]],
+                            "only through records": [[("stops.city",)], [("stops.0.city",)], [("prices.tea",)]],
+                            "not one value": [[(path,)] for path in ("stops", "anything", "either")]
+                            }.items():
+            for indexes in wrong:
+                self.assertIn(says, refusal(indexes))
+        self.assertIn("strict=True", refusal([("day",)], Loose))
+
+    def test_a_base_class_keeps_its_own_keyword_of_that_name(self) -> None:
+        class Named:
+            def __init_subclass__(cls, indexes: Any = None) -> None:
+                cls._own = indexes
+
+        class Popped:
+            def __init_subclass__(cls, **keywords: Any) -> None:
+                cls._own = keywords.pop("indexes", None)
+        for base in Named, Popped:
+            self.assertEqual("mine", type("Both", (Actor, base), {}, indexes="mine")._own)
