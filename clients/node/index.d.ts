@@ -83,9 +83,15 @@ export interface Holdfast extends Types {
   state<S = any>(type: string, key: string | Integer, options?: ReadOptions): Promise<ActorState<S | null>>;
   /** Finds actors by their states. It asks for the next page when the loop wants more. */
   states<T extends keyof Actors, S extends StateOf<T>>(type: T,
-    options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
+    options?: SortOptions): AsyncGenerator<ActorState<S>, void>;
   /** The same for a type that `Actors` lacks. */
-  states<S = any>(type: string, options?: SearchOptions): AsyncGenerator<ActorState<S>, void>;
+  states<S = any>(type: string, options?: SortOptions): AsyncGenerator<ActorState<S>, void>;
+  /** One page of a sorted search. Without `orderBy`, the actors come in the order of their names. */
+  page<T extends keyof Actors, S extends StateOf<T>>(type: T, options?: PageOptions): Promise<ActorPage<S>>;
+  /** The same for a type that `Actors` lacks. */
+  page<S = any>(type: string, options?: PageOptions): Promise<ActorPage<S>>;
+  /** Counts the actors that a search finds, and adds up their numbers at the paths in `sum`. */
+  totals<P extends string = never>(type: string, options?: TotalsOptions<P>): Promise<Totals<P>>;
   /** The entries that an actor has under this name, by their keys. It asks for a page when the loop wants more. */
   entries<T extends keyof Actors, K extends EntryKey, N extends keyof Actors[T]['entries']>(type: T, key: K, name: N,
     options?: EntryOptions): AsyncGenerator<ActorEntry<Actors[T]['entries'][N]>, void>;
@@ -228,6 +234,42 @@ export interface SearchOptions extends ReadOptions {
   where?: string | readonly StateCondition[] | Record<string, unknown>;
   /** The beginning of the keys. */
   prefix?: string;
+}
+
+export interface SortOptions extends SearchOptions {
+  /** Up to four paths. '-placed' puts the highest value first. Null comes last. */
+  orderBy?: string | readonly string[];
+}
+
+export interface PageOptions extends SortOptions {
+  /** The most actors on the page, from 1 to 1,000. The default is 100. */
+  limit?: number;
+  /** The `next` of the page before. */
+  after?: string | null;
+}
+
+export interface TotalsOptions<P extends string = string> extends SearchOptions {
+  /** Up to eight paths of numbers. */
+  sum?: P | readonly P[];
+}
+
+export interface SearchCost {
+  /** How many states the hosts have read. */
+  read: number;
+  /** The paths of the index that they have used; empty if there was none. */
+  index: string[];
+}
+
+export interface ActorPage<S> extends SearchCost {
+  states: ActorState<S>[];
+  /** Pass it as `after` to get the following page. It is null on the last page. */
+  next: string | null;
+}
+
+export interface Totals<P extends string = string> extends SearchCost {
+  count: number;
+  /** A sum of decimals is exact text, such as '59.70'. */
+  sums: Record<P, Integer | string>;
 }
 
 /** Gives an object for a batch: its calls become parts of the batch. If it has a guard, the whole batch has. */

@@ -121,6 +121,16 @@ class Holdfast {
     return this.#states.states(type, options);
   }
 
+  /** One page of a sorted search, with the cursor of the next. */
+  page(type, options) {
+    return this.#states.page(type, options);
+  }
+
+  /** Counts the actors that a search finds, and adds up parts of their states. */
+  totals(type, options) {
+    return this.#states.totals(type, options);
+  }
+
   /** The entries that an actor has under this name, by their keys. */
   entries(type, key, name, options) {
     return this.#states.entries(type, key, name, options);

@@ -7,8 +7,10 @@ const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
 const { Question } = require('./question.js');
 const { TARGET } = require('./shared-object.js');
+const { Opaque } = require('./values.js');
 
 const PAGE = 1_000;
+const DEFAULT_LIMIT = 100;
 const WAIT_MS = 20_000;
 const WAIT_WITHOUT_STATE_MS = 1_000;
 const FIRST_PAUSE_MS = 50;
@@ -28,6 +30,14 @@ function conditionsOf(where) {
   if (isPlain(where)) return Object.entries(where).map(([path, value]) => [path, '=', value]);
   throw new TypeError(`'where' is an object such as {status: 'paid'}, or a list such as [['total', '>=', 100]], not ${
     inspect(where)}`);
+}
+
+/** A misspelled option would give an unsorted page, or the totals of all actors. */
+function requireNoOthers(others, known) {
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    throw new TypeError(`there is no option '${unknown}'; use where, prefix, ${known}, version or signal`);
+  }
 }
 
 /** A copy, because the program may change the answer that it gets. */
@@ -57,7 +67,8 @@ function nameOf(actor) {
 function inVersion(host, version) {
   const read = (operation) => (...args) => host.readAs({ versions: [version] }, operation, args);
   return version === undefined ? host
-    : { actorState: read('actor_state'), actorStates: read('actor_states'), actorEntries: read('actor_entries') };
+    : { actorState: read('actor_state'), actorStates: read('actor_states'), actorEntries: read('actor_entries'),
+      searchStates: read('search_states'), totalStates: read('total_states') };
 }
 
 /** The states of one client. */
@@ -98,12 +109,39 @@ class States {
     return this.#read((host) => inVersion(host, version).actorState(name), signal);
   }
 
+  async #search(ask, version, signal) {
+    try {
+      return await this.#read((host) => ask(inVersion(host, version)), signal);
+    } catch (error) {
+      if (!(error instanceof errors.NoSuchOperation)) throw error;
+      throw new errors.NoSuchOperation('a host is too old to sort or count actors; upgrade all hosts');
+    }
+  }
+
+  async page(type, options = {}) {
+    const { where = [], prefix = '', orderBy = [], limit = DEFAULT_LIMIT, after, version, signal, ...others } = options;
+    requireNoOthers(others, 'orderBy, limit, after');
+    const args = [actorName(type, prefix), conditionsOf(where), [orderBy].flat(), after ?? '', limit];
+    return this.#search((host) => host.searchStates(...args), version, signal);
+  }
+
+  /** A sum of decimals is text, because a number would round it. */
+  async totals(type, { where = [], prefix = '', sum = [], version, signal, ...others } = {}) {
+    requireNoOthers(others, 'sum');
+    const args = [actorName(type, prefix), conditionsOf(where), [sum].flat()];
+    const totals = await this.#search((host) => host.totalStates(...args), version, signal);
+    const sums = Object.entries(totals.sums)
+      .map(([path, value]) => [path, value instanceof Opaque ? value.json.$foreign.parts : value]);
+    return { ...totals, sums: Object.fromEntries(sums) };
+  }
+
   /** Asks for a page only when the loop wants more, so a search that nobody reads has ended. */
-  async* states(type, { where = [], prefix = '', version, signal } = {}) {
+  async* states(type, { where = [], prefix = '', orderBy, version, signal } = {}) {
     const [names, conditions] = [actorName(type, prefix), conditionsOf(where)];
     for (let after = ''; after !== null;) {
-      const page = await this.#read((host) => inVersion(host, version).actorStates(names, conditions, after, PAGE),
-        signal);
+      const page = await (orderBy === undefined
+        ? this.#read((host) => inVersion(host, version).actorStates(names, conditions, after, PAGE), signal)
+        : this.page(type, { where: conditions, prefix, orderBy, limit: PAGE, after, version, signal }));
       yield* page.states;
       after = page.next;
     }

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { errors } from '../index.js';
 import { TARGET } from '../lib/shared-object.js';
 import { States } from '../lib/states.js';
+import { Opaque } from '../lib/values.js';
 
 /** States whose host gives these answers, and the calls that it has got. */
 function scripted(answers, patience = 60_000, requireReading = () => {}) {
@@ -14,7 +15,8 @@ function scripted(answers, patience = 60_000, requireReading = () => {}) {
     if (next instanceof Error) throw next;
     return next;
   };
-  const host = { actorState: answer, actorStates: answer, readAs: answer, mendState: answer, requireReading };
+  const host = { actorState: answer, actorStates: answer, readAs: answer, mendState: answer, requireReading,
+    searchStates: answer, totalStates: answer };
   return [new States({ with: () => host }, { patience }), calls];
 }
 
@@ -62,6 +64,23 @@ test('a search repeats a page, passes an empty one, and asks no further than it 
     break;
   }
   assert.deepEqual(calls.map(([, , after]) => after), ['', 'a', 'a']);
+});
+
+test('a sorted search is never answered unsorted, by an old host or after a misspelled option', async () => {
+  for (const ask of [(s) => s.page('cart'), (s) => s.totals('cart'),
+    (s) => s.states('cart', { orderBy: 'a' }).next()]) {
+    await assert.rejects(ask(scripted([new errors.NoSuchOperation('no such')])[0]), /too old to sort/);
+  }
+  await assert.rejects(scripted([])[0].page('cart', { sort: 'a' }), /no option 'sort'/);
+  await assert.rejects(scripted([])[0].totals('cart', { status: 'open' }), /no option 'status'/);
+});
+
+test('totals are asked again after a failover, and a sum of decimals keeps its digits', async () => {
+  const total = new Opaque({ $foreign: { parts: '12345678901234567.10' } });
+  const [states, calls] = scripted([new errors.Unavailable('no leader'), { sums: { total, items: 7 } }]);
+  const { sums } = await states.totals('cart', { sum: ['total', 'items'], version: 2 });
+  assert.deepEqual(sums, { total: '12345678901234567.10', items: 7 });
+  assert.deepEqual(calls[1], [{ versions: [2] }, 'total_states', ['cart/', [], ['total', 'items']]]);
 });
 
 test('each read can name its version', async () => {

@@ -44,6 +44,15 @@ async function states() {
   await assert.rejects(keysOf({ where: { itms: 1 } }), { code: 'BadArguments', message: /items/ });
   await assert.rejects(keysOf({ where: new Map() }), TypeError);
 
+  const sorted = { prefix: 'seen*', orderBy: '-items.tea' };
+  assert.deepEqual(await keysOf(sorted), ['seen*3', 'seen*2', 'seen*1']);
+  const { next } = await holdfast.page('cart', { ...sorted, limit: 2, after: null });
+  assert.deepEqual(await holdfast.page('cart', { ...sorted, after: next }),
+    { states: [first], next: null, read: 3, index: [] });
+  await assert.rejects(holdfast.page('cart', { after: next }), { code: 'BadArguments', message: /another search/ });
+  assert.deepEqual(await holdfast.totals('cart', { prefix: 'seen*', where: 'items.tea>1', sum: 'items.tea' }),
+    { count: 2, sums: { 'items.tea': 5 }, read: 3, index: [] });
+
   await holdfast.mend('cart', 'seen*1', ({ items }) => ({ 'items.milk': items.tea, 'items.tea': 6 }));
   assert.deepEqual(await full, { items: { milk: 1, tea: 6 } });
   await holdfast.mend('cart', 'seen*1', { 'items.milk': undefined });

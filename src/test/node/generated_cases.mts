@@ -36,6 +36,8 @@ assert.equal((await holdfast.until('java_echo', 'node', (state) => state.count >
 assert.equal((await holdfast.until(java, (echo) => echo.count(), (count) => count > 1)).toFixed(), '2');
 for await (const { value } of holdfast.entries('java_echo', 'node', 'prices')) assert.equal(text(value), '1.50');
 for await (const { state } of holdfast.states('java_echo', { prefix: 'node' })) assert.equal(state.count, 2);
+assert.equal((await holdfast.page('java_echo', { prefix: 'node', orderBy: '-count' })).states[0]?.state.count, 2);
+assert.equal((await holdfast.totals('java_echo', { prefix: 'node', sum: ['count'] })).sums.count, 2);
 
 // ---------------------------------------------------------------- Python
 
@@ -89,6 +91,10 @@ export async function neverCalled(): Promise<void> {
   await holdfast.until('java_echo', 1, (state) => state.total > 0);
   // @ts-expect-error: nor has one that is found
   for await (const { state } of holdfast.states('java_echo')) state.total.toFixed();
+  // @ts-expect-error: nor one on a page
+  (await holdfast.page('java_echo')).states.map(({ state }) => state.total);
+  // @ts-expect-error: this sum was not asked for
+  (await holdfast.totals('java_echo', { sum: 'count' })).sums.total.toString();
   // @ts-expect-error: nor one that is followed
   for await (const { state } of holdfast.follow('python_echo', 1)) state?.count.toFixed();
   // @ts-expect-error: nor one that is mended
