@@ -59,6 +59,12 @@ def checked(actors: str, last: str, arguments: Optional[Dict[str, Any]] = None, 
     return answer
 
 
+def searched(path: str) -> Any:
+    answer = ask(path + "?prefix=checked")[1]
+    validate(answer, DOCUMENT["paths"][path]["get"]["responses"]["200"])
+    return answer
+
+
 class Document(unittest.TestCase):
     maxDiff = None
 
@@ -86,6 +92,8 @@ class Document(unittest.TestCase):
                 self.assertEqual(SAMPLES[actors], checked(actors, "state")["state"]["kept"])
                 self.assertEqual({"entries": [{"key": "tea", "version": 1, "value": "1.50"}], "next": None},
                                  checked(actors, "entries", query="?name=prices"))
+                page, totals = searched("/api/search/" + actors), searched("/api/totals/" + actors)
+                self.assertEqual(([checked(actors, "state")], 1), (page["states"], totals["count"]))
 
     def test_instances_of_the_library_are_plain(self) -> None:
         self.assertEqual({"result": {"zoned": "2026-10-25T02:30:00+01:00", "counts": {"a": 2, "b": 1},

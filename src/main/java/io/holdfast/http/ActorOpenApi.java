@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Adds the routes below {@code /api/actors/} to a document of OpenAPI: a path for each operation of each class. */
+/** Adds the routes of actors to a document of OpenAPI: a path for each operation of each class, and its searches. */
 final class ActorOpenApi {
   /** Generators derive the names of types from the id of an operation by these endings. */
   private static final List<String> DERIVED = List.of("", "Params", "Request", "Response", "JSONBody",
@@ -35,6 +35,7 @@ final class ActorOpenApi {
   private final JsonObject components;
   private final UniqueNames names = new UniqueNames();
   private final JsonArray tags = new JsonArray();
+  private final Map<String, JsonObject> searchResults = new TreeMap<>(); // by type
   private final JsonObject errors;
 
   private ActorOpenApi(JsonObject document) {
@@ -51,7 +52,9 @@ final class ActorOpenApi {
   }
 
   static void addTo(JsonObject document, List<ActorDescription> classes) {
-    classes.forEach(new ActorOpenApi(document)::add);
+    ActorOpenApi routes = new ActorOpenApi(document);
+    classes.forEach(routes::add);
+    routes.searchResults.forEach(routes::searches); // last, so that they take no name from an operation or a record
   }
 
   private void add(ActorDescription description) {
@@ -72,11 +75,15 @@ final class ActorOpenApi {
   }
 
   private JsonObject route(String type, String method, String lastSegment, String id, String doc) {
+    return routeAt("/api/actors/" + type + "/{key}/" + lastSegment, type, method, id, doc)
+        .put("parameters", new JsonArray().add(KEY));
+  }
+
+  private JsonObject routeAt(String path, String type, String method, String id, String doc) {
     JsonObject operation = new JsonObject()
         .put("operationId", names.take(UniqueNames.identifier(id), "_actor", DERIVED))
         .put("tags", new JsonArray().add(type)).put("description", doc)
-        .put("security", new JsonArray().add(OpenApi.TOKEN)).put("parameters", new JsonArray().add(KEY));
-    String path = "/api/actors/" + type + "/{key}/" + lastSegment;
+        .put("security", new JsonArray().add(OpenApi.TOKEN));
     paths.put(path, paths.getJsonObject(path, new JsonObject()).put(method, operation));
     return operation;
   }
@@ -107,6 +114,9 @@ final class ActorOpenApi {
         .put("state", new JsonObject().put("anyOf", new JsonArray().add(state).add(typed("null")))));
     stored.getJsonObject("properties").put("entries", typed("object").put("additionalProperties", whole())
         .put("description", "How many entries the actor has, by their names."));
+    JsonObject found = stored.copy();
+    found.getJsonObject("properties").put("state", state);
+    searchResults.put(type, found);
     answer(route(type, "get", "state", "get_" + type + "_state", "Returns the last committed state."),
         "The state, which is null if the actor has none.", "application/json", stored);
     JsonObject live = route(type, "get", "live", "follow_" + type + "_state",
@@ -139,6 +149,37 @@ final class ActorOpenApi {
         .put("entries", typed("array").put("items",
             object(new JsonObject().put("key", key).put("version", version()).put("value", value))))
         .put("next", next)));
+  }
+
+  private void searches(String type, JsonObject found) {
+    JsonObject page = routeAt("/api/search/" + type, type, "get", "search_" + type, "Returns a sorted page of actors.");
+    page.put("parameters", searchParameters()
+        .add(parameter("order_by", "query", texts(), "Up to 4 paths. A - before a path puts the highest value first."))
+        .add(parameter("after", "query", typed("string"), "The 'next' of the page before."))
+        .add(parameter("limit", "query", typed("integer"), "The most actors in the page: 1 to 1000, by default 100.")));
+    answer(page, "A page. 'next' is null after the last one.", "application/json", withCost(new JsonObject()
+        .put("states", typed("array").put("items", found))
+        .put("next", OpenApi.anyOf(JsonArray.of(typed("string"), typed("null"))))));
+
+    JsonObject totals = routeAt("/api/totals/" + type, type, "get", "total_" + type, "Counts and adds up actors.");
+    totals.put("parameters", searchParameters().add(parameter("sum", "query", texts(), "Up to 8 paths of numbers.")));
+    JsonObject sum = OpenApi.anyOf(JsonArray.of(whole(), typed("number").put("format", "double"), typed("string")));
+    answer(totals, "The count, and the sums by their paths. A sum of decimals is exact text.", "application/json",
+        withCost(new JsonObject().put("count", whole()).put("sums", typed("object").put("additionalProperties", sum))));
+  }
+
+  private static JsonArray searchParameters() {
+    return new JsonArray().add(parameter("where", "query", texts(), "Conditions such as total>=100. All must hold."))
+        .add(parameter("prefix", "query", typed("string"), "Only actors whose keys begin with this text."));
+  }
+
+  private static JsonObject withCost(JsonObject properties) {
+    return object(properties.put("read", whole().put("description", "How many states the hosts have read."))
+        .put("index", texts().put("description", "The paths of the index that they have used, if any.")));
+  }
+
+  private static JsonObject texts() {
+    return typed("array").put("items", typed("string"));
   }
 
   /** The response to any error. */

@@ -224,6 +224,8 @@ public final class HttpEntrance {
     routes.get("/api/objects/:name").handler(calls::describe);
     routes.getWithRegex(ObjectPaths.OBJECT).handler(ObjectPaths::object).handler(calls::describe);
     routes.get("/api/states").handler(states::search);
+    routes.get("/api/search/:type").handler(ObjectPaths::actors).handler(states::page);
+    routes.get("/api/totals/:type").handler(ObjectPaths::actors).handler(states::totals);
     routes.get("/api/states/:name").handler(states::read);
     routes.get("/api/states/:name/live").handler(states::follow);
     routes.get("/api/states/:name/entries").handler(states::entries);

@@ -41,14 +41,23 @@ final class ObjectPaths {
   /** A handler for {@code api/actors/TYPE/KEY/…}. */
   static void actor(RoutingContext request) {
     String[] typeAndKey = withoutLastSegment(after("api/actors/", request)).split("/", 2);
-    String type = typeAndKey[0];
+    goOnToActors(request, "api/actors/TYPE/KEY/OPERATION", typeAndKey[0], key(request, decoded(typeAndKey[1])));
+  }
+
+  /** A handler for the searches of a type. The name that it stores is the beginning of the actors' names. */
+  static void actors(RoutingContext request) {
+    goOnToActors(request, "api/search/TYPE or api/totals/TYPE", request.pathParam("type"),
+        Objects.toString(request.queryParams().get("prefix"), ""));
+  }
+
+  private static void goOnToActors(RoutingContext request, String route, String type, String key) {
     if (!ActorNames.TYPE.matcher(type).matches()) {
       throw new BadArguments("'" + HoldfastException.shortened(type) + "' is not the type of an actor; the path is "
-          + "api/actors/TYPE/KEY/OPERATION, and a type has lower-case letters, digits and _");
+          + route + ", and a type has lower-case letters, digits and _");
     }
     request.put(IS_PLAIN, !TypedBodies.flag(request, TAGGED));
     request.queryParams().remove(TAGGED); // It is no argument of the call.
-    goOn(request, ActorNames.of(type, key(request, decoded(typeAndKey[1]))));
+    goOn(request, ActorNames.of(type, key));
   }
 
   /** Whether the values of this request and of its answer are plain JSON, without tags. */

@@ -20,6 +20,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.LinkedHashMap;
@@ -28,10 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * The states of actors: one, a page of its entries, a page of a search, and server-sent events with its changes or with
- * the answers of a reading operation. Thread-safe.
+ * The states of actors: one, a page of its entries, a page or the totals of a search, and server-sent events with its
+ * changes or with the answers of a reading operation. Thread-safe.
  */
 final class StateRoutes {
   private static final String READ = "actor_state";
@@ -91,6 +93,25 @@ final class StateRoutes {
     answer(request, "actor_states", Value.from(arguments), StateRoutes::tagged);
   }
 
+  void page(RoutingContext request) {
+    answer(request, "search_states", searchWith("order_by", request), page -> pageJson(request, (DictValue) page));
+  }
+
+  void totals(RoutingContext request) {
+    answer(request, "total_states", searchWith("sum", request), totals -> !ObjectPaths.isPlain(request) ? tagged(totals)
+        : Future.succeededFuture(Json.encodeToBuffer(Encoder.plain(totals, Type.ANYTHING))));
+  }
+
+  /** @param paths the parameter that has paths, either repeated or with commas */
+  private static Value searchWith(String paths, RoutingContext request) {
+    Map<String, Value> arguments = query(request);
+    arguments.put("prefix", Value.of(request.pathParam("name")));
+    arguments.put("where", Value.from(request.queryParams().getAll("where")));
+    arguments.put(paths, Value.from(request.queryParams().getAll(paths).stream()
+        .flatMap(each -> Stream.of(each.split(",", -1))).toList()));
+    return Value.from(arguments);
+  }
+
   void entries(RoutingContext request) {
     Map<String, Value> arguments = query(request);
     arguments.put("actor", Value.of(request.pathParam("name")));
@@ -130,13 +151,22 @@ final class StateRoutes {
         .map(api -> plainWith("state", (DictValue) stored, null, inAskedVersion(request, api)).toBuffer());
   }
 
+  private Future<Buffer> pageJson(RoutingContext request, DictValue page) {
+    return !ObjectPaths.isPlain(request) ? tagged(page) : apis.of(request, request.pathParam("name"))
+        .map(api -> inAskedVersion(request, api))
+        .map(api -> plainPage(page, "states", state -> plainWith("state", state, null, api)));
+  }
+
   private Future<Buffer> entriesJson(RoutingContext request, DictValue page) {
     String name = request.queryParams().get("name");
     return !ObjectPaths.isPlain(request) ? tagged(page) : apis.ofEntries(request, request.pathParam("name"), name)
         .map(api -> inAskedVersion(request, api))
-        .map(api -> new JsonObject().put("entries", ((ListValue) page.get("entries")).items().stream()
-            .map(entry -> plainWith("value", (DictValue) entry, name, api)).toList())
-            .put("next", Encoder.plain(page.get("next"), Type.ANYTHING)).toBuffer());
+        .map(api -> plainPage(page, "entries", entry -> plainWith("value", entry, name, api)));
+  }
+
+  private static Buffer plainPage(DictValue page, String items, Function<DictValue, JsonObject> write) {
+    return plain(page, items, all -> ((ListValue) all).items().stream().map(DictValue.class::cast).map(write).toList())
+        .toBuffer();
   }
 
   private ClassApi inAskedVersion(RoutingContext request, ClassApi running) {
@@ -147,10 +177,13 @@ final class StateRoutes {
 
   /** Writes a record that has a version, and in this part a state or the value of one of these entries. */
   private static JsonObject plainWith(String part, DictValue record, String entries, ClassApi api) {
+    return plain(record, part, value -> api.stored(entries, ((IntValue) record.get("version")).value(), value));
+  }
+
+  private static JsonObject plain(DictValue record, String part, Function<Value, Object> writePart) {
     JsonObject plain = new JsonObject();
     record.entries().forEach((key, value) -> plain.put(((StringValue) key).value(), key.equals(Value.of(part))
-        ? api.stored(entries, ((IntValue) record.get("version")).value(), value)
-        : Encoder.plain(value, Type.ANYTHING)));
+        ? writePart.apply(value) : Encoder.plain(value, Type.ANYTHING)));
     return plain;
   }
 

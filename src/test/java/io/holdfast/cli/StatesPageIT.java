@@ -272,10 +272,22 @@ class StatesPageIT {
     search("count>=140 and total=12.5", "50 actors, and perhaps more");
     press("Next", ".search header", "10 actors");
     assertFitsEverywhere("search");
+    assertThat(browser.texts(".search th button")).contains("count↕", "due↕").noneMatch(name -> name.contains("more"));
+    sortByCount("ascending", "bill/f140");
+    sortByCount("descending", "bill/f199");
+    assertThat(browser.text(".search header")).contains("50 actors, and more", "states read without an index");
+    press("Next", ".search tbody tr:first-child", "bill/f149");
+    assertFitsEverywhere("sorted");
     search("cont=1", "has no component 'cont'");
     search("note=\"" + MARKUP + " and more\"", "1 actor");
     browser.find(".search td a").click();
     browser.await(".state dl", "count199");
+  }
+
+  private static void sortByCount(String direction, String first) {
+    browser.find(".search th button").click();
+    browser.await(".search th[aria-sort=" + direction + "] :focus", "count");
+    browser.await(".search tbody tr:first-child", first);
   }
 
   private static void search(String conditions, String shown) {

@@ -18,6 +18,7 @@ import io.holdfast.actor.Savings;
 import io.holdfast.client.SharedObjects;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,33 @@ class StateRoutesTest extends HttpHost {
         .contains("/api/states", "/api/states/{name}", "/api/states/{name}/live", "/api/host/mend_state");
   }
 
+  private static List<String> keysOf(JsonObject page) {
+    return page.getJsonArray("states").stream().map(state -> ((JsonObject) state).getString("key")).toList();
+  }
+
+  @Test
+  void pagesAndTotalsArePlainJsonAndCoverOnlyWhatTheirUserMayWatch() {
+    Program ana = ana(may("sale/a1 sale/c sale/d1", "reads"));
+    String search = "/api/search/sale?where=count%3E0&where=count%3C9&order_by=-total,count&limit=2";
+    JsonObject first = ana.get(search).json();
+    assertThat(keysOf(first)).containsExactly("d1", "a1");
+    assertThat(ana.get(search.replace(",", "&order_by=") + "&after=" + first.getString("next")).json())
+        .isEqualTo(JsonObject.of("states", JsonArray.of(ana.get("/api/actors/sale/c/state").json()), "next", null,
+            "read", 3, "index", JsonArray.of()));
+    assertThat(keysOf(program().get("/api/search/sale?prefix=c").json())).containsExactly("c", "c-secret");
+    assertThat(ana.get("/api/totals/sale?sum=total&sum=count").json().encode())
+        .isEqualTo("{\"count\":3,\"sums\":{\"total\":\"0.50\",\"count\":5},\"read\":3,\"index\":[]}");
+    assertThat(List.of(search, "/api/totals/sale?sum=total"))
+        .allMatch(path -> ana.get(path + "&tagged=true").toString().contains("$foreign"));
+    assertThat(ana.get("/api/totals/sale?prefix=b").error()).isEqualTo("Denied");
+    Map.of("search/sale?orderBy=total", "orderBy", "search/sale?order_by=totl", "no component", "search/sale?after=x",
+        "'next'", "search/sale?after=" + first.getString("next"), "another search", "search/sale?limit=1001", "1000",
+        "totals/sale?sum=stage", "cannot add up", "totals/sale?limit=1", "limit", "search/Sale", "api/search/TYPE",
+        "states?prefix=sale/&order_by=total", "order_by").forEach((wrong, says) ->
+            assertThat(ana.get("/api/" + wrong)).matches(answer -> answer.status() == 400)
+                .extracting(Program.Answer::message).asString().contains(says));
+  }
+
   @Test
   void aSearchShowsNothingOfWhatItsUserMayNotWatch() {
     Program ana = ana(may("sale/a* sale/a1 sale/c", "reads"), may("sale/d*", "facts"), may("sale/*", "pay"),
@@ -125,6 +153,8 @@ class StateRoutesTest extends HttpHost {
           .isEqualTo("Denied");
     }
     assertThat(ana.get("/api/states?prefix=savings/&state_version=1").json().getJsonArray("states")).hasSize(1);
+    assertThat(ana.get("/api/search/savings?order_by=euros&state_version=1").toString()).contains("{\"euros\":3}");
+    assertThat(ana.get("/api/totals/savings?sum=euros&state_version=1").toString()).contains("{\"euros\":3}");
     assertThat(ana.post("/api/host/matching_states", "[{\"versions\":[1]},\"sale\",[],[]]").error())
         .isEqualTo("Denied");
     await(vertx().undeploy(deployment));

@@ -26,8 +26,10 @@ function versionsOf(type, { version, downgraded, other_states: states, other_ent
     + (states + entries > 0 ? ` '${command}${downgraded ? ` --to ${version}` : ''}' converts them.` : '');
 }
 
+const indexOf = ({ paths, percent }) => `(${paths.join(', ')})${percent < 100 ? `, ${percent}% built` : ''}`;
+
 function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, failed: refused, kept,
-  last_failure: failure, tasks, warnings = [], versions } }) {
+  last_failure: failure, tasks, warnings = [], versions, indexes } }) {
   const failed = kept || (failure ? refused : 0); // a host of version 0.3 only counts them
   const isLate = delay?.ago_ms >= NOTABLE_MS;
   return html`
@@ -43,6 +45,7 @@ function Type({ use: { type, actors, loaded, on_disk: onDisk, waiting, delay, fa
       ${isLate && html`<${Note} label=${`${COLUMNS.longest_wait}, ${duration(delay.ago_ms)}:`} event=${delay} />`}
       ${failure && html`<${Note} label=${`Latest failure, ${duration(failure.ago_ms)} ago:`} event=${failure} />`}
       ${versions && html`<${Note} label="Versions:" event=${{ text: versionsOf(type, versions) }} />`}
+      ${indexes?.length > 0 && html`<${Note} label="Indexes:" event=${{ text: indexes.map(indexOf).join('; ') }} />`}
       ${warnings.map(text => html`<${Note} key=${text} label="Warning:" event=${{ text }} />`)}
       ${tasks.map(use => html`<${Tasks} key=${use.name} use=${use} />`)}
       ${(kept > 0 || isLate) && html`<tr class="remark"><td colspan="6">

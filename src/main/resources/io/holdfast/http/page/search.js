@@ -6,33 +6,51 @@ import { html, useEffect, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 50;
-const LONGEST_STATE = 300;
+const LONGEST_CELL = 60;
 
 /** Splits at each "and" that is not in quotes. */
 const conditionsIn = text => text.replace(/("(?:[^"\\]|\\.)*")|\s+and\s+/gi, (all, quoted) => quoted ?? '\n')
   .split('\n').map(condition => condition.trim()).filter(condition => condition);
 
-const inShort = state => cut([...state].map(([key, value]) => `${plain(key)}: ${readable(value)}`).join(', '),
-  LONGEST_STATE);
+/** Lists and records have no order, and a path cannot have every name. */
+const isSortable = (name, found) => /^[\p{L}\d_]+$/u.test(name)
+  && !found.some(({ cells }) => /^[[{]/.test(cells.get(name) ?? ''));
 
-/** @param {?{where: string[], after: string}} asked null for no search */
+const isNumeric = (name, found) => found.every(({ cells }) => /^(-?[\d.]+|null)$/.test(cells.get(name) ?? 'null'));
+
+const rowOf = stored => ({ actor: JSON.parse(stored.get('actor')),
+  cells: new Map([...stored.get('state')].map(([name, value]) => [name, cut(readable(value), LONGEST_CELL)])) });
+
+/** Without an order, the host stops at the first matches. With one, it needs an index or reads every state. */
+async function pageOf(prefix, { where, order }, after, limit) {
+  const args = { prefix, where, after, limit, ...order && { order_by: [order] } };
+  return parse(await exactly('POST', `api/host/${order ? 'search_states' : 'actor_states'}`, JSON.stringify(args)))
+    .get('result');
+}
+
+function costOf(page) {
+  const index = page.get('index').map(path => plain(JSON.parse(path))).join(', ');
+  return `${counted(Number(page.get('read')), 'state', 'states')} read ${
+    index ? `by the index (${index})` : 'without an index'}`;
+}
+
+/** @param {?{where: string[], order: ?string, after: string}} asked null for no search */
 function useSearch(prefix, asked) {
   const [known, setKnown] = useState(null);
   useEffect(() => {
     let outdated = false;
     const search = async () => {
       const found = [];
-      setKnown({ found, runs: true });
+      setKnown(before => ({ ...asked.order ? before : { found }, runs: true })); // a clicked heading keeps the focus
       for (let next = asked.after; next !== null && found.length < PAGE;) {
-        const page = parse(await exactly('GET', `api/states?${new URLSearchParams([['prefix', prefix], ['after', next],
-          ['limit', PAGE - found.length], ...asked.where.map(condition => ['where', condition])])}`));
+        const page = await pageOf(prefix, asked, next, PAGE - found.length);
         if (outdated) {
           return;
         }
-        found.push(...page.get('states').map(one =>
-          ({ actor: JSON.parse(one.get('actor')), state: inShort(one.get('state')) })));
+        found.push(...page.get('states').map(rowOf));
         next = JSON.parse(page.get('next'));
-        setKnown({ found, next, runs: next !== null && found.length < PAGE });
+        setKnown({ found, next, runs: next !== null && found.length < PAGE, order: asked.order,
+          cost: asked.order && costOf(page) });
       }
     };
     if (asked) {
@@ -45,20 +63,42 @@ function useSearch(prefix, asked) {
   return asked && known;
 }
 
+function Heading({ name, found, order, onSort }) {
+  const direction = { [name]: 'ascending', [`-${name}`]: 'descending' }[order ?? ''];
+  return html`
+    <th aria-sort=${direction} class=${isNumeric(name, found) ? 'number' : ''}>${isSortable(name, found) ? html`
+      <button onClick=${() => onSort(order === name ? `-${name}` : name)}>${name}<span aria-hidden="true">${
+        { ascending: '↑', descending: '↓' }[direction] ?? '↕'}</span></button>` : plain(name)}</th>`;
+}
+
+function Results({ found, order, onSort }) {
+  const names = [...new Set(found.flatMap(({ cells }) => [...cells.keys()]))];
+  const numeric = names.filter(name => isNumeric(name, found));
+  return html`
+    <div class="results" tabindex="0" role="group" aria-label="Found actors"><table>
+      <thead><tr><th>Actor</th>${names.map(name =>
+        html`<${Heading} key=${name} ...${{ name, found, order, onSort }} />`)}</tr></thead>
+      <tbody>${found.map(({ actor, cells }) => html`
+        <tr key=${actor}><td class="main"><a href=${objectAddress(actor)}><${ObjectName} name=${actor} /></a></td>
+          ${names.map(name => html`<td class=${numeric.includes(name) ? 'number' : ''}>${cells.get(name)}</td>`)}
+        </tr>`)}</tbody></table></div>`;
+}
+
 /** @param {{prefix: string}} _ TYPE/, and perhaps the beginning of the keys */
 export function StateSearch({ prefix }) {
   const [text, setText] = useState('');
   const [asked, setAsked] = useState(null);
-  const { found, next, runs, problem } = useSearch(prefix, asked) ?? {};
+  const { found, next, runs, problem, order, cost } = useSearch(prefix, asked) ?? {};
   const onSubmit = event => {
     event.preventDefault();
     setAsked({ where: conditionsIn(text), after: '' });
   };
   const count = found && counted(found.length, 'actor', 'actors');
+  const status = cost ? `${count}${next ? ', and more' : ''}; ${cost}` : `${count}${next ? ', and perhaps more' : ''}`;
   return html`
     <section class="search">
       <header><h2>Actors by their state</h2><span class="soft" role="status">${found && !problem
-        && (runs ? `searching, ${count} so far` : next ? `${count}, and perhaps more` : count)}</span></header>
+        && (!runs ? status : asked.order ? 'sorting' : `searching, ${count} so far`)}</span></header>
       <form class="fields" onSubmit=${onSubmit}>
         <input aria-label="Conditions" placeholder="status=PAYING and total>=100" spellcheck=${false} value=${text}
           onInput=${({ target }) => setText(target.value)} />
@@ -68,10 +108,7 @@ export function StateSearch({ prefix }) {
           <button type="button" class="act" onClick=${() => setAsked({ ...asked, after: next })}>Next</button>`}
       </form>
       ${problem && html`<p class="none alarm" role="alert">${plain(problem)}</p>`}
-      ${found?.length > 0 && html`<table>
-        <thead><tr><th>Actor</th><th>State</th></tr></thead>
-        <tbody>${found.map(({ actor, state }) => html`
-          <tr key=${actor}><td class="main"><a href=${objectAddress(actor)}><${ObjectName} name=${actor} /></a></td>
-            <td class="summary soft">${state}</td></tr>`)}</tbody></table>`}
+      ${found?.length > 0 && html`
+        <${Results} found=${found} order=${order} onSort=${by => setAsked({ ...asked, order: by, after: '' })} />`}
     </section>`;
 }
