@@ -15,27 +15,31 @@ import java.util.Optional;
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
 @Strict
 public class OrderActor extends Actor<OrderActor.State> implements Order {
-  public record State(Status status, String event, List<Integer> seats, @Formerly("note") String outcome,
-      Optional<Instant> placed) {}
-
-  @Override
-  protected State initial() {
-    return new State(Status.NEW, "", List.of(), "", Optional.empty());
+  public record State(Status status, String customer, Instant placed, String event, List<Integer> seats,
+      @Formerly("note") String outcome, Optional<Instant> changed) {
+    State with(Status next, String text, Instant now) {
+      return new State(next, customer, placed, event, seats, text, Optional.of(now));
+    }
   }
 
   @Override
-  public Future<Void> place(String event, List<Integer> seats) {
+  protected State initial() {
+    return new State(Status.NEW, "", null, "", List.of(), "", Optional.empty());
+  }
+
+  @Override
+  public Future<Void> place(String customer, String event, List<Integer> seats) {
     if (state().status() != Status.NEW) {
       return Future.failedFuture("the order " + key() + " is placed already");
     }
-    setState(new State(Status.RESERVING, event, seats, "", Optional.of(now())));
+    setState(new State(Status.RESERVING, customer, now(), event, seats, "", Optional.of(now())));
     request(Event.class, event, Event::reserve, key(), seats).then(Order::reserved).orElse(Order::cancel);
     return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> reserved(BigDecimal price) {
-    setState(new State(Status.PAYING, state().event(), state().seats(), "", state().placed()));
+    setState(state().with(Status.PAYING, "", now()));
     task(Payments.class, Payments::charge, key(), BigDecimal.ZERO, price).timeout(Duration.ofSeconds(4)).attempts(3)
         .then(Order::paid).orElse(Order::cancel);
     return Future.succeededFuture();
@@ -56,7 +60,7 @@ public class OrderActor extends Actor<OrderActor.State> implements Order {
   }
 
   private Future<Void> end(Status status, String outcome) {
-    setState(new State(status, state().event(), state().seats(), outcome, state().placed()));
+    setState(state().with(status, outcome, now()));
     send(ObjectCall.of("mail", "put", key() + " " + status)); // a queue
     return Future.succeededFuture();
   }

@@ -1,6 +1,7 @@
 package tickets;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.actor.Index;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
@@ -10,10 +11,11 @@ import java.util.List;
 
 /** An order of seats. Its end comes by mail; {@code holdfast state} shows how far it is. */
 @SharedType("order")
+@Index({"customer", "placed"}) // for a customer's latest orders
 public interface Order {
   enum Status { NEW, RESERVING, PAYING, CONFIRMED, CANCELLED }
 
-  Future<Void> place(String event, @JsonProperty(required = true) List<Integer> seats);
+  Future<Void> place(String customer, String event, @JsonProperty(required = true) List<Integer> seats);
 
   @Internal
   Future<Void> reserved(BigDecimal price);

@@ -7,31 +7,36 @@ import io.holdfast.model.ObjectCall;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
 @Strict
 public class OrderActor extends Actor<OrderActor.State> implements Order {
-  public record State(Status status, String event, List<Integer> seats, String note) {}
-
-  @Override
-  protected State initial() {
-    return new State(Status.NEW, "", List.of(), "");
+  public record State(Status status, String customer, Instant placed, String event, List<Integer> seats, String note) {
+    State with(Status next, String text) {
+      return new State(next, customer, placed, event, seats, text);
+    }
   }
 
   @Override
-  public Future<Void> place(String event, List<Integer> seats) {
+  protected State initial() {
+    return new State(Status.NEW, "", null, "", List.of(), "");
+  }
+
+  @Override
+  public Future<Void> place(String customer, String event, List<Integer> seats) {
     if (state().status() != Status.NEW) {
       return Future.failedFuture("the order " + key() + " is placed already");
     }
-    setState(new State(Status.RESERVING, event, seats, ""));
+    setState(new State(Status.RESERVING, customer, now(), event, seats, ""));
     request(Event.class, event, Event::reserve, key(), seats).then(Order::reserved).orElse(Order::cancel);
     return Future.succeededFuture();
   }
 
   @Override
   public Future<Void> reserved(BigDecimal price) {
-    setState(new State(Status.PAYING, state().event(), state().seats(), ""));
+    setState(state().with(Status.PAYING, ""));
     task(Payments.class, Payments::charge, key(), price).timeout(Duration.ofSeconds(4)).attempts(3)
         .then(Order::charged).orElse(Order::cancel);
     return Future.succeededFuture();
@@ -52,7 +57,7 @@ public class OrderActor extends Actor<OrderActor.State> implements Order {
   }
 
   private Future<Void> end(Status status, String note) {
-    setState(new State(status, state().event(), state().seats(), note));
+    setState(state().with(status, note));
     send(ObjectCall.of("mail", "put", key() + " " + status)); // a queue
     return Future.succeededFuture();
   }

@@ -45,7 +45,7 @@ class OrderTest {
   @Test
   void anOrderIsConfirmedWhenTheBankIsBack() {
     trouble = new IllegalStateException("the bank is down");
-    kit.actor().place("jazz", List.of(1, 2));
+    kit.actor().place("ann", "jazz", List.of(1, 2));
     assertEquals(Order.Status.PAYING, state().status());
     trouble = null;
     kit.restart().advance(Duration.ofSeconds(1));
@@ -57,7 +57,7 @@ class OrderTest {
   @Test
   void aSeatThatIsTakenCancelsTheOrderWithoutACharge() {
     kit.actor(Event.class, "jazz").reserve("7", List.of(2));
-    kit.actor().place("jazz", List.of(1, 2));
+    kit.actor().place("ann", "jazz", List.of(1, 2));
     assertEquals("seat 2 is taken", state().note());
     assertEquals(List.of(), calls);
     assertEquals(Map.of(2, "7"), taken());
@@ -69,7 +69,7 @@ class OrderTest {
     for (int first = 0; first < 50_000; first += Event.BLOCK) {
       jazz.reserve("block", IntStream.range(first, first + Event.BLOCK).boxed().toList());
     }
-    kit.restart().actor().place("jazz", List.of(50_000));
+    kit.restart().actor().place("ann", "jazz", List.of(50_000));
     assertEquals("there is no seat 50000", state().note());
     assertEquals(50_000, jazz.sold().result());
   }
@@ -77,7 +77,7 @@ class OrderTest {
   @Test
   void aCardThatIsDeclinedGivesTheSeatsBack() {
     trouble = new DoNotRetry("the card was declined");
-    kit.actor().place("jazz", List.of(1));
+    kit.actor().place("ann", "jazz", List.of(1));
     assertEquals("the card was declined", state().note());
     assertEquals(Map.of(), taken());
   }
@@ -85,7 +85,7 @@ class OrderTest {
   @Test
   void aBankThatStaysDownIsAskedForARefund() {
     trouble = new IllegalStateException("the bank is down");
-    kit.actor().place("jazz", List.of(1));
+    kit.actor().place("ann", "jazz", List.of(1));
     kit.advance(Duration.ofMinutes(1));
     assertEquals(Order.Status.CANCELLED, state().status());
     assertEquals(List.of("charge 39.50", "charge 39.50", "charge 39.50", "refund"), calls);

@@ -126,12 +126,16 @@ public final class MarkedData {
 
   /** Each mark with each file that has it, such as {@code GONE-job in journal/scratch/facts-7}. */
   public static Set<String> findIn(Path directory) {
+    return findIn(directory, MARK);
+  }
+
+  public static Set<String> findIn(Path directory, Pattern text) {
     while (true) {
       Set<String> found = new TreeSet<>();
       try (Stream<Path> files = Files.walk(directory)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          for (String text : textsIn(Files.readAllBytes(file))) {
-            MARK.matcher(text).results().forEach(mark -> found.add(mark.group() + " in " + directory.relativize(file)));
+          for (String each : textsIn(Files.readAllBytes(file))) {
+            text.matcher(each).results().forEach(mark -> found.add(mark.group() + " in " + directory.relativize(file)));
           }
         }
         return found;

@@ -25,7 +25,8 @@ class TicketsIT {
         List.of(TicketsExample.DIRECTORY.resolve("run").toAbsolutePath().toString()))) {
       run.awaitLine("the host was killed");
       assertThat(String.join("\n", run.ended().out())).matches("20 orders are placed\nthe host was killed, and starts "
-          + "again\n(\\d+) orders are confirmed, and \\d+ are cancelled\n\\1 seats are sold");
+          + "again\n(\\d+) orders are confirmed, and \\d+ are cancelled\n\\1 seats are sold\n"
+          + "Ann's latest orders are \\[20, 16, 12]; the search has read 4 states");
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.ActorEntry;
+import io.holdfast.client.ActorPage;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
@@ -16,21 +17,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Orders two seats in each step, which other buyers may want too. These actors are in Java. */
 final class TicketBuyer extends Visitor {
+  /** Begins the keys of the orders that an act places and deletes. */
+  static final String GUEST = "guest-";
   private static final List<String> EVENTS = List.of("gig0", "gig1", "gig2", "gig3");
   private static final int ALL_SEATS = 50_000;
+  private static final int PAGE = 5;
   private static final int BLOCK = 1_000;
   /** So many that a migration of an event takes several steps. */
   private static final List<Integer> OF_THE_CLUB = IntStream.range(ALL_SEATS - BLOCK, ALL_SEATS).boxed().toList();
 
   @SharedType("order")
   interface Order {
-    Future<Void> place(String event, List<Integer> seats);
+    Future<Void> place(String customer, String event, List<Integer> seats);
 
     Future<Void> reserved(int price);
   }
@@ -77,7 +82,7 @@ final class TicketBuyer extends Visitor {
   @Override
   boolean change(SharedObjects client, int step) {
     Order order = keyed(client, Order.class, order(step), "place-" + step);
-    return logbook.call("place order", () -> order.place(wish(step).event, wish(step).seats),
+    return logbook.call("place order", () -> order.place(name, wish(step).event, wish(step).seats),
         answer -> assertThat(answer).isNull());
   }
 
@@ -89,6 +94,7 @@ final class TicketBuyer extends Visitor {
     logbook.call("read seats", () -> client.entries("event/" + last.event, "taken", Integer.class, String.class)
         .from(ALL_SEATS - 2).collect(Collectors.mapping(ActorEntry::value, Collectors.toList())),
         found -> assertThat(found).containsExactly("club", "club"));
+    logbook.call("my orders", () -> latestOrders(client, name), this::assertAreLatest);
     switch (steps % 3) {
       case 0 -> logbook.call("search orders",
           () -> client.states("order/" + name, Wish.class).where("event", last.event).toList(),
@@ -102,6 +108,25 @@ final class TicketBuyer extends Visitor {
     }
   }
 
+  static Future<ActorPage<Wish>> latestOrders(SharedObjects client, String customer) {
+    return client.states(Order.class, Wish.class).where("customer", customer).orderBy("-placed").page(PAGE);
+  }
+
+  private void assertAreLatest(ActorPage<Wish> page) {
+    assertThat(page.states()).map(ActorState::key).containsExactlyElementsOf(
+        IntStream.rangeClosed(1, Math.min(PAGE, steps)).mapToObj(back -> order(steps - back)).toList());
+    assertThat(page.next().isPresent()).as("whether more orders follow").isEqualTo(steps > PAGE);
+  }
+
+  /** After a deployment or a restore, the index may still be built. */
+  private void auditIndex(SharedObjects client) {
+    Patience.until(() -> assertThat(Patience.await(latestOrders(client, name)).index()).contains("customer"));
+    ActorPage<Wish> page = Patience.await(latestOrders(client, name));
+    assertAreLatest(page);
+    assertThat(page.read()).isLessThanOrEqualTo(2L * PAGE * TicketHosts.PARTITIONS);
+    assertThat(Patience.await(client.states(Order.class, Wish.class).where("customer", name).count())).isEqualTo(steps);
+  }
+
   @Override
   int storedSteps(SharedObjects client) {
     return Patience.await(client.states("order/" + name, Object.class).toList()).size();
@@ -112,14 +137,16 @@ final class TicketBuyer extends Visitor {
     Map<String, Wish> wishes = new HashMap<>();
     buyers.forEach(buyer -> IntStream.range(0, buyer.steps).forEach(i -> wishes.put(buyer.order(i), buyer.wish(i))));
     SharedQueue<String> mail = client.queue("mail", String.class);
-    Patience.until(() -> assertThat(Patience.await(mail.size())).as("mails").isGreaterThanOrEqualTo(wishes.size()));
+    Supplier<List<String>> mails = () -> Patience.await(mail.size().compose(size -> mail.peekMany(size + 1))).stream()
+        .filter(each -> !each.startsWith(GUEST)).toList();
+    Patience.until(() -> assertThat(mails.get().size()).as("mails").isGreaterThanOrEqualTo(wishes.size()));
     Patience.until(() -> assertThat(Patience.await(client.host().overview()).actors())
         .anyMatch(use -> use.type().equals("order") && use.actors() == wishes.size())
         .allMatch(use -> use.waiting() == 0 && use.tasks().stream().allMatch(task -> task.open() == 0)));
 
     List<ActorState<Outcome>> orders = Patience.await(client.states(Order.class, Outcome.class).toList());
     assertThat(orders).extracting(ActorState::key).containsExactlyInAnyOrderElementsOf(wishes.keySet());
-    assertThat(Patience.await(mail.peekMany(wishes.size() + 1))).containsExactlyInAnyOrderElementsOf(
+    assertThat(mails.get()).containsExactlyInAnyOrderElementsOf(
         orders.stream().map(order -> order.key() + " " + order.state().status).toList());
     Set<String> confirmed = new HashSet<>();
     for (ActorState<Outcome> order : orders) {
@@ -132,6 +159,7 @@ final class TicketBuyer extends Visitor {
       }
     }
     assertThat(confirmed).hasSizeGreaterThan(wishes.size() / 4);
+    buyers.forEach(buyer -> buyer.auditIndex(client));
     bank.assertCharged(confirmed);
     wishes.keySet().retainAll(confirmed);
     EVENTS.forEach(event -> auditSeats(client, event, wishes));

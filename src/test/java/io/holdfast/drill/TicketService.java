@@ -82,7 +82,7 @@ public final class TicketService {
           .where(isSecond ? "priceInCents=3950" : "price=39.50").toList()).stream()
           .map(each -> each.state().toString()).toList();
       Patience.await(objects.states("order/fan0-1", jar.loadClass("tickets.OrderActor$State"))
-          .where(isSecond ? "placed!=null" : "note!=none").toList()).forEach(ActorState::state);
+          .where(isSecond ? "changed!=null" : "note!=none").toList()).forEach(ActorState::state);
       boolean isRight = prices.size() >= opened
           && prices.stream().allMatch(each -> each.endsWith(isSecond ? "=3950]" : "=39.50]"));
       System.out.println((isRight ? LOOKED : WRONG) + prices.size() + " of " + opened + (isRight ? "" : ": " + prices));
