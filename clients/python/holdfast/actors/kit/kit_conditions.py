@@ -163,7 +163,7 @@ class Condition:
             return any(map(self._holds, part))
         part = self._guessed(part) if self._guesses and type(part) is str else part
         if self._operator not in _ORDERS:
-            return _equals(part, self._value) != (self._operator == "!=")
+            return _equals(part, self._value) is not (self._operator == "!=")
         with contextlib.suppress(ValueError):
             one, other = key_of(part), key_of(read_as(shape_of(type(part)), self._value))
             return bool(one and other and one[0] == other[0] != FLAG and _ORDERS[self._operator](one, other))

@@ -11,7 +11,7 @@ from ..paths import MOST_PATHS
 from .kit_conditions import Candidate, Condition, Path
 from .kit_values import TEXT, Key, key_of
 
-MOST_CONDITIONS, MOST_SUMS, SORTED_BYTES = 16, 8, 1024  # the limits of a host
+MOST_CONDITIONS, MOST_SUMS, SORTED_LETTERS = 16, 8, 256  # the limits of a host
 _NUMBERS = float, Decimal, int  # a sum has the first of these types that is among its parts
 _EXACT = decimal.Context(prec=decimal.MAX_PREC, Emax=decimal.MAX_EMAX, Emin=decimal.MIN_EMIN, traps=[])
 Position = List[Optional[Key]]  # the sort values of an actor, and then its name
@@ -81,7 +81,7 @@ def _sorted_path(kind: Any, given: str) -> Path:
 
 def _position(paths: List[Path], candidate: Candidate) -> Position:
     keys = [key_of(_only_part(path, candidate)) for path in paths]
-    return [(TEXT, key[1].encode("utf-8", "surrogatepass")[:SORTED_BYTES]) if key and key[0] == TEXT else key
+    return [(TEXT, key[1][:SORTED_LETTERS]) if key and key[0] == TEXT else key
             for key in (*keys, key_of(candidate.stored["actor"]))]
 
 
