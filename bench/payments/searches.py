@@ -42,7 +42,7 @@ def pages(stack: contextlib.ExitStack, options: argparse.Namespace) -> None:
              Searcher(stack, "PostgreSQL", servers.postgres(stack), accounts)]
 
     def compare(work: str, rounds: int = options.rounds, seconds: float = options.seconds, **load: Any) -> None:
-        for side, factor in zip(sides, (8, 1)) if seconds else ():  # warms up; the JVM needs longer
+        for side, factor in zip(sides, (15, 1)) if seconds else ():  # warms up; the JVM needs longer
             side.ask(seconds=factor * seconds, **load)
         turns = [[side.ask(seconds=seconds, **load) for side in sides] for _ in range(rounds)]
         ours, theirs = ([*map(statistics.median, zip(*own))] for own in zip(*turns))
@@ -63,7 +63,7 @@ def payments(stack: contextlib.ExitStack, options: argparse.Namespace) -> None:
              for name, actors in (("two indexes", INDEXED), ("no index", servers.JAVA_ACTORS))]
     for side in sides:
         side.round(payments=300_000 * options.scale)
-    turns = [[side.round(seconds=2 * options.seconds).rate for side in sides] for _ in range(options.rounds)]
+    turns = [[side.round(seconds=3 * options.seconds).rate for side in sides] for _ in range(options.rounds)]
     for side in sides:
         side.check_books()
     indexed, plain = map(statistics.median, zip(*turns))
@@ -75,7 +75,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--parts", default="pages,payments", help="default: %(default)s")
     parser.add_argument("--rounds", type=int, default=5, help="of each side, for each row")
-    parser.add_argument("--seconds", type=float, default=1.5, help="of a round")
+    parser.add_argument("--seconds", type=float, default=1, help="of a round")
     parser.add_argument("--scale", type=float, default=1, help="multiplies the numbers of actors and of payments")
     options = parser.parse_args()
     for part in options.parts.split(","):

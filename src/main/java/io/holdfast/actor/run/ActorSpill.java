@@ -80,7 +80,8 @@ final class ActorSpill {
       shard.leave(cell);
     } else {
       // While there is a backlog, the relays need their part of the heap, too.
-      long bytes = IdleActor.weigh(cell.idle) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1);
+      long bytes = IdleActor.weigh(cell.idle) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1)
+          + table.indexes.bytesOf(cell);
       cell.restingBytes = bytes;
       cell.hasRested = cell.hasRested || resting.add(cell);
       restingBytes += bytes;

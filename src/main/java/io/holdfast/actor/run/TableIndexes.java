@@ -37,6 +37,7 @@ final class TableIndexes {
   /** A search has to catch up with at most about so many actors of each loop. */
   private static final int MOST_MARKS = 64;
   private static final int BUILT_AT_ONCE = 1_024;
+  private static final int ROW_BYTES = 200;
 
   /** The state of an actor as its loop has seen it; null if it has left the heap. */
   private record Sighting(ActorCell cell, Supplier<StateSet> state, Future<?> durable) {
@@ -112,6 +113,11 @@ final class TableIndexes {
         ActorTable.on(cell.shard, () -> handOver(own)).compose(handed -> StateScan.offLoop(table, this::catchUp));
       }
     }
+  }
+
+  /** About the heap that the rows of this actor take. */
+  long bytesOf(ActorCell cell) {
+    return (long) ROW_BYTES * byType.getOrDefault(cell.counts.type, List.of()).size();
   }
 
   private Void handOver(ChangedCells own) {

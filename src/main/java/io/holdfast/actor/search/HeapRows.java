@@ -1,22 +1,17 @@
 package io.holdfast.actor.search;
 
-import io.holdfast.actor.store.IndexRows.RowSource;
 import io.holdfast.schema.IndexSchema;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /** One index of the actors in a leader's heap. Its rows override those of the file. For one thread at a time. */
 @ApiStatus.Internal
-public final class HeapRows implements RowSource {
+public final class HeapRows {
   private static final String NO_STATE = "";
 
   /** A change that may still be lost. The row before it is null if that was the file's. */
@@ -24,8 +19,8 @@ public final class HeapRows implements RowSource {
   }
 
   public final IndexSchema index;
+  final PackedRows rows = new PackedRows();
   private final Map<String, String> byActor = new HashMap<>();
-  private final NavigableSet<String> rows = new TreeSet<>();
   private final Deque<Unsettled> unsettled = new ArrayDeque<>();
   private volatile boolean isBuilt;
 
@@ -48,11 +43,11 @@ public final class HeapRows implements RowSource {
     String before = byActor.get(actor);
     if (now.equals(before)) {
       return;
-    } else if (before != null) {
-      rows.remove(before);
     }
-    byActor.put(actor, now);
-    rows.add(now);
+    removeRow(byActor.put(actor, now));
+    if (row != null) {
+      rows.add(row);
+    }
     unsettled.add(new Unsettled(actor, before, durable));
     while (!unsettled.isEmpty() && unsettled.peek().durable.isComplete()) {
       unsettled.remove();
@@ -61,17 +56,17 @@ public final class HeapRows implements RowSource {
 
   /** The actor has left the heap. */
   public void remove(String actor) {
-    rows.remove(Objects.requireNonNullElse(byActor.remove(actor), NO_STATE));
+    removeRow(byActor.remove(actor));
+  }
+
+  private void removeRow(String row) {
+    if (row != null && !row.equals(NO_STATE)) {
+      rows.remove(row);
+    }
   }
 
   boolean has(String actor) {
     return byActor.containsKey(actor);
-  }
-
-  @Override
-  public Iterator<String> between(String low, String high, boolean descends) {
-    NavigableSet<String> part = rows.subSet(low, false, high, false);
-    return descends ? part.descendingIterator() : part.iterator();
   }
 
   /** The changes that may still be lost, and that have replaced a row of the file; by actor. */

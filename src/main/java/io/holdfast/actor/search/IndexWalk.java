@@ -140,7 +140,7 @@ public final class IndexWalk {
     if (low.compareTo(high) >= 0) {
       return;
     }
-    Iterator<String> inHeap = heap.between(prefix + low, prefix + high, descends);
+    Iterator<String> inHeap = heap.rows.between(prefix + low, prefix + high, descends);
     Iterator<String> inFile = file.between(prefix + low, prefix + high, descends);
     String ofHeap = next(inHeap);
     String ofFile = next(inFile);
