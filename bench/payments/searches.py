@@ -13,7 +13,7 @@ from typing import Any
 import servers
 from payments import Side
 
-BASKETS = ["--actors", "io.holdfast.bench.payments.BasketActor"]
+BASKETS = ["--actors", "io.holdfast.bench.payments.BasketActor", "--config", str(servers.HERE / "searches.json")]
 INDEXED = [each.replace(".AccountActor", ".IndexedAccountActor") for each in servers.JAVA_ACTORS]
 PAUSE_BESIDE_PAYMENTS_MS = 10
 
