@@ -1,13 +1,16 @@
 package io.holdfast.actor.state;
 
 import io.holdfast.actor.state.ComparedValue.Outcome;
+import io.holdfast.actor.state.IndexRange.KeyBound;
 import io.holdfast.actor.state.StatePath.StatePart;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
@@ -22,6 +25,7 @@ import io.holdfast.value.Weight;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,13 +49,16 @@ public final class StateCondition {
   private static final Pattern FOREIGN_SYNTAX =
       Pattern.compile("(?s)['‘“„].*['’”“]|%.+|.*\\p{L}%|\\*.*|.*\\*|None|NULL");
   private static final String ADVICE = ". If only some states have it, write ? behind its name";
+  /** The operator of a {@link StateColumn}, which holds for every state. */
+  private static final String ANY = "*";
 
-  private final StatePath path;
+  final StatePath path;
+  final ClassView view;
+  final boolean isAsStored; // it asks for what the class does not have, or says so
+  List<StatePart> latest; // of a column
   private final boolean mayBeUnknown;
   private final String operator;
-  private final ClassView view;
   private final Type ofPart; // of an element, if the value is compared with each
-  private final boolean isAsStored; // it asks for what the class does not have, or says so
   private final ComparedValue value;
   // What the states of this page have had.
   private boolean wasFound;
@@ -102,14 +109,18 @@ public final class StateCondition {
       throw new TooLarge("a search has at most " + MOST + " conditions, not " + where.size() + "; check the others "
           + "in your program");
     }
-    return where.stream().map(given -> inBestOf(views, given)).toList();
+    return where.stream().map(given -> inBestOf(views, view -> of(given, view))).toList();
   }
 
-  private static StateCondition inBestOf(List<ClassView> views, Value given) {
-    StateCondition best = of(given, views.get(0));
+  static StateColumn column(String path, List<ClassView> views) {
+    return new StateColumn(inBestOf(views, view -> new StateCondition(Value.of(path), ANY, Value.none(), false, view)));
+  }
+
+  private static StateCondition inBestOf(List<ClassView> views, Function<ClassView, StateCondition> given) {
+    StateCondition best = given.apply(views.get(0));
     for (int i = 1; i < views.size() && !best.mayBeUnknown && !best.fits(); i++) {
       if (best.isAsStored || views.get(i).version == best.view.version && best.ofPart instanceof Constants) {
-        StateCondition next = of(given, views.get(i));
+        StateCondition next = given.apply(views.get(i));
         best = next.fits() && next.ofPart instanceof Constants || best.isAsStored && !next.isAsStored ? next : best;
       }
     }
@@ -156,6 +167,23 @@ public final class StateCondition {
         .findFirst().orElse(null);
   }
 
+  /** Returns null unless an index of that class could have its path. */
+  List<Field> columnIn(ClassSchema running) {
+    return isAsStored || view.schema != running ? null : path.columnIn(running.state());
+  }
+
+  /** Returns null unless an index of that class could serve it. */
+  KeyBound boundIn(ClassSchema running) {
+    List<Field> column = operator.equals("!=") || operator.equals(ANY) ? null : columnIn(running);
+    String key = column == null ? null : value.sortKey(ofPart);
+    return key == null ? null : new KeyBound(column, operator, key);
+  }
+
+  /** What must stay the same from page to page. A bound may move, as in "due before now". */
+  public String outline() {
+    return path + operator + (isByOrder() ? "" : ValueParts.text(value.value));
+  }
+
   // ---------------------------------------------------------------- states
 
   /** The version in which it is written; 0 if it takes any state as it is stored. */
@@ -169,7 +197,7 @@ public final class StateCondition {
 
   /** With a class that is not strict, programs search for null to find the states that lack a new field. */
   boolean findsGaps() {
-    return value.value == Value.none() && !view.isStrict();
+    return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY);
   }
 
   /** Returns what it would compare in this state. */
@@ -191,11 +219,12 @@ public final class StateCondition {
   }
 
   private boolean holdsFor(StateSet state, List<StatePart> parts) {
-    boolean holds = false;
+    boolean holds = operator.equals(ANY);
+    latest = parts;
     for (StatePart part : parts) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
-      holds |= holdsFor(part);
+      holds |= !operator.equals(ANY) && holdsFor(part);
     }
     beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
     return holds;
@@ -285,6 +314,13 @@ public final class StateCondition {
       throw new BadArguments("'" + path + "' has a value of the type " + other.typeName() + ", which cannot be "
           + "compared with " + value + (isByOrder() ? " by " + operator : "") + "; write a number as 12.5, a time as "
           + "2026-12-01T10:00Z, a duration as PT10M, and text in double quotes");
+    }
+  }
+
+  /** Refuses a bound for what has no order. {@link #requireSensible} notices that only after it has met a state. */
+  void requireOrder() {
+    if (isByOrder() && !isAsStored && (ofPart.kind() == ScalarKind.FLAG || ValueParts.hasParts(value.value))) {
+      throw new BadArguments("'" + path + "' cannot be compared with " + value + " by " + operator + "; use = or !=");
     }
   }
 

@@ -2,10 +2,12 @@ package io.holdfast.actor.state;
 
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
+import io.holdfast.actor.state.IndexRange.KeyBound;
 import io.holdfast.actor.state.ReaderVersions.Sight;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields.Field;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,7 +37,8 @@ public final class StateFilter {
 
   private final ReaderVersions versions;
   private final long version;
-  private final List<StateCondition> conditions;
+  private final List<StateCondition> conditions = new ArrayList<>(); // those of the columns are the last
+  private final List<StateColumn> columns;
   private final boolean hidesNotes;
   private final boolean checks;
   private final Set<Value> components = new HashSet<>();
@@ -42,11 +46,41 @@ public final class StateFilter {
 
   /** With {@code checks}, it gathers what {@link #requireSensible} needs. Throws if a condition is malformed. */
   public StateFilter(List<Value> where, ReaderVersions versions, boolean hasNotes, boolean checks) {
+    this(where, List.of(), versions, hasNotes, checks);
+  }
+
+  /** Also reads these paths of each state that matches. */
+  public StateFilter(List<Value> where, List<String> paths, ReaderVersions versions, boolean hasNotes, boolean checks) {
     this.versions = versions;
     this.checks = checks;
     version = versions.version();
-    conditions = where.isEmpty() ? List.of() : StateCondition.of(where, views());
-    hidesNotes = hasNotes && !where.isEmpty();
+    List<ClassView> views = where.isEmpty() && paths.isEmpty() ? List.of() : views();
+    conditions.addAll(StateCondition.of(where, views));
+    columns = paths.stream().map(path -> StateCondition.column(path, views)).toList();
+    columns.forEach(each -> conditions.add(each.reader));
+    hidesNotes = hasNotes && !conditions.isEmpty();
+  }
+
+  public List<StateColumn> columns() {
+    return columns;
+  }
+
+  /** The indexes of the running class that serve it, the best first. If it sorts, then by its first column. */
+  public List<IndexRange> ranges(boolean sorts) {
+    return versions.running == null ? List.of() : IndexRange.among(versions.running.indexes(), bounds(), order(sorts));
+  }
+
+  /** The paths of an index that would serve it; empty if none could. */
+  public List<String> idealIndex(boolean sorts) {
+    return IndexRange.ideal(bounds(), order(sorts));
+  }
+
+  private List<KeyBound> bounds() {
+    return conditions.stream().map(each -> each.boundIn(versions.running)).filter(Objects::nonNull).toList();
+  }
+
+  private List<Field> order(boolean sorts) {
+    return sorts ? columns.get(0).reader.columnIn(versions.running) : null;
   }
 
   /** In the order in which they are tried. The first also takes the conditions that fit none. */
@@ -155,7 +189,12 @@ public final class StateFilter {
 
   /** A reader without a version gets a state as the conditions have seen it. Others get theirs from their own host. */
   public StateSet shown(StateSet stored) {
-    if (versions.reader != null || sights.isEmpty()) {
+    return versions.reader != null ? stored : asSeen(stored);
+  }
+
+  /** The state in the version in which the conditions have seen it. */
+  public StateSet asSeen(StateSet stored) {
+    if (sights.isEmpty()) {
       return stored;
     }
     long asked = conditions.stream().mapToLong(StateCondition::version).filter(each -> each != 0 && each != version)
@@ -166,6 +205,11 @@ public final class StateFilter {
 
   public boolean hasSeenStates() {
     return !components.isEmpty();
+  }
+
+  /** See {@link StateCondition#requireOrder}. */
+  public void requireOrders() {
+    conditions.forEach(StateCondition::requireOrder);
   }
 
   /** See {@link StateCondition#requireSensible}. */

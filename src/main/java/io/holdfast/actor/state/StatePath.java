@@ -8,6 +8,7 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
+import io.holdfast.schema.SortKey;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
 import io.holdfast.schema.Type.Mapping;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The way to a part of a state, such as {@code address.city} or {@code lines.0.sku}. For one thread. */
@@ -41,6 +43,7 @@ final class StatePath {
   static final int DEEPEST = 8;
   private static final int LONGEST = 1_000;
   private static final int MOST_NAMED = 50;
+  private static final Pattern POSITION = Pattern.compile("-?\\d{1,18}");
 
   /**
    * What a path leads to in one state.
@@ -76,7 +79,7 @@ final class StatePath {
       throw new TooLarge("the path '" + this + "' is too long; a path has at most " + DEEPEST
           + " parts and " + LONGEST + " characters");
     }
-    steps = names.stream().map(name -> name.matches("-?\\d{1,18}")
+    steps = names.stream().map(name -> POSITION.matcher(name).matches()
         ? List.of(Value.of(name), Value.of(Long.parseLong(name)))
         : List.of(Value.of(name), Value.of(Names.snakeCase(name)))).toList();
     steps.forEach(step -> keys.add(new IdentityHashMap<>()));
@@ -327,6 +330,33 @@ final class StatePath {
       part = inner(holder(part, i), i);
     }
     return part;
+  }
+
+  /** Returns the fields on its way, or null unless it leads only through records to a value with an order. */
+  List<Field> columnIn(Type type) {
+    List<Field> fields = new ArrayList<>();
+    Type part = type;
+    for (int i = 0; i < steps.size(); i++) {
+      Field field = field(part.fields()::find, i);
+      if (field == null) {
+        return null;
+      }
+      fields.add(field);
+      part = field.type();
+    }
+    return SortKey.isSortable(part) ? fields : null;
+  }
+
+  /** Whether it leads to a part of each element of a list. The type must have the path. */
+  boolean entersList(Type type) {
+    Type part = type;
+    for (int i = 0; i < steps.size(); i++) {
+      if (holder(part, i) != part.core()) {
+        return true;
+      }
+      part = inner(part.core(), i);
+    }
+    return false;
   }
 
   /** Returns the type of the elements if the step leads through a list, and else the same one. */
