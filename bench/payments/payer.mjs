@@ -1,7 +1,8 @@
-// The client of payments.py: payer.mjs holdfast HOST:PORT KEY, or payer.mjs postgres URL MODULES.
+// The client of payments.py: payer.mjs holdfast HOST:PORT KEY, postgres URL MODULES, or floor PORT.
 // Each line of its input is a round, or asks for the books. It answers each with a line. All lines are JSON.
 import { randomUUID } from 'node:crypto';
 import { createRequire } from 'node:module';
+import { createConnection } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from '../../clients/node/index.js';
@@ -45,7 +46,25 @@ function postgres(connectionString, modules) {
   };
 }
 
-const bank = await { holdfast, postgres }[process.argv[2]](...process.argv.slice(3));
+function floor(port) {
+  const server = createConnection({ host: '127.0.0.1', port, noDelay: true });
+  const waiting = [];
+  let totals;
+  createInterface({ input: server }).on('line', (line) => {
+    totals = JSON.parse(line);
+    waiting.shift()();
+  });
+  return {
+    pay: (account, key, merchant, cents, note) => new Promise((paid) => {
+      waiting.push(paid);
+      server.write(`${JSON.stringify({ account, key, merchant, cents, note })}\n`);
+    }),
+    received: () => totals.cents,
+    spent: () => totals,
+  };
+}
+
+const bank = await { holdfast, postgres, floor }[process.argv[2]](...process.argv.slice(3));
 const acknowledged = { cents: 0, payments: 0 };
 const below = (limit) => Math.floor(Math.random() * limit);
 

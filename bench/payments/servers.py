@@ -98,6 +98,11 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
     return Server(["holdfast", leader, key], [process.pid for process in processes])
 
 
+def floor(stack: contextlib.ExitStack) -> Server:
+    process = start(stack, ["node", HERE / "floor.mjs", _directory(stack) / "log"], stderr=_log(stack))
+    return Server(["floor", _ready(process).strip()], [process.pid])
+
+
 def postgres_programs() -> Path:
     found = [*sorted(glob.glob("/usr/lib/postgresql/*/bin/initdb"), reverse=True), shutil.which("initdb")]
     return Path(found[0] or sys.exit("PostgreSQL is missing: install postgresql from Debian or conda-forge")).parent
