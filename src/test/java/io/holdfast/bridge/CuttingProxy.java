@@ -70,7 +70,7 @@ public final class CuttingProxy {
       host.handler(bytes -> {
         if (holding && said.incrementAndGet() > 1) {
           held.add(() -> client.write(bytes));
-        } else if (!swallowed.contains(host)) {
+        } else if (!swallowed.contains(host) && sockets.contains(host)) { // a socket that is cut closes only later
           client.write(bytes).onSuccess(written -> passed.incrementAndGet());
         }
       });
