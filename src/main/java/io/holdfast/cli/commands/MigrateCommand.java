@@ -131,7 +131,9 @@ public final class MigrateCommand implements CliCommand {
         + (total == 0 ? "" : "/" + Math.max(total, counts.actors())) + " actors"
         + (migration.onlyChecks() ? " checked" : "")
         + (counts.entriesRead() == 0 ? "" : ", " + counts.entriesRead() + " entries read")
-        + (counts.failed() == 0 ? "" : ", " + counts.failed() + " failed");
+        + (counts.failed() == 0 ? "" : ", " + counts.failed() + " failed")
+        + migration.trouble().map(why -> "; trying again after "
+            + (terminal.interactive() ? why.getClass().getSimpleName() : Terminal.oneLine(why.toString()))).orElse("");
     if (terminal.interactive()) {
       terminal.err().print("\r" + line + "\u001b[K");
       terminal.err().flush();

@@ -74,6 +74,7 @@ public final class TypeMigration {
   private long entriesChanged;
   private long entriesRead;
   private long failed;
+  private volatile Throwable trouble; // why the latest call is repeated; null if it has succeeded
 
   /** Takes the version that {@code begin_migration} has returned. */
   public TypeMigration(Vertx vertx, HostOperations host, String type, long version) {
@@ -102,6 +103,10 @@ public final class TypeMigration {
   Future<MigrationCounts> tryOut(Consumer<Review> taker) {
     reviews = taker;
     return run();
+  }
+
+  Optional<Throwable> trouble() {
+    return Optional.ofNullable(trouble);
   }
 
   boolean onlyChecks() {
@@ -174,8 +179,13 @@ public final class TypeMigration {
   }
 
   private <T> Future<T> insist(Supplier<Future<T>> call, int pauses) {
-    return call.get().recover(why -> (why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout)
-        && pauses < PAUSES && !end.future().isComplete()
-        ? vertx.timer(BACKOFF.pauseMs(pauses)).compose(over -> insist(call, pauses + 1)) : Future.failedFuture(why));
+    return call.get().transform(done -> {
+      Throwable why = done.cause();
+      boolean passes = why instanceof Unavailable || why instanceof Unknown || why instanceof Timeout;
+      trouble = passes ? why : null;
+      return passes && pauses < PAUSES && !end.future().isComplete()
+          ? vertx.timer(BACKOFF.pauseMs(pauses)).compose(over -> insist(call, pauses + 1))
+          : why == null ? Future.succeededFuture(done.result()) : Future.failedFuture(why);
+    });
   }
 }
