@@ -93,11 +93,11 @@ class Run:
         self._compare("the same, one at a time", ours, theirs, in_flight=1)
 
     def floor(self) -> None:
+        """It comes first, because the disk stays busy for a while after the other parts."""
         side = self._warm("floor", servers.floor(self._stack), 30_000)
         many, one = (statistics.median(side.round(in_flight, seconds=self._options.seconds / 3).rate
                                        for _ in range(self._options.rounds)) for in_flight in (IN_FLIGHT, 1))
-        print(f"\nA server that only appends each request and fsyncs makes {many:,.0f}, and {one:,.0f} one at a time.",
-              flush=True)
+        print(f"| the floor: {many:,.0f}, and {one:,.0f} one at a time | | | | |", flush=True)
 
     def growth(self) -> None:
         """Both spans are long, so that they have their share of snapshots."""
@@ -112,7 +112,7 @@ class Run:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--parts", default="java,python,cluster,floor,growth", help="default: %(default)s")
+    parser.add_argument("--parts", default="floor,java,python,cluster,growth", help="default: %(default)s")
     parser.add_argument("--rounds", type=int, default=5, help="of each side, for each row")
     parser.add_argument("--seconds", type=float, default=3, help="of a round")
     parser.add_argument("--scale", type=float, default=1, help="multiplies the numbers of accounts and of payments")
