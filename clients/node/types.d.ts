@@ -2124,9 +2124,9 @@ export interface Host {
       slot: any | null; result_of: { object: string; op: string; args: any } | null })[]; next: string | null }>;
 
   /**
-   * Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of their states. Sums
-   * of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state that it had during
-   * the call.
+   * Counts the actors that search_states would find, and adds up the numbers at up to 8 paths of their states.
+   * Sums of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state that it had
+   * during the call.
    */
   totalStates(prefix: string, where?: readonly unknown[], sum?: readonly string[]): Promise<{ count: number; sums:
       any; read: number; index: string[] }>;

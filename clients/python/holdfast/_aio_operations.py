@@ -390,7 +390,7 @@ class HostOperations(Proxy):
 
     def total_states(self, prefix: str, where: Optional[List[Any]] = None,
                      sum: Optional[List[str]] = None) -> Answer[Dict[str, Any]]:
-        """Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of their states.
+        """Counts the actors that search_states would find, and adds up the numbers at up to 8 paths of their states.
         Sums of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state that it had
         during the call."""
         return self._call("total_states", prefix, [] if where is None else where, [] if sum is None else sum)

@@ -230,6 +230,27 @@ def refusal(indexes: Any, base: Any = Sample) -> str:
         return str(error)
 
 
+class VersionsTest(unittest.TestCase):
+    def test_a_cursor_is_not_compared_with_the_values_of_another_version(self) -> None:
+        class Euros(Actor, type="priced", strict=True):
+            price: int = 0
+
+            def set(self, price: int) -> None:
+                self.price = price
+
+        class Cents(Euros, type="priced", version=2):
+            @classmethod
+            def upgrade(cls, version: int, state: Any) -> Any:
+                return {"price": 100 * state["price"]}
+
+        kit = ActorKit(Euros, "a")
+        kit.actor.set(1)
+        kit.other(Euros, "b").set(2)
+        cursor = search(kit, Euros).order_by("-price").page(1).next
+        kit.restart(Cents)
+        self.assertRaisesRegex(BadArguments, "version 1", search(kit, Cents).order_by("-price").page, 1, cursor)
+
+
 class IndexesTest(unittest.TestCase):
     def test_a_wrong_declaration_is_refused(self) -> None:
         for says, wrong in {"a tuple of paths": ["day", ("day", "at"), [{"day"}], [(1,)]],

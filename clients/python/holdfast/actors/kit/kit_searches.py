@@ -19,7 +19,7 @@ Position = List[Optional[Key]]  # the sort values of an actor, and then its name
 
 class KitSearches:
     def __init__(self) -> None:
-        self._cursors: Dict[str, Tuple[Any, Position]] = {}  # each with its search
+        self._cursors: Dict[str, Tuple[Any, int, Position]] = {}  # each with its search and version
 
     def search_states(self, kind: Any, candidates: List[Candidate], prefix: str, where: List[Any],
                       order_by: List[str], after: str, limit: int) -> Dict[str, Any]:
@@ -30,23 +30,27 @@ class KitSearches:
         signs = [-1 if each.startswith("-") else 1 for each in order_by]
         rank = functools.cmp_to_key(functools.partial(_compare, signs + (signs[:1] or [1])))
         search = prefix, [each.identity() for each in conditions], order_by
+        version = kind._version if order_by else 0
         rows = [(_position(paths, each), each.stored) for each in _matches(conditions, candidates)]
         if after:
-            last = rank(self._position_at(after, search))
+            last = rank(self._position_at(after, search, version))
             rows = [row for row in rows if rank(row[0]) > last]
         rows.sort(key=lambda row: rank(row[0]))
         cursor = "kit-%d-cursor" % len(self._cursors) if len(rows) > limit else None
         if cursor:
-            self._cursors[cursor] = search, rows[limit - 1][0]
+            self._cursors[cursor] = search, version, rows[limit - 1][0]
         return {"states": [stored for _, stored in rows[:limit]], "next": cursor, "read": len(candidates), "index": []}
 
-    def _position_at(self, cursor: str, search: Any) -> Position:
+    def _position_at(self, cursor: str, search: Any, version: int) -> Position:
         if not isinstance(cursor, str) or cursor not in self._cursors:
             raise BadArguments("'after' is not the 'next' of a page; pass that unchanged, or begin without it")
-        its_search, position = self._cursors[cursor]
+        its_search, its_version, position = self._cursors[cursor]
         if its_search != search:
             raise BadArguments("'after' belongs to another search; keep the conditions and the order, or begin "
                                "without it")
+        if its_version != version:
+            raise BadArguments("'after' comes from version %d of the class, and this search sorts by the values of "
+                               "another; begin without it" % its_version)
         return position
 
     def total_states(self, kind: Any, candidates: List[Candidate], prefix: str, where: List[Any],

@@ -327,7 +327,7 @@ public interface HostOperations {
   Future<SortedStates> searchStates(String prefix, @Default("[]") List<Value> where,
       @Default("[]") List<String> orderBy, @Default("\"\"") String after, @Default("100") int limit);
 
-  @Operation(value = "Counts the actors that actor_states would find, and adds up the numbers at up to 8 paths of "
+  @Operation(value = "Counts the actors that search_states would find, and adds up the numbers at up to 8 paths of "
       + "their states. Sums of whole numbers and decimals are exact. It is no snapshot: each actor counts with a state "
       + "that it had during the call.", reads = true)
   Future<StateTotals> totalStates(String prefix, @Default("[]") List<Value> where, @Default("[]") List<String> sum);

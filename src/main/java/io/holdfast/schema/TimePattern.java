@@ -25,6 +25,12 @@ record TimePattern(String text, DateTimeFormatter formatter, ZoneId zone) {
     }
   }
 
+  /** A part of the fingerprint of an index. */
+  @Override
+  public String toString() {
+    return text + " " + formatter.getLocale().toLanguageTag() + " " + zone;
+  }
+
   /** Returns null for text in another form. */
   TemporalAccessor read(String given, boolean isMoment) {
     return Spellings.valid(given, same -> {

@@ -249,6 +249,21 @@ class IndexesTest {
   }
 
   @Test
+  void anActorThatHasPassedThroughTheRangeSinceTheLastSearchIsAwaitedToo() {
+    start(IndexedPurchase.class, 3);
+    shop.done(set("p1", Bought.of("another", 1)));
+    assertThat(now(latest("")).states()).isEmpty();
+    shop.done(set("p1", Bought.of("c1", 1)));
+    shop.journal.hold();
+    set("p1", Bought.of("another", 1));
+    int held = shop.journal.heldCount();
+    Future<SortedStates> page = latest("");
+    assertThat(shop.journal.heldCount()).as("it does not confirm its read yet").isEqualTo(held);
+    shop.journal.keepAll();
+    assertThat(now(page).states()).isEmpty();
+  }
+
+  @Test
   void anActorThatMovesWithinAnIndexCountsOnce() {
     start(IndexedPurchase.class, 20);
     slice = 3;
@@ -348,6 +363,18 @@ class IndexesTest {
     for (Consumer<Actors> use : List.<Consumer<Actors>>of(kit::restart, kit::preflight)) {
       assertThatThrownBy(() -> use.accept(Actors.of(MisspelledRanked.class))).hasMessageContaining("'pionts'");
     }
+  }
+
+  @Test
+  void aCursorIsNotComparedWithTheValuesOfAnotherVersion() {
+    ActorKit<Ranked> kit = ActorKit.of(FirstRanked.class, "a");
+    IntStream.range(1, 4).forEach(i -> kit.actor(Ranked.class, "r" + i).score(i));
+    String byPoints = kit.states(DictValue.class).orderBy("points").page(1).next().orElseThrow();
+    String byName = kit.states(DictValue.class).page(1).next().orElseThrow();
+    KitSearch<DictValue> turned = kit.restart(Actors.of(TurnedRanked.class)).states(DictValue.class);
+    assertThatThrownBy(() -> turned.orderBy("points").page(1, byPoints)).hasMessageContaining("version 1");
+    assertThat(turned.page(1, byName).states())
+        .containsExactly(new KitSearch.KitState<>("r2", DictValue.of("points", -2)));
   }
 
   private static ClassSchema schemaOf(Class<?> state, Strictness strictness) {

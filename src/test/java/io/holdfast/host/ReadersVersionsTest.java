@@ -217,6 +217,19 @@ class ReadersVersionsTest {
   }
 
   @Test
+  void aSumNeverMixesUnitsEvenForSuchAProgram() {
+    deploy(InTenths.class);
+    assertThat(await(objects.states("meter/", Charge.class).totals("battery")).sum("battery")).isEqualTo("1210");
+  }
+
+  @Test
+  void aPageWithoutConditionsOrAnOrderHasOneVersion() {
+    deploy(Reversible.class);
+    assertThat(await(objects.host().searchStates("meter/", List.of(), List.of(), "", 9)).states())
+        .extracting(StoredState::version).containsExactly(2L, 2L, 2L, 2L);
+  }
+
+  @Test
   void anUpgradeThatThrowsFailsOnlyWhatDependsOnIt() {
     await(old("odd").report(NO_UPGRADE));
     deploy(Reversible.class);

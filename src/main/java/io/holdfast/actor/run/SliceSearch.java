@@ -47,6 +47,9 @@ public final class SliceSearch {
     boolean isDeclared = code != null && code.schema().isPresent();
     checksStates = !isDeclared && slice.from().read() == 0;
     filter = new StateFilter(terms.where(), terms.paths(), versions, code == null || code.writesNotes(), checksStates);
+    if (terms.showsConverted() && terms.limit() > 0) {
+      filter.convertWithoutConditions();
+    }
     if (isDeclared) { // before any state, so that all partitions refuse the same searches, with or without an index
       filter.requireSensible();
       filter.requireOrders();
@@ -80,8 +83,9 @@ public final class SliceSearch {
     String after = isByName() && slice.from().name().isEmpty() ? SortKey.nameIn(terms.type(), slice.after(), 0)
         : slice.from().name();
     int byName = isByName() ? wanted : most;
+    int mostRows = IndexWalk.MOST_ROWS / StateSearch.MOST_ACTORS * most; // each slice passes them again
     return table.indexes.whenCurrent(() -> {
-      Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName, IndexWalk.MOST_ROWS));
+      Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName, mostRows));
       return read(found, after, found.index().isEmpty() ? byName : Integer.MAX_VALUE)
           .compose(next -> found.durable().compose(durable -> scan.confirm(result(found, next))));
     });

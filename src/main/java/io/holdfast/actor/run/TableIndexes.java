@@ -40,12 +40,13 @@ final class TableIndexes {
   private static final int ROW_BYTES = 200;
 
   /** The state of an actor as its loop has seen it; null if it has left the heap. */
-  private record Sighting(ActorCell cell, Supplier<StateSet> state, Future<?> durable) {
+  private record Sighting(String name, Supplier<StateSet> state, Future<?> durable) {
   }
 
   /** The actors of one loop that have changed. */
   private static final class ChangedCells {
-    private final Set<ActorCell> cells = new LinkedHashSet<>();
+    private Set<String> names = new LinkedHashSet<>();
+    private volatile boolean isHandingOver; // so that only names pile up while the searches' thread is behind
     private volatile boolean hasAny;
   }
 
@@ -61,8 +62,13 @@ final class TableIndexes {
     table.file.indexes.follow(table.classes::whenSchemasChange);
   }
 
-  /** One thread calls it at a time. */
   void classesChanged() {
+    synchronized (marks) {
+      followClasses();
+    }
+  }
+
+  private void followClasses() {
     Map<String, List<HeapRows>> now = new HashMap<>();
     table.classes.models().forEach(model -> table.classes.runningSchema(model.name()).map(ClassSchema::indexes)
         .filter(all -> !all.isEmpty()).ifPresent(all -> now.put(model.name(), all.stream()
@@ -96,8 +102,8 @@ final class TableIndexes {
       indexes.forEach(HeapRows::built);
     } else if (table.isOpen()) {
       Future.all(marks.keySet().stream().map(shard -> ActorTable.on(shard, () ->
-          sightings.add(cells.stream().filter(cell -> cell.shard == shard).map(this::look).toList()))).toList())
-          .compose(seen -> StateScan.offLoop(table, this::catchUp)).onSuccess(done -> table.firstLoop()
+          sightings.add(cells.stream().filter(cell -> cell.shard == shard).map(cell -> look(cell.name)).toList())))
+          .toList()).compose(seen -> StateScan.offLoop(table, this::catchUp)).onSuccess(done -> table.firstLoop()
               .run(() -> build(cells.get(cells.size() - 1).name + '\0', indexes)));
     }
   }
@@ -107,10 +113,12 @@ final class TableIndexes {
   /** The actor has changed, or has left the heap. */
   void mark(ActorCell cell) {
     ChangedCells own = byType.containsKey(cell.counts.type) ? marks.get(cell.shard) : null;
-    if (own != null && own.cells.add(cell)) {
+    if (own != null && own.names.add(cell.name)) {
       own.hasAny = true;
-      if (own.cells.size() == MOST_MARKS) {
-        ActorTable.on(cell.shard, () -> handOver(own)).compose(handed -> StateScan.offLoop(table, this::catchUp));
+      if (own.names.size() >= MOST_MARKS && !own.isHandingOver) {
+        own.isHandingOver = true;
+        ActorTable.on(cell.shard, () -> handOver(own)).compose(handed -> StateScan.offLoop(table, this::catchUp))
+            .onComplete(done -> own.isHandingOver = false);
       }
     }
   }
@@ -121,20 +129,20 @@ final class TableIndexes {
   }
 
   private Void handOver(ChangedCells own) {
-    sightings.add(own.cells.stream().map(this::look).toList());
-    own.cells.clear();
+    sightings.add(own.names.stream().map(this::look).toList());
+    own.names = new LinkedHashSet<>();
     own.hasAny = false;
     return null;
   }
 
-  private Sighting look(ActorCell marked) {
-    ActorCell cell = marked.loaded != null ? marked : table.cell(marked.name);
+  private Sighting look(String name) {
+    ActorCell cell = table.cell(name);
     if (cell == null || cell.loaded == null) {
-      return new Sighting(marked, cell == null ? null : IndexRows.stateOf(cell.idle), Future.succeededFuture());
+      return new Sighting(name, cell == null ? null : IndexRows.stateOf(cell.idle), Future.succeededFuture());
     }
     HoldfastException broken = cell.loaded.runtime.whyEnded();
     StateSet state = broken != null ? null : cell.loaded.data().state();
-    return new Sighting(cell, broken == null ? () -> state : () -> {
+    return new Sighting(name, broken == null ? () -> state : () -> {
       throw broken;
     }, cell.loaded.runtime.lastKept());
   }
@@ -149,19 +157,29 @@ final class TableIndexes {
   }
 
   private synchronized Future<Void> catchUp() {
-    for (int batches = sightings.size(); batches > 0; batches--) {
-      for (Sighting each : sightings.element()) {
-        for (HeapRows rows : byType.getOrDefault(each.cell.counts.type, List.of())) {
-          if (each.state == null) {
-            rows.remove(each.cell.name);
-          } else {
-            rows.put(each.cell.name, IndexRows.rowOf(rows.index, each.cell.name, each.state), each.durable);
-          }
-        }
+    try {
+      for (int batches = sightings.size(); batches > 0; batches--) {
+        sightings.remove().forEach(this::enter);
       }
-      sightings.remove();
+      byType.values().forEach(all -> all.forEach(HeapRows::settle));
+      return Future.succeededFuture();
+    } catch (RuntimeException | Error halfway) { // such as a full heap. Searches scan until the rows are built again
+      synchronized (marks) {
+        byType = Map.of();
+        followClasses();
+      }
+      throw halfway;
     }
-    return Future.succeededFuture();
+  }
+
+  private void enter(Sighting seen) {
+    for (HeapRows rows : byType.getOrDefault(ActorNames.type(seen.name), List.of())) {
+      if (seen.state == null) {
+        rows.remove(seen.name);
+      } else {
+        rows.put(seen.name, IndexRows.rowOf(rows.index, seen.name, seen.state), seen.durable);
+      }
+    }
   }
 
   /** Returns null if the index is not built, or if the walk does. Call it in {@link #whenCurrent}. Blocks. */

@@ -1,12 +1,12 @@
 package io.holdfast.actor.search;
 
 import io.holdfast.schema.IndexSchema;
+import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /** One index of the actors in a leader's heap. Its rows override those of the file. For one thread at a time. */
@@ -14,14 +14,10 @@ import org.jetbrains.annotations.ApiStatus;
 public final class HeapRows {
   private static final String NO_STATE = "";
 
-  /** A change that may still be lost. The row before it is null if that was the file's. */
-  private record Unsettled(String actor, String before, Future<?> durable) {
-  }
-
   public final IndexSchema index;
   final PackedRows rows = new PackedRows();
   private final Map<String, String> byActor = new HashMap<>();
-  private final Deque<Unsettled> unsettled = new ArrayDeque<>();
+  private final Map<String, Future<?>> unsettled = new LinkedHashMap<>(); // the latest change of each, until durable
   private volatile boolean isBuilt;
 
   public HeapRows(IndexSchema index) {
@@ -40,23 +36,20 @@ public final class HeapRows {
   /** Takes null as the row of an actor without a state. */
   public void put(String actor, String row, Future<?> durable) {
     String now = row == null ? NO_STATE : row;
-    String before = byActor.get(actor);
-    if (now.equals(before)) {
-      return;
+    if (!now.equals(byActor.get(actor))) {
+      removeRow(byActor.put(actor, now));
+      if (row != null) {
+        rows.add(row);
+      }
     }
-    removeRow(byActor.put(actor, now));
-    if (row != null) {
-      rows.add(row);
-    }
-    unsettled.add(new Unsettled(actor, before, durable));
-    while (!unsettled.isEmpty() && unsettled.peek().durable.isComplete()) {
-      unsettled.remove();
-    }
+    // Also if the row is the same: the durable state may be one in between, which this index has never seen.
+    unsettled.compute(actor, (same, earlier) -> durable.succeeded() ? null : durable);
   }
 
   /** The actor has left the heap. */
   public void remove(String actor) {
     removeRow(byActor.remove(actor));
+    unsettled.remove(actor);
   }
 
   private void removeRow(String row) {
@@ -69,17 +62,16 @@ public final class HeapRows {
     return byActor.containsKey(actor);
   }
 
-  /** The changes that may still be lost, and that have replaced a row of the file; by actor. */
-  Map<String, Future<?>> unsettledOverrides() {
-    Map<String, Future<?>> all = new HashMap<>();
-    unsettled.stream().filter(each -> each.before == null && !each.durable.succeeded())
-        .forEach(each -> all.put(each.actor, each.durable));
-    return all;
+  /** Forgets the changes that are durable. Searches will read each actor whose change has failed, as a scan does. */
+  public void settle() {
+    unsettled.values().removeIf(Future::succeeded);
+    for (String actor : unsettled.keySet().stream().filter(each -> unsettled.get(each).failed()).toList()) {
+      put(actor, IndexSchema.UNDECIDED + SortKey.ofName(actor), Future.succeededFuture());
+    }
   }
 
-  /** The changes that may still be lost, and that have removed a row between these bounds. */
-  Stream<Future<?>> unsettledBetween(String low, String high) {
-    return unsettled.stream().filter(each -> each.before != null && each.before.compareTo(low) > 0
-        && each.before.compareTo(high) < 0).map(Unsettled::durable);
+  /** Completes when the present rows of these actors can no longer be lost. */
+  Future<?> whenDurable(Predicate<String> actors) {
+    return Future.all(unsettled.keySet().stream().filter(actors).map(unsettled::get).toList());
   }
 }

@@ -5,10 +5,8 @@ import io.holdfast.actor.store.IndexRows.RowSource;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -48,8 +46,6 @@ public final class IndexWalk {
   private final IndexRange range;
   private final HeapRows heap;
   private final RowSource file;
-  private final Map<String, Future<?>> overrides;
-  private final List<Future<?>> awaited = new ArrayList<>();
   private final TreeSet<String> names = new TreeSet<>();
   private int rowsLeft = MOST_ROWS;
   private boolean hasMore;
@@ -62,7 +58,6 @@ public final class IndexWalk {
     this.range = range;
     this.heap = heap;
     this.file = file;
-    overrides = heap.unsettledOverrides();
   }
 
   /** Returns the first candidates behind that name, or null if it would have to pass more rows. */
@@ -126,7 +121,7 @@ public final class IndexWalk {
 
   private Candidates found(boolean isSorted, String until) {
     return new Candidates(List.copyOf(names), isSorted, Optional.ofNullable(until), range.index().paths(),
-        Future.all(awaited));
+        heap.whenDurable(isWanted));
   }
 
   private void walkFrom(String from, String low, String high, boolean descends, BiPredicate<String, String> taker) {
@@ -144,21 +139,16 @@ public final class IndexWalk {
     Iterator<String> inFile = file.between(prefix + low, prefix + high, descends);
     String ofHeap = next(inHeap);
     String ofFile = next(inFile);
-    String stop = null;
-    while (stop == null && (ofHeap != null || ofFile != null) && rowsLeft >= 0) {
+    while ((ofHeap != null || ofFile != null) && rowsLeft >= 0) {
       boolean isOfHeap = ofFile == null || ofHeap != null && ofHeap.compareTo(ofFile) > 0 == descends;
       String row = isOfHeap ? ofHeap : ofFile;
       ofHeap = isOfHeap ? next(inHeap) : ofHeap;
       ofFile = isOfHeap ? ofFile : next(inFile);
       String name = nameIn(row, prefix.length(), open);
-      if (!isOfHeap && heap.has(name)) {
-        Optional.ofNullable(overrides.get(name)).ifPresent(awaited::add);
-      } else if (--rowsLeft >= 0 && isWanted.test(name) && !taker.test(row, name)) {
-        stop = row;
+      if ((isOfHeap || !heap.has(name)) && --rowsLeft >= 0 && isWanted.test(name) && !taker.test(row, name)) {
+        return;
       }
     }
-    heap.unsettledBetween(stop != null && descends ? stop : prefix + low,
-        stop != null && !descends ? stop : prefix + high).forEach(awaited::add);
   }
 
   private String nameIn(String row, int from, int open) {

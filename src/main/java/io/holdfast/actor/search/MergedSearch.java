@@ -54,9 +54,10 @@ public final class MergedSearch {
   public Future<SortedStates> page(String prefix, String after) {
     SearchCursor cursor = new SearchCursor(prefix, terms);
     return run(cursor.read(after)).map(done -> {
+      cursor.requireVersion(version);
       List<RankedState> page = best.list();
       return new SortedStates(page.stream().map(RankedState::state).toList(), best.before().equals(SortKey.ABOVE)
-          ? Optional.empty() : Optional.of(cursor.write(page.get(page.size() - 1).key())), read, index);
+          ? Optional.empty() : Optional.of(cursor.write(page.get(page.size() - 1).key(), version)), read, index);
     });
   }
 

@@ -192,7 +192,8 @@ public final class StateCondition {
   }
 
   boolean needsConversion(StateSet state) {
-    return state.version() != view.version && version() != 0 && view.converts(path, state, findsGaps());
+    return state.version() != view.version && version() != 0
+        && (operator.equals(ANY) || view.converts(path, state, findsGaps()));
   }
 
   /** With a class that is not strict, programs search for null to find the states that lack a new field. */

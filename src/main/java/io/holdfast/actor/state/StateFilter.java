@@ -43,6 +43,7 @@ public final class StateFilter {
   private final boolean checks;
   private final Set<Value> components = new HashSet<>();
   private final Map<Long, Map<StateSet, Sight>> sights = new TreeMap<>(); // of the latest batch, by version
+  private boolean convertsAll;
 
   /** With {@code checks}, it gathers what {@link #requireSensible} needs. Throws if a condition is malformed. */
   public StateFilter(List<Value> where, ReaderVersions versions, boolean hasNotes, boolean checks) {
@@ -59,6 +60,11 @@ public final class StateFilter {
     columns = paths.stream().map(path -> StateCondition.column(path, views)).toList();
     columns.forEach(each -> conditions.add(each.reader));
     hidesNotes = hasNotes && !conditions.isEmpty();
+  }
+
+  /** Has states converted for {@link #asSeen} even if no condition or column looks at them. */
+  public void convertWithoutConditions() {
+    convertsAll = conditions.isEmpty() && version != 0;
   }
 
   public List<StateColumn> columns() {
@@ -118,7 +124,7 @@ public final class StateFilter {
         return true;
       }
     }
-    return false;
+    return convertsAll && stored.version() != version;
   }
 
   private boolean needsClass(StateCondition condition, StateSet stored) {
@@ -132,6 +138,9 @@ public final class StateFilter {
   /** Has the class convert a batch of states, by the keys of their actors. Completes on any thread. */
   public Future<?> convert(Map<String, StateSet> states) {
     sights.clear();
+    if (convertsAll) {
+      return convert(version, states.entrySet().stream().filter(state -> needsClass(state.getValue())).toList());
+    }
     return Future.all(conditions.stream().collect(Collectors.groupingBy(StateCondition::version)).entrySet().stream()
         .map(same -> convert(same.getKey(), states.entrySet().stream()
             .filter(state -> same.getValue().stream().anyMatch(each -> needsClass(each, state.getValue()))).toList()))

@@ -165,6 +165,7 @@ public final class ActorCheckpoint {
       while (notes.hasRemaining()) {
         file.entries().forget(new Space(notes.getLong(), notes.getLong()));
       }
+      file.indexes.planStep(); // the class may declare an index that the checkpoint lacks
     }
   }
 }

@@ -437,6 +437,7 @@ public final class ActorFile {
     maps = other.maps;
     other.path = damaged;
     other.maps = damagedMaps;
+    indexes.forgetSchemas();
     isUsed = true;
     isLost = false;
     disk.space().forgetLoss(damaged);

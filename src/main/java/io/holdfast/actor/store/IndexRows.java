@@ -186,6 +186,11 @@ public final class IndexRows {
 
   // ---------------------------------------------------------------- within a flush
 
+  /** Another file has taken the place of this one, and may have other schemas. */
+  void forgetSchemas() {
+    kept.clear();
+  }
+
   /** Comes before the actors are written. */
   void begin(ActorMaps open) {
     // A failed flush may have committed any of its rows and actors. This one has the same actors, or later states.
