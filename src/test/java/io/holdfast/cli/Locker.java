@@ -66,7 +66,7 @@ public interface Locker {
         case "cancel" -> cancelReminder(step[1]);
         case "delete" -> delete();
         case "charge" -> task(Till.class, Till::charge, key()).then(Locker::charged);
-        case "tell" -> send(Locker.class, step[1], other -> other.good("read"));
+        case "tell" -> send(Locker.class, step[1], other -> other.good("trip, read"));
         case "refuse" -> throw new IllegalStateException("refused");
         case "trip" -> Objects.requireNonNull(isBuggy ? null : now);
         default -> { }

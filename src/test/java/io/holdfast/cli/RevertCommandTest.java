@@ -385,6 +385,26 @@ class RevertCommandTest {
   }
 
   @Test
+  void theGuideRetriesAFailedMessageAndEditsAState() throws Exception {
+    List<String> guide = Files.readString(Path.of("docs/history.md")).split("## After a faulty deployment")[0].lines()
+        .filter(line -> line.startsWith("holdfast ")).map(line -> line.substring("holdfast ".length())).toList();
+    assertThat(guide).hasSize(5);
+    Locker.LockerActor.isBuggy = true;
+    good(8, "city Zug");
+    good(7, "city Bern, tell 8");
+    while (!run(0, guide.get(1)).contains("NullPointerException")) {
+      Thread.onSpinWait();
+    }
+    Locker.LockerActor.isBuggy = false;
+    assertThat(host.run(guide.get(0)).toString()).contains("ACTORS FAILED");
+    assertThat(run(0, guide.get(2))).contains("Retried 1 message.");
+    await(8, site -> site.readings() == 1);
+    assertThat(run(0, guide.get(3))).contains("Bern");
+    run(0, guide.get(4));
+    assertThat(site(7).city()).isEqualTo("Basel");
+  }
+
+  @Test
   void theGuideRepairsBusyActorsByTheArchiveAndTheLog() throws Exception {
     IntStream.of(7, 8, 9).forEach(key -> good(key, "city Bern, remind bill" + HOUR));
     List<Map<String, Object>> before = List.of(reminders(7), reminders(8), reminders(9));
@@ -402,9 +422,9 @@ class RevertCommandTest {
     Locker.LockerActor.isBuggy = true;
     assertThatThrownBy(() -> keyed(9, "event", "trip")).isInstanceOf(Failed.class);
     Locker.LockerActor.isBuggy = false;
-    List<String> page = Files.readString(Path.of("docs/history.md")).replace("by report", "by bad")
-        .replace("archive backups", "archive archive").replace("2026-12-30T09:04Z", time)
-        .replace("2026-12-30T09:30Z", HistoryCommandTest.now()).lines().toList();
+    List<String> page = Files.readString(Path.of("docs/history.md")).split("## After a faulty deployment")[1]
+        .replace("by report", "by bad").replace("archive backups", "archive archive")
+        .replace("2026-12-30T09:04Z", time).replace("2026-12-30T09:30Z", HistoryCommandTest.now()).lines().toList();
     Files.write(directory.resolve("fault"), page.stream().filter(line -> line.startsWith("--")).toList());
     List<String> guide = page.stream().filter(line -> line.startsWith("holdfast "))
         .map(line -> line.substring("holdfast ".length())).toList();

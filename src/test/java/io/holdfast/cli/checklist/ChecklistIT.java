@@ -10,12 +10,14 @@ import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChecklistIT {
   private static final String BRIDGES = "db-1:7870,db-2:7870,db-3:7870";
   private static final String CALM = "Nothing is stuck.";
+  private static final String SURVIVES = "survives the loss of";
 
   private final Vertx vertx = Vertx.vertx();
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -39,6 +42,15 @@ class ChecklistIT {
   private HoldfastProcess worker;
   private List<ChecklistCaller> application = List.of();
   private long sold;
+
+  @BeforeEach
+  void begin() throws Exception {
+    assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
+    System.out.println("the checklist runs in " + directory);
+    page = new ChecklistPage();
+    shell = new ChecklistShell(directory);
+    ChecklistShop.checkOut(directory, 1);
+  }
 
   @AfterEach
   void end() throws Exception {
@@ -51,13 +63,12 @@ class ChecklistIT {
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void noCallFailsWhileAnOperatorFollowsTheChecklist() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
-    System.out.println("the checklist runs in " + directory);
-    page = new ChecklistPage();
-    shell = new ChecklistShell(directory);
     tryOnTestHost();
-    runThreeHosts();
-    turnOnTlsAndUsers();
+    checkInstallation();
+    makeKeysAndUsers();
+    startHosts(page.block("\"cluster\""));
+    awaitOutput(page.commands("cluster status", 1).get(0), SURVIVES);
+    connect();
     backUpAndRestore();
     setUpMetrics();
     deploy();
@@ -65,8 +76,43 @@ class ChecklistIT {
     page.assertAllTaken();
   }
 
+  /** The steps of docs/reference/access.md. */
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void noCallFailsWhileTlsAndUsersAreTurnedOn() throws Exception {
+    page.skipTo("openssl req");
+    makeKeysAndUsers();
+    String settings = page.block("\"cluster\"");
+    startHosts(settings.replaceAll(" *\"(tls|access|http)\".*\n", ""));
+    String plain = " --at " + BRIDGES + " --authkey-file authkey";
+    worker = ready("holdfast worker stock" + plain + " &");
+    replaceApplication(BridgeAddress.of(shell.local(BRIDGES, ""), directory.resolve("authkey")), "42");
+    awaitOutput("holdfast cluster status" + plain, SURVIVES);
+
+    restartWith("db-1", settings);
+    restartWith("db-2", settings);
+    page.skipTo("holdfast worker");
+    replaceWorker();
+    // It begins at the host that it must skip.
+    replaceApplication(asShop("db-3:7870,db-1:7870,db-2:7870"), "43");
+    assertThat(shell.run(List.of("holdfast clients @production"))).contains(" shop ", " stock ");
+    assertThat(shell.attempt("holdfast top --once @production").toString()).containsOnlyOnce("NO USERS")
+        .contains(shell.local("db-3:7880 does not check users", ""));
+    restartWith("db-3", settings);
+
+    awaitOutput("holdfast top --once @production", CALM);
+    shell.run(List.of("holdfast ls --at db-3:7870 --trust ca.pem --user shop --authkey-file shop.key"));
+    assertThat(shell.attempt("holdfast ls" + plain).toString()).contains("exit code 3", "TLS");
+    stopApplication();
+    awaitOutput("holdfast state @production cart/sold", "{\"items\":" + sold + "}");
+  }
+
+  private void restartWith(String host, String settings) throws Exception {
+    shell.addSettings(host, settings);
+    onEach(List.of(host), List.of("systemctl restart holdfast"));
+  }
+
   private void tryOnTestHost() throws Exception {
-    ChecklistShop.checkOut(directory, 1);
     List<String> starts = page.commands("serve", 2);
     final HoldfastProcess host = ready(starts.get(0));
     HoldfastProcess itsWorker = ready(starts.get(1));
@@ -76,49 +122,49 @@ class ChecklistIT {
     shell.stop(host);
   }
 
-  private void runThreeHosts() throws Exception {
+  /** These commands need root, so they are only compared with those of the unit. */
+  private void checkInstallation() throws Exception {
+    assertThat(Files.readString(Path.of("examples/systemd/holdfast.service")).replace(" --now", ""))
+        .contains(page.commands("useradd"));
+  }
+
+  private void makeKeysAndUsers() throws Exception {
+    shell.run(page.commands("openssl req"));
     shell.run(page.commands("openssl rand"));
-    String settings = page.block("\"cluster\"");
+    shell.run(page.commands("users add"));
+    List<String> checks = page.commands("users check", 2);
+    shell.run(checks.subList(0, 1));
+    assertThat(shell.attempt(checks.get(1)).toString()).contains("exit code 1", "denied");
+  }
+
+  private void startHosts(String settings) throws Exception {
     List<String> start = page.commands("systemctl start");
     for (String host : HOSTS) {
       shell.addSettings(host, settings);
       shell.runFor(host, start);
     }
-    worker = ready(page.commands("worker", 1).get(0));
     for (String host : HOSTS) {
       shell.awaitReady(host);
     }
-    replaceApplication(BridgeAddress.of(shell.local(BRIDGES, ""), directory.resolve("authkey")), "42");
-    List<String> checks = page.commands("cluster status", 2);
-    awaitOutput(checks.get(0), "survives the loss of");
+  }
+
+  private void connect() throws Exception {
+    replaceWorker();
+    // Only these two programs call the actors 42, so their states stay as the backup has them.
+    assertThat(shell.run(ChecklistShop.javaProgram(directory, shell.local(page.block("SharedObjects"), ""))))
+        .contains("the cart has 1");
+    assertThat(shell.run(ChecklistShop.pythonProgram(directory, shell.local(page.block("holdfast.Manager"), ""))))
+        .contains("the stock has 1");
+    sold++;
+    replaceApplication(asShop(BRIDGES), "43");
+    List<String> checks = page.commands("clients", 2);
+    assertThat(shell.run(checks.subList(0, 1))).contains(" shop ", " stock ");
     onEach(leaderLast().subList(2, 3), checks.subList(1, 2));
   }
 
-  private void turnOnTlsAndUsers() throws Exception {
-    shell.run(page.commands("users add"));
-    shell.run(page.commands("openssl req"));
-    String settings = page.block("\"tls\"");
-    List<String> change = page.commands("systemctl restart");
-    for (String host : HOSTS.subList(0, 2)) {
-      shell.addSettings(host, settings);
-      onEach(List.of(host), change);
-    }
-    replaceWorker();
-    // It begins at the host that it must skip.
-    replaceApplication(BridgeAddress.of(shell.local("db-3:7870,db-1:7870,db-2:7870", ""), directory.resolve("shop.key"))
-        .withUser("shop").withTrust(directory.resolve("ca.pem").toString()), "43");
-    List<String> left = page.commands("clients", 2);
-    assertThat(shell.run(left.subList(0, 1))).contains(" shop ", " stock ");
-    assertThat(shell.attempt(left.get(1)).toString()).containsOnlyOnce("NO USERS")
-        .contains(shell.local("db-3:7880 does not check users", ""));
-    shell.addSettings("db-3", settings);
-    onEach(List.of("db-3"), change);
-
-    List<String> checks = page.commands("top", 4);
-    awaitOutput(checks.get(0), CALM);
-    shell.run(checks.subList(1, 2));
-    assertThat(shell.attempt(checks.get(2)).toString()).contains("exit code 3", "TLS");
-    assertThat(shell.attempt(checks.get(3)).toString()).contains("exit code 1", "denied");
+  private BridgeAddress asShop(String bridges) {
+    return BridgeAddress.of(shell.local(bridges, ""), directory.resolve("shop.key")).withUser("shop")
+        .withTrust(directory.resolve("ca.pem").toString());
   }
 
   private void backUpAndRestore() throws Exception {
@@ -138,6 +184,9 @@ class ChecklistIT {
     for (String host : HOSTS) {
       assertThat(shell.runFor(host, read)).contains("holdfast_heap_limit_bytes");
     }
+    Files.writeString(directory.resolve("prometheus.yml"), page.block("scrape_configs"));
+    Files.copy(Path.of("examples/prometheus/holdfast-alerts.yml"), directory.resolve("holdfast-alerts.yml"));
+    shell.run(List.of("promtool check config prometheus.yml"));
   }
 
   private void deploy() throws Exception {
@@ -185,7 +234,9 @@ class ChecklistIT {
     shell.run(commands.subList(0, commands.size() - 1));
     HoldfastProcess old = worker;
     worker = ready(commands.get(commands.size() - 1));
-    shell.stop(old);
+    if (old != null) {
+      shell.stop(old);
+    }
     awaitAnswers();
   }
 
@@ -218,7 +269,7 @@ class ChecklistIT {
   }
 
   private List<String> leaderLast() throws Exception {
-    String leader = awaitOutput("holdfast cluster status @production", "survives the loss of").lines()
+    String leader = awaitOutput("holdfast cluster status @production", SURVIVES).lines()
         .filter(line -> line.matches(".*:\\d+ .*\\b(leader|owner)\\b.*")).findFirst().orElseThrow();
     return HOSTS.stream().sorted(Comparator.comparing(host -> leader.contains(shell.local("$HOST:7880", host))))
         .toList();

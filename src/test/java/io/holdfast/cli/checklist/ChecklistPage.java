@@ -37,6 +37,12 @@ final class ChecklistPage {
     return commands;
   }
 
+  void skipTo(String part) {
+    while (!blocks.element().contains(part)) {
+      blocks.remove();
+    }
+  }
+
   void assertAllTaken() {
     assertThat(blocks).as("blocks that the test has not run").isEmpty();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.SourceCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.spi.ToolProvider;
 
 /**
@@ -77,6 +78,26 @@ final class ChecklistShop {
           def packed(self, count: int) -> None:
               self.send("cart", "sold").add(count)
       """;
+  private static final String PROGRAM = """
+      package shop;
+
+      import io.holdfast.client.*;
+      import io.vertx.core.*;
+      import java.nio.file.Path;
+
+      public class Program {
+        public static void main(String[] arguments) {
+          Vertx vertx = Vertx.vertx();
+          try {
+            %s
+            System.out.println("the cart has " + connected.await().actor(Cart.class, "42").add(1).await());
+            connected.await().close().await();
+          } finally {
+            vertx.close();
+          }
+        }
+      }
+      """;
 
   private ChecklistShop() {
   }
@@ -90,6 +111,23 @@ final class ChecklistShop {
       assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf", classes + ".jar", "-C",
           classes.toString(), ".")).isZero();
     }
+  }
+
+  /** Builds a program that connects with this code and adds to cart/42. Returns the command that runs it. */
+  static List<String> javaProgram(Path directory, String connect) throws Exception {
+    SourceCode.compile(directory.resolve("shop-1"), "shop.Program", PROGRAM.formatted(connect));
+    Files.createSymbolicLink(directory.resolve("holdfast.jar"), Path.of("target/holdfast-run.jar").toAbsolutePath());
+    return List.of("java -cp shop-1:holdfast.jar shop.Program");
+  }
+
+  /** The same in Python, for stock/42. */
+  static List<String> pythonProgram(Path directory, String connect) throws Exception {
+    Files.writeString(directory.resolve("program.py"), connect + """
+        from stock import Stock
+        with m:
+            print("the stock has", m.actor(Stock, "42").add(1))
+        """);
+    return List.of("python3 program.py");
   }
 
   private static String inVersion(String source, int version) {
