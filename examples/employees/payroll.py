@@ -4,11 +4,12 @@ import holdfast
 from staff import NoBudget
 
 
-class Company(holdfast.Actor, type="company", strict=True):
+class Company(holdfast.Actor, type="company", version=1, strict=True):
     """Adds up what all raises cost."""
 
     cost: int = 0
 
+    @holdfast.internal
     def book(self, amount: int) -> None:
         self.cost += amount
 
@@ -17,13 +18,15 @@ class Company(holdfast.Actor, type="company", strict=True):
         return self.cost
 
 
-class Employee(holdfast.Actor, type="employee", strict=True):
+class Employee(holdfast.Actor, type="employee", version=1, strict=True):
     """Somebody who works here. The key is the name."""
 
     salary: int = 50_000
 
     def raise_salary(self, amount: int) -> int:
         """Raises the salary, and returns the new one."""
+        if amount < 0:
+            raise ValueError("a raise cannot be negative")
         if amount > self.salary // 2:
             raise NoBudget("%d is too much for %s" % (amount, self.key))
         self.salary += amount

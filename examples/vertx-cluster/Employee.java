@@ -11,6 +11,9 @@ public class Employee implements StateForm<Employee.State> {
   private long salary = 1000;
 
   public long raise(int amount) {
+    if (amount < 0) {
+      throw new IllegalArgumentException("a raise cannot be negative");
+    }
     return salary += amount;
   }
 

@@ -189,7 +189,7 @@ class KitTest(unittest.TestCase):
 
 def examples_of(page: str) -> tuple[str, list[str]]:
     """The Python code of a guide as one program, and the lines that its comments say it prints."""
-    text = GUIDE.with_name(page).read_text(encoding="utf-8")
+    text = (GUIDE.parent / page).read_text(encoding="utf-8")
     program = "\n".join(re.findall(r"^```python\n(.*?)^```", text, re.M | re.S))
     return program, re.findall(r"^ *print\(.*\) +# (.*)", program, re.M)
 
@@ -203,16 +203,17 @@ class PrivateHostTest(unittest.TestCase):
 
     def test_the_programs_of_the_guide(self) -> None:
         program, expected = examples_of("python-actors.md")
-        self.assertGreater(len(expected), 10)
-        self.assert_prints(expected, program)
+        self.assertEqual(4, len(expected))
+        program = re.sub(r'from shop import .*|(?<=Manager\()"[^"]*"', "", program)  # one file, and a private host
+        self.assert_prints(expected, program + "test_an_abandoned_cart_gives_its_stock_back()")
 
     def test_the_order_of_the_guide_to_requests_and_tasks(self) -> None:
         program, expected = examples_of("requests-and-tasks.md")
         self.assertEqual(2, len(expected))
         self.assert_prints([*expected, "cancelled True", "confirmed False"], program + ORDERS_ON_A_HOST)
 
-    def test_the_room_of_the_guide_to_entries(self) -> None:
-        program, expected = examples_of("entries.md")
+    def test_the_programs_of_the_reference(self) -> None:
+        program, expected = examples_of("reference/python-actors.md")
         self.assertEqual(2, len(expected))
         self.assert_prints(expected, program)
 
@@ -222,7 +223,7 @@ class PrivateHostTest(unittest.TestCase):
         # The guide's consumer runs for ever, so the test ends it after its first job.
         bounded = program.replace("changes.consume()", "itertools.islice(changes.consume(), 1)")
         searches, found = examples_of("searches.md")
-        self.assertEqual(5, len(found))
+        self.assertEqual(6, len(found))
         searches = searches.replace('"order"', '"sorted_order"').replace("m = holdfast.Manager()", "")  # one host
         by_index = "while not anns.page(9).index: pass\nprint(anns.page(9).read)"
         self.assert_prints([*expected, *found, "3"], "import itertools\n" + bounded + searches + by_index)

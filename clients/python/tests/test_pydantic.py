@@ -457,7 +457,7 @@ class ColumnsOfModelsTest(ColumnsCase):
 class AgeingTest(DeployingCase):
     def assert_the_guide_cures(self, deploy: Any) -> None:
         """@param deploy: runs a class, and gives the proxy of always the same actor"""
-        right = (DOCS / "python-actors.md").read_text(encoding="utf-8").split("```py\n")[1].split("```")[0]
+        right = (DOCS / "reference/python-actors.md").read_text("utf-8").split("```py\n")[1].split("```")[0]
         wrong = self.load("import pydantic", right.replace("    at: AwareDatetime", """    at: AwareDatetime
     check = pydantic.model_validator(mode="after")(lambda self: fresh(self))"""))
         first = datetime.now(timezone.utc)

@@ -46,7 +46,7 @@ class ClientsTest(unittest.TestCase):
         cls.addClassCleanup(private.shutdown)
         cls.m = holdfast.Manager(private._host.bridge, private._host.key)
         cls.addClassCleanup(cls.m.shutdown)
-        cls.m.run_actors(page.Export, page.Tender, page.Chat, page.Expense, page.Draft, page.Address, page.User,
+        cls.m.run_actors(page.Tender, page.Chat, page.Expense, page.Address, page.User,
                          page.Account, page.Subscription)
 
     def run_client(self, name: str, **given: Any) -> dict[str, Any]:
@@ -55,20 +55,7 @@ class ClientsTest(unittest.TestCase):
         return variables
 
     def test_each_client_of_the_page_has_a_test(self) -> None:
-        self.assertEqual(["export", "tender", "chat", "expense", "draft", "user", "account", "report"], list(CLIENTS))
-
-    def test_a_client_waits_for_the_outcome_of_an_export(self) -> None:
-        with own_code("write_file", lambda query: query + ".csv"):
-            self.assertEqual(page.Outcome(url="orders.csv"), self.run_client("export")["outcome"])
-
-    def test_an_export_goes_on_after_its_client_has_timed_out(self) -> None:
-        url: Future[str] = Future()
-        export = self.m.actor(page.Export, "slow")
-        with own_code("write_file", lambda query: url.result(60)):
-            export.start("orders")
-            self.assertRaises(holdfast.Timeout, self.m.until, export, lambda e: e.outcome(), bool, timeout=0.02)
-            url.set_result("late.csv")
-            self.assertEqual("late.csv", self.m.until(export, lambda e: e.outcome(), bool, timeout=60).url)
+        self.assertEqual(["tender", "chat", "expense", "user", "account", "report"], list(CLIENTS))
 
     def test_a_client_gets_the_prices_of_all_suppliers(self) -> None:
         closed, together = self.m.named("closed-tenders").Queue(), threading.Barrier(2)
@@ -102,9 +89,6 @@ class ClientsTest(unittest.TestCase):
         self.assertEqual("approved", self.run_client("expense")["status"])
         self.assertEqual("42", payouts.get(timeout=60))
 
-    def test_a_client_saves_a_draft(self) -> None:
-        self.assertEqual("Dear Bob", self.run_client("draft")["text"])
-
     def test_a_client_gets_an_address(self) -> None:
         self.assertEqual("ann@example.org", self.run_client("user")["email"])
 
@@ -125,7 +109,9 @@ class ClientsTest(unittest.TestCase):
             self.assertIn(owners, ([now.owner] if now else [] for now in self.m.follow(page.Address, prize)))
 
     def test_a_transfer_arrives(self) -> None:
-        self.m.actor(page.Account, "bob").open(0)
+        self.m.actor(page.Account, "bob").open()
+        self.m.actor(page.Account, "ann").open()
+        self.m.mend(page.Account, "ann", {"cents": 10_000})
         self.run_client("account")
         self.assertEqual(2_500, self.m.until(page.Account, "bob", lambda now: now.cents, 60).cents)
         self.assertEqual(7_500, self.m.state(page.Account, "ann").cents)
@@ -165,7 +151,8 @@ class UserTest(unittest.TestCase):
 class AccountTest(unittest.TestCase):
     def test_a_refused_transfer_comes_back_but_a_discarded_one_waits_for_a_person(self) -> None:
         kit = ActorKit(page.Account, "ann")
-        kit.actor.open(100)
+        kit.actor.open()
+        kit.mend(lambda account: setattr(account, "cents", 100))
         kit.actor.transfer("nobody", 30)
         for cents in 101, -1:
             self.assertRaises(ValueError, kit.actor.transfer, "ann", cents)
@@ -174,16 +161,6 @@ class AccountTest(unittest.TestCase):
         kit.actor.transfer("away", 30)
         kit.discard(kit.failed[0])
         self.assertEqual((70, ["refund"]), (kit.state.cents, [each.message.op for each in kit.failed]))
-
-
-class ExportTest(unittest.TestCase):
-    def test_a_failed_export_has_an_outcome_and_does_not_start_again(self) -> None:
-        kit, write = ActorKit(page.Export, 42), mock.Mock(side_effect=[holdfast.DoNotRetry("no table"), "second.csv"])
-        kit.stub(page.write_export, write)
-        kit.actor.start("orders")
-        kit.restart().actor.start("orders")
-        self.assertIsNone(kit.actor.outcome().url)
-        self.assertIn("no table", kit.actor.outcome().error)
 
 
 class TenderTest(unittest.TestCase):
@@ -273,13 +250,3 @@ class ExpenseTest(unittest.TestCase):
         self.kit.actor.submit()
         self.assertEqual("expired", self.kit.advance(timedelta(hours=1)).actor.decide(True))
         self.assertEqual(([], []), (self.kit.sent, self.kit.failed))
-
-
-class DraftTest(unittest.TestCase):
-    def test_it_expires_thirty_days_after_its_last_change_however_often_it_is_read(self) -> None:
-        kit = ActorKit(page.Draft, "ann")
-        kit.actor.save("Dear")
-        kit.advance(timedelta(days=29)).actor.save("Dear Bob")
-        self.assertEqual("Dear Bob", kit.restart().advance(timedelta(days=29)).actor.text())
-        self.assertEqual("", kit.advance(timedelta(days=1)).actor.text())
-        self.assertTrue(kit.is_deleted())

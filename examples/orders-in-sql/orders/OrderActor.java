@@ -16,6 +16,9 @@ public class OrderActor extends Actor<Order.State> implements Order {
 
   @Override
   public Future<Void> place(BigDecimal total) {
+    if (total.signum() < 0) {
+      return Future.failedFuture("the total cannot be negative");
+    }
     setState(new State(Status.PAYING, total, now()));
     return Future.succeededFuture();
   }

@@ -1,6 +1,7 @@
 package tickets;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.holdfast.model.Internal;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
@@ -15,9 +16,10 @@ import java.util.Map;
 public interface Event {
   int BLOCK = 1_000;
 
-  /** Returns the price. Fails if one of the seats is taken. */
+  /** Returns the price. Fails if one of the seats is taken. It charges nothing, so allow it only to staff. */
   Future<BigDecimal> reserve(String order, @JsonProperty(required = true) List<Integer> seats);
 
+  @Internal
   Future<Void> release(String order, @JsonProperty(required = true) List<Integer> seats);
 
   @Operation(reads = true)

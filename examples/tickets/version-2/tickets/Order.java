@@ -6,12 +6,14 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.util.List;
 
 /** An order of seats. Its end comes by mail; {@code holdfast state} shows how far it is. */
 @SharedType("order")
+@StateVersion(1)
 @Index({"customer", "placed"}) // for a customer's latest orders
 public interface Order {
   enum Status { NEW, RESERVING, PAYING, CONFIRMED, CANCELLED }

@@ -5,6 +5,7 @@ import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Optional;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
 @Strict
+@StateVersion(1)
 public class OrderActor extends Actor<OrderActor.State> implements Order {
   public record State(Status status, String customer, Instant placed, String event, List<Integer> seats,
       @Formerly("note") String outcome, Optional<Instant> changed) {

@@ -3,12 +3,14 @@ package shop;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Strict;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
 @Strict
+@StateVersion(1)
 public class CartActor extends Actor<CartActor.State> implements Cart {
   static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("shop.patience", 30 * 60));
 
@@ -23,6 +25,8 @@ public class CartActor extends Actor<CartActor.State> implements Cart {
   public Future<Integer> add(String sku, int count) {
     if (state().paid()) {
       return Future.failedFuture("the cart " + key() + " is paid already");
+    } else if (count < 1 || count > 100) {
+      return Future.failedFuture("the count must be from 1 to 100");
     }
     Map<String, Integer> items = new TreeMap<>(state().items());
     items.merge(sku, count, Integer::sum);

@@ -29,6 +29,16 @@ class CartTest {
   }
 
   @Test
+  void aCallerCannotGiveStockBack() {
+    ActorKit<Cart> kit = ActorKit.of(Actors.of(CartActor.class, StockActor.class), Cart.class, "42");
+    kit.actor().add("tea", 2);
+    assertTrue(kit.actor().add("tea", -5).failed());
+    assertTrue(kit.actor().abandon().failed());
+    assertTrue(kit.actor(Stock.class, "tea").release(5).failed());
+    assertEquals(2, kit.actor(Stock.class, "tea").reserved().result());
+  }
+
+  @Test
   void aPaidCartStaysAsItIs() {
     ActorKit<Cart> kit = ActorKit.of(CartActor.class, "42");
     kit.actor().add("tea", 2);

@@ -4,6 +4,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
 @Strict
+@StateVersion(1)
 public class OrderActor extends Actor<OrderActor.State> implements Order {
   public record State(Status status, String customer, Instant placed, String event, List<Integer> seats, String note) {
     State with(Status next, String text) {

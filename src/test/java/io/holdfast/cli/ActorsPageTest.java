@@ -25,6 +25,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @LongTest
 class ActorsPageTest {
   private static final String PAGE_TEST = """
+      import io.holdfast.bridge.*;
+      import io.holdfast.cluster.Room;
+      import io.holdfast.cluster.Room.Post;
+      import io.holdfast.cluster.RoomActor;
       class PageTest {
         public static class ComplainingCart extends CartActor {
           %s
@@ -56,10 +60,34 @@ class ActorsPageTest {
         }
 
         @Test
-        void theSecondVersionAndThePlainClassWork() {
-          ActorKit<Stock> kit = ActorKit.of(StockActor.class, "tea");
-          kit.actor().reserve(3);
-          assertEquals(3, kit.restart(Actors.of(Second.StockActor.class)).actor().reserved().result());
+        void theClientAddsOnceAndGetsTheErrorsOfItsTable(@org.junit.jupiter.api.io.TempDir Path data) throws Exception {
+          Vertx vertx = Vertx.vertx();
+          try {
+            Host host = Host.start(vertx, new HostOptions()).await();
+            SharedObjects objects = SharedObjects.connect(vertx).await();
+            assertThrows(HoldfastException.NoSuchObject.class, () -> Buy.addTea(objects, "evt_81"));
+            vertx.deployVerticle(Actors.of(CartActor.class, StockActor.class)).await();
+            String key = "the-key-of-the-shop-in-this-test";
+            int port = Bridge.start(host, new BridgeOptions(key.getBytes()).setAddress("127.0.0.1", 0)).await().port();
+            Buy.main(new String[] {"127.0.0.1:" + port, Files.writeString(data.resolve("key"), key).toString()});
+            Cart cart = objects.actor(Cart.class, "42");
+            cart.pay().await();
+            assertEquals(2, Buy.addTea(objects, "evt_81"));
+            assertThrows(HoldfastException.Failed.class, () -> Buy.addTea(objects, "evt_82"));
+            assertThrows(HoldfastException.BadArguments.class, () -> objects.idempotent(cart, "evt_81").pay().await());
+            assertThrows(HoldfastException.Denied.class, () -> cart.abandon().await());
+          } finally {
+            vertx.close().await();
+          }
+        }
+
+        @Test
+        void theKitHasTheEntries() {
+          %s
+        }
+
+        @Test
+        void thePlainClassIsDurable() {
           assertTrue(ObjectType.ofPlainClass("employee", Employee.class, Set.of()).canLast());
         }
 
@@ -73,27 +101,29 @@ class ActorsPageTest {
   @Test
   void theCodeRuns() throws Exception {
     List<String> left = new ArrayList<>(ShopExample.blocks());
-    String example = ShopExample.source("Cart") + ShopExample.source("CartActor") + ShopExample.source("CartTest");
-    assertThat(left.stream().filter(example::contains)).as("the code that the guide has from the example").hasSize(3);
+    String example = ShopExample.source("Cart") + ShopExample.source("CartActor") + ShopExample.source("CartTest")
+        + ShopExample.source("Stock") + ShopExample.source("StockActor")
+        + Files.readString(Path.of("src/test/java/io/holdfast/cluster/Room.java"))
+        + Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"));
+    assertThat(left.stream().filter(example::contains)).as("the code that the guide has from examples").hasSize(7);
     left.removeIf(example::contains);
     ShopExample.compile(classes);
     SourceCode.compile(classes, "shop.CartTest", ShopExample.source("CartTest"));
 
     Map<String, String> code = new HashMap<>();
-    for (String text : List.of("class Employee", "interface SharedGate", "class GateObject", "@StateVersion(2)",
-        "void refused", "isPopular", "deployVerticle", "TypeKit")) {
+    for (String text : List.of("class Employee", "interface SharedGate", "class GateObject", "package shop",
+        "class Buy", "ActorKit<Room>", "void refused", "isPopular", "deployVerticle", "TypeKit")) {
       code.put(text, block(text));
     }
     assertThat(code.values()).as("the rest").containsExactlyInAnyOrderElementsOf(left);
     for (String type : List.of("class Employee", "interface SharedGate", "class GateObject")) {
       ShopExample.compile(classes, type.split(" ")[1], code.get(type));
     }
-    ShopExample.compile(classes, "Second", "class Second {\n"
-        + code.get("@StateVersion(2)").replace("public class", "public static class") + "}");
+    SourceCode.compile(classes, "shop.Buy", code.get("package shop") + code.get("class Buy"));
     ShopExample.compile(classes, "PageTest", PAGE_TEST.formatted(code.get("void refused"), code.get("isPopular"),
-        code.get("deployVerticle"), code.get("TypeKit")));
+        code.get("deployVerticle"), code.get("ActorKit<Room>"), code.get("TypeKit")));
 
-    assertTestsPass(7, "shop.CartTest", "shop.PageTest");
+    assertTestsPass(10, "shop.CartTest", "shop.PageTest");
   }
 
   @Test
@@ -105,25 +135,6 @@ class ActorsPageTest {
     assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(4).allMatch(example.toString()::contains);
     TicketsExample.compile(classes);
     assertTestsPass(5, "tickets.OrderTest");
-  }
-
-  @Test
-  void theGuideToEntriesShowsTheRoomThatHostsAreTestedWith() throws Exception {
-    List<String> blocks = ShopExample.blocks("docs/entries.md");
-    assertThat(blocks).hasSize(2).first()
-        .matches(Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"))::contains);
-    ShopExample.compile(classes, "RoomTest", """
-        import io.holdfast.cluster.Room;
-        import io.holdfast.cluster.Room.Post;
-        import io.holdfast.cluster.RoomActor;
-        class RoomTest {
-          @Test
-          void theKitHasTheEntries() {
-            %s
-          }
-        }
-        """.formatted(blocks.get(1)));
-    assertTestsPass(1, "shop.RoomTest");
   }
 
   private void assertTestsPass(int count, String... names) throws Exception {

@@ -17,11 +17,13 @@ import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ class SearchesPageTest {
   private static SharedObjects objects;
 
   @SharedType("order")
+  @StateVersion(1)
   @Index({"customer", "placed"})
   @Index("status")
   public interface Order {
@@ -51,6 +54,7 @@ class SearchesPageTest {
   }
 
   @Strict
+  @StateVersion(1)
   public static class OrderActor extends Actor<Order.State> implements Order {
     @Override
     protected State initial() {
@@ -81,6 +85,10 @@ class SearchesPageTest {
 
   @Test
   void theJavaOfTheGuideRuns() throws Exception {
+    Order order = objects.actor(Order.class, "2");
+    Future<Order.State> present = objects.state(order, Order.State.class).map(ActorState::state);
+    Future<Order.State> placed = objects.until(objects.within(order, Duration.ofSeconds(30)), Order.State.class,
+        state -> state.placed() != null);
     ActorSearch<Order.State> anns = objects.states(Order.class, Order.State.class)
         .where("customer", "ann").orderBy("-placed");
     Future<ActorPage<Order.State>> first = anns.page(2);
@@ -92,12 +100,14 @@ class SearchesPageTest {
     kit.actor().place("ann", new BigDecimal("5.00"));
     assertEquals(1, kit.states(Order.State.class).where("customer", "ann").count());
 
+    assertThat(List.of(present.await(), placed.await())).map(Order.State::customer).containsOnly("bob");
+    assertThat(objects.state(objects.actor(Order.class, "none"), Order.State.class).await().state()).isNull();
     assertThat(first.await().states()).map(ActorState::key).containsExactly("4", "3");
     assertThat(second.await().states()).map(ActorState::key).containsExactly("1");
     assertThat(count.await()).isEqualTo(3);
     assertThat(unpaid.await()).isEqualTo("79.60");
     String tested = Files.readString(Path.of("src/test/java/io/holdfast/cli/SearchesPageTest.java"));
-    assertThat(ShopExample.blocks(PAGE)).hasSize(4)
+    assertThat(ShopExample.blocks(PAGE)).hasSize(5)
         .allSatisfy(block -> assertThat(tested).containsIgnoringWhitespaces(block));
   }
 

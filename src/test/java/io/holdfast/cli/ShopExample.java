@@ -43,13 +43,20 @@ public final class ShopExample {
     }
   }
 
+  /** The same, with a stock that a test can fill directly, and whose class may have any version. */
+  public static void compileWithOpenStock(Path classes) throws Exception {
+    compile(classes);
+    SourceCode.compile(classes, "shop.Stock", source("Stock").replace("@Internal", "").replace("@StateVersion(1)", ""));
+  }
+
   /** Compiles a class of the package {@code shop}, with the imports that the guide leaves out. */
   public static void compile(Path classes, String name, String code) throws Exception {
     SourceCode.compile(classes, "shop." + name, HEAD + code);
   }
 
   static List<String> blocks() throws IOException {
-    return Stream.concat(blocks("docs/actors.md").stream(), blocks("docs/plain-classes.md").stream()).toList();
+    return Stream.of(blocks("docs/actors.md"), blocks("docs/reference/actors.md"), blocks("docs/plain-classes.md"))
+        .flatMap(List::stream).toList();
   }
 
   static List<String> blocks(String page) throws IOException {

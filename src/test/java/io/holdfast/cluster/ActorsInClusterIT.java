@@ -29,6 +29,41 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsCluster
 class ActorsInClusterIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
+  private static final String SECOND_STOCK = """
+      @StateVersion(2)
+      @Strict
+      public class StockActor extends Actor<StockActor.State> implements Stock {
+        public record State(long reserved, long released) {}
+
+        @Override
+        protected State initial() {
+          return new State(0, 0);
+        }
+
+        @Override
+        protected State upgrade(long version, Map<String, Object> parts) {
+          long released = version < 2 ? 0 : (Long) parts.get("released");
+          return new State((Long) parts.get("reserved"), released);
+        }
+
+        @Override
+        public Future<Void> reserve(int count) {
+          setState(new State(state().reserved() + count, state().released()));
+          return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<Void> release(int count) {
+          setState(new State(state().reserved(), state().released() + count));
+          return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<Long> reserved() {
+          return Future.succeededFuture(state().reserved() - state().released());
+        }
+      }
+      """;
 
   @TempDir
   private Path directory;
@@ -40,7 +75,7 @@ class ActorsInClusterIT {
   @BeforeEach
   void begin() throws Exception {
     Path classes = directory.resolve("classes");
-    ShopExample.compile(classes);
+    ShopExample.compileWithOpenStock(classes);
     SourceCode.compile(classes, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
     ShopExample.compile(classes, "Employee", ShopExample.block("class Employee"));
     Path settings = Files.writeString(directory.resolve("settings.json"),
@@ -99,9 +134,9 @@ class ActorsInClusterIT {
 
   private void replaceClassesHostByHostWhileOldAndNewOnesLead() throws Exception {
     Path second = directory.resolve("second");
-    ShopExample.compile(second);
+    ShopExample.compileWithOpenStock(second);
     SourceCode.compile(second, "shop.CartActor", ShopExample.source("CartActor").replace("30 * 60", "1"));
-    ShopExample.compile(second, "StockActor", ShopExample.block("@StateVersion(2)"));
+    ShopExample.compile(second, "StockActor", SECOND_STOCK);
     ShopExample.compile(second, "Employee", ShopExample.block("class Employee").replace("Version(1)", "Version(2)")
         .replace("public void restore", "public State upgrade(long version, Map<String, Object> parts) {\n"
             + "return new State((Double) parts.get(\"salary\"), Optional.of(\"new\")); }\npublic void restore"));

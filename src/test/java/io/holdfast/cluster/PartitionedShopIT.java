@@ -49,7 +49,7 @@ class PartitionedShopIT {
   void begin() throws Exception {
     cluster = new ClusterOfHosts(directory);
     Path classes = directory.resolve("classes");
-    ShopExample.compile(classes);
+    ShopExample.compileWithOpenStock(classes);
     Path settings = Files.writeString(directory.resolve("settings.json"), // idle actors go to disk at once
         "{\"cluster\": {\"replaceAfterMs\": 5000}, \"journal\": {\"spillBytes\": 1}}");
     String[] arguments = {"--expect", "3", "--partitions", String.valueOf(PARTITIONS), "--config", settings.toString(),

@@ -2,11 +2,13 @@ package io.holdfast.cluster;
 
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The chat room of {@code docs/entries.md}. */
+/** The chat room of {@code docs/actors.md}. */
 @SharedType("room")
+@StateVersion(1)
 public interface Room {
   record Post(String author, String text) {}
 

@@ -9,6 +9,7 @@ import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
@@ -34,6 +35,7 @@ final class TicketBuyer extends Visitor {
   private static final List<Integer> OF_THE_CLUB = IntStream.range(ALL_SEATS - BLOCK, ALL_SEATS).boxed().toList();
 
   @SharedType("order")
+  @StateVersion(1)
   interface Order {
     Future<Void> place(String customer, String event, List<Integer> seats);
 

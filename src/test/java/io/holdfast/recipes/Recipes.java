@@ -10,6 +10,7 @@ import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.StateVersion;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -26,55 +27,8 @@ final class Recipes {
   private Recipes() {
   }
 
-  @SharedType("export")
-  public interface Export {
-    record Outcome(String url, String error) {}
-
-    Future<Void> start(String query);
-
-    @Operation(reads = true) Future<Outcome> outcome(); // null until the export has ended
-
-    @Internal Future<Void> written(String url);
-
-    @Internal Future<Void> failed(HoldfastException error);
-  }
-
-  public interface Exporter {
-    String write(String query);
-  }
-
-  @Strict
-  public static class ExportActor extends Actor<ExportActor.State> implements Export {
-    public record State(boolean started, Outcome outcome) {}
-
-    @Override protected State initial() {
-      return new State(false, null);
-    }
-
-    @Override public Future<Void> start(String query) {
-      if (!state().started()) {
-        setState(new State(true, null));
-        task(Exporter.class, Exporter::write, query).then(Export::written).orElse(Export::failed);
-      }
-      return Future.succeededFuture();
-    }
-
-    @Override public Future<Outcome> outcome() {
-      return Future.succeededFuture(state().outcome());
-    }
-
-    @Override public Future<Void> written(String url) {
-      setState(new State(true, new Outcome(url, null)));
-      return Future.succeededFuture();
-    }
-
-    @Override public Future<Void> failed(HoldfastException error) {
-      setState(new State(true, new Outcome(null, error.getMessage())));
-      return Future.succeededFuture();
-    }
-  }
-
   @SharedType("tender")
+  @StateVersion(1)
   public interface Tender {
     Future<Void> open(@JsonProperty(required = true) Set<String> suppliers);
 
@@ -92,6 +46,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class TenderActor extends Actor<TenderActor.State> implements Tender {
     public record State(boolean opened, Set<String> waiting, Map<String, Long> prices) {}
 
@@ -136,6 +91,7 @@ final class Recipes {
   }
 
   @SharedType("chat")
+  @StateVersion(1)
   public interface Chat {
     enum Status { IDLE, WRITING, DONE, FAILED }
 
@@ -170,6 +126,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class ChatActor extends Actor<Chat.Reply> implements Chat {
     @Override protected Reply initial() {
       return new Reply(Status.IDLE, "");
@@ -202,6 +159,7 @@ final class Recipes {
   }
 
   @SharedType("expense")
+  @StateVersion(1)
   public interface Expense {
     enum Status { NEW, PENDING, APPROVED, REJECTED, EXPIRED }
 
@@ -213,6 +171,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class ExpenseActor extends Actor<ExpenseActor.State> implements Expense {
     public record State(Status status) {}
 
@@ -244,40 +203,8 @@ final class Recipes {
     }
   }
 
-  @SharedType("draft")
-  public interface Draft {
-    Future<Void> save(String text);
-
-    @Operation(reads = true) Future<String> text();
-
-    @Internal Future<Void> expire();
-  }
-
-  @Strict
-  public static class DraftActor extends Actor<DraftActor.State> implements Draft {
-    public record State(String text) {}
-
-    @Override protected State initial() {
-      return new State("");
-    }
-
-    @Override public Future<Void> save(String text) {
-      setState(new State(text));
-      remind("expire", Duration.ofDays(30), Draft::expire); // replaces the earlier reminder
-      return Future.succeededFuture();
-    }
-
-    @Override public Future<String> text() {
-      return Future.succeededFuture(state().text());
-    }
-
-    @Override public Future<Void> expire() {
-      delete();
-      return Future.succeededFuture();
-    }
-  }
-
   @SharedType("address")
+  @StateVersion(1)
   public interface Address {
     @Internal Future<Void> claim(String user);
 
@@ -285,6 +212,7 @@ final class Recipes {
   }
 
   @SharedType("user")
+  @StateVersion(1)
   public interface User {
     record State(String email, String wanted) {} // wanted is null unless a change is under way
 
@@ -294,6 +222,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class AddressActor extends Actor<AddressActor.State> implements Address {
     public record State(String owner) {}
 
@@ -318,6 +247,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class UserActor extends Actor<User.State> implements User {
     @Override protected State initial() {
       return new State(null, null);
@@ -345,10 +275,11 @@ final class Recipes {
   }
 
   @SharedType("account")
+  @StateVersion(1)
   public interface Account {
     record State(boolean opened, long cents) {}
 
-    Future<Void> open(long cents);
+    Future<Void> open();
 
     Future<Void> transfer(String to, long cents);
 
@@ -358,13 +289,14 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class AccountActor extends Actor<Account.State> implements Account {
     @Override protected State initial() {
       return new State(false, 0);
     }
 
-    @Override public Future<Void> open(long cents) {
-      return state().opened() ? Future.failedFuture("this account is open already") : add(cents);
+    @Override public Future<Void> open() {
+      return add(0);
     }
 
     @Override public Future<Void> transfer(String to, long cents) {
@@ -390,6 +322,7 @@ final class Recipes {
   }
 
   @SharedType("subscription")
+  @StateVersion(1)
   public interface Subscription {
     record State(String plan) {}
 
@@ -399,6 +332,7 @@ final class Recipes {
   }
 
   @Strict
+  @StateVersion(1)
   public static class SubscriptionActor extends Actor<Subscription.State> implements Subscription {
     private final Entries<String, Payment> payments = entries("payments", String.class, Payment.class);
 
@@ -407,6 +341,9 @@ final class Recipes {
     }
 
     @Override public Future<Void> pay(String plan, String invoice, Payment payment) {
+      if (payment.amount().signum() <= 0) {
+        return Future.failedFuture("the amount must be positive");
+      }
       setState(new State(plan));
       payments.put(invoice, payment);
       return Future.succeededFuture();

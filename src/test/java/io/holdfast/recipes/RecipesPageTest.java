@@ -22,13 +22,8 @@ import io.holdfast.recipes.Recipes.AddressActor;
 import io.holdfast.recipes.Recipes.Assistant;
 import io.holdfast.recipes.Recipes.Chat;
 import io.holdfast.recipes.Recipes.ChatActor;
-import io.holdfast.recipes.Recipes.Draft;
-import io.holdfast.recipes.Recipes.DraftActor;
 import io.holdfast.recipes.Recipes.Expense;
 import io.holdfast.recipes.Recipes.ExpenseActor;
-import io.holdfast.recipes.Recipes.Export;
-import io.holdfast.recipes.Recipes.ExportActor;
-import io.holdfast.recipes.Recipes.Exporter;
 import io.holdfast.recipes.Recipes.ModelAssistant;
 import io.holdfast.recipes.Recipes.Subscription;
 import io.holdfast.recipes.Recipes.SubscriptionActor;
@@ -74,8 +69,6 @@ class RecipesPageTest {
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
   private static final Path HERE = Path.of("src/test/java/io/holdfast/recipes");
   /** On the host, the export of this query and the second word of the model wait until a test lets them go on. */
-  private static final String SLOW = "slow";
-  private static final CompletableFuture<String> SLOW_URL = new CompletableFuture<>();
   private static final CompletableFuture<String> SECOND_WORD = new CompletableFuture<>();
 
   private static Vertx vertx;
@@ -87,9 +80,8 @@ class RecipesPageTest {
   @BeforeAll
   static void startHost() {
     vertx = Vertx.vertx();
-    vertx.deployVerticle(Actors.of(ExportActor.class, TenderActor.class, ChatActor.class, ExpenseActor.class,
-            DraftActor.class, AddressActor.class, UserActor.class, AccountActor.class, SubscriptionActor.class)
-        .withTasks(Exporter.class, query -> query.equals(SLOW) ? SLOW_URL.join() : query + ".csv")
+    vertx.deployVerticle(Actors.of(TenderActor.class, ChatActor.class, ExpenseActor.class,
+            AddressActor.class, UserActor.class, AccountActor.class, SubscriptionActor.class)
         .withTasks(Suppliers.class, supplier -> Future.succeededFuture(100L * supplier.length()))
         .withTasks(Assistant.class, new ModelAssistant(question ->
             Stream.of(CompletableFuture.completedFuture("Why"), SECOND_WORD).map(CompletableFuture::join)::iterator)))
@@ -111,39 +103,8 @@ class RecipesPageTest {
     String tested = unindented(Files.readString(HERE.resolve("Recipes.java"))
         + Files.readString(HERE.resolve("RecipesPageTest.java")));
     assertThat(BLOCK.matcher(Files.readString(Path.of("docs/recipes.md"))).results().map(block -> block.group(1)))
-        .hasSize(18).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
+        .hasSize(14).allSatisfy(block -> assertThat(tested.contains("\n" + unindented(block) + "\n"))
             .as("this package has the block%n%s", block).isTrue());
-  }
-
-  @Test
-  void aClientWaitsForTheOutcomeOfAnExport() {
-    Export export = objects.actor(Export.class, "42");
-    Future<Export.Outcome> outcome = export.start("orders").compose(started ->
-        objects.until(objects.within(export, Duration.ofSeconds(30)), Export::outcome, Objects::nonNull));
-
-    assertThat(outcome.await()).isEqualTo(new Export.Outcome("orders.csv", null));
-  }
-
-  @Test
-  void anExportGoesOnAfterItsClientHasTimedOut() {
-    Export export = objects.actor(Export.class, SLOW);
-    export.start(SLOW).await();
-    assertThatThrownBy(() -> objects.until(objects.within(export, Duration.ofMillis(20)), Export::outcome,
-        Objects::nonNull).await()).isInstanceOf(HoldfastException.Timeout.class);
-    SLOW_URL.complete("late.csv");
-    assertThat(objects.until(export, Export::outcome, Objects::nonNull).await().url()).isEqualTo("late.csv");
-  }
-
-  @Test
-  void aFailedExportHasAnOutcomeAndDoesNotStartAgain() {
-    ActorKit<Export> kit = ActorKit.of(ExportActor.class, "42");
-    kit.stub(Exporter.class, query -> {
-      throw new DoNotRetry("no table " + query);
-    }).actor().start("orders").await();
-    kit.restart().stub(Exporter.class, query -> "second.csv").actor().start("orders").await();
-    Export.Outcome outcome = kit.actor().outcome().await();
-    assertThat(outcome.url()).isNull();
-    assertThat(outcome.error()).contains("no table orders");
   }
 
   @Test
@@ -299,24 +260,6 @@ class RecipesPageTest {
   }
 
   @Test
-  void aClientSavesADraft() {
-    Draft draft = objects.actor(Draft.class, "ann");
-    Future<String> text = draft.save("Dear Bob").compose(saved -> draft.text());
-
-    assertThat(text.await()).isEqualTo("Dear Bob");
-  }
-
-  @Test
-  void aDraftExpiresThirtyDaysAfterItsLastChangeHoweverOftenItIsRead() {
-    ActorKit<Draft> kit = ActorKit.of(DraftActor.class, "ann");
-    kit.actor().save("Dear").await();
-    kit.advance(Duration.ofDays(29)).actor().save("Dear Bob").await();
-    assertThat(kit.restart().advance(Duration.ofDays(29)).actor().text().await()).isEqualTo("Dear Bob");
-    assertThat(kit.advance(Duration.ofDays(1)).actor().text().await()).isEmpty();
-    assertThat(kit.isDeleted()).isTrue();
-  }
-
-  @Test
   void anAddressHasOneOwnerUntilThatOwnerTakesAnother() {
     User user = objects.actor(User.class, "ann");
     Future<String> email = user.changeEmail("Ann@example.org") // the old address if the new one is taken
@@ -362,19 +305,30 @@ class RecipesPageTest {
   @Test
   void aTransferArrives() {
     Account bob = objects.actor(Account.class, "bob");
-    bob.open(0).await();
+    bob.open().await();
+    Account ann = objects.actor(Account.class, "ann");
+    ann.open().compose(opened -> objects.mend(ann, Account.State.class, old -> new Account.State(true, 10_000)))
+        .await();
     Account account = objects.actor(Account.class, "ann");
-    Future<Void> debited = account.open(10_000).compose(opened -> account.transfer("bob", 2_500));
+    Future<Void> debited = objects.idempotent(account, "transfer-81").transfer("bob", 2_500);
 
     debited.await();
     assertThat(objects.until(bob, Account.State.class, now -> now.cents() > 0).await().cents()).isEqualTo(2_500);
     assertThat(objects.state(account, Account.State.class).await().state().cents()).isEqualTo(7_500);
   }
 
+  public static class FundedAccount extends AccountActor {
+    @Override
+    protected State initial() {
+      return new State(false, 100);
+    }
+  }
+
   @Test
   void aRefusedTransferComesBackButADiscardedOneWaitsForAPerson() {
-    ActorKit<Account> kit = ActorKit.of(AccountActor.class, "ann");
-    kit.actor().open(100).await();
+    ActorKit<Account> kit = ActorKit.of(FundedAccount.class, "ann");
+    kit.actor().open().await();
+    assertThat(kit.actor().credit(5).cause()).isInstanceOf(HoldfastException.Denied.class);
     kit.actor().transfer("nobody", 30).await();
     assertThat(List.of(kit.actor().transfer("ann", 101), kit.actor().transfer("ann", -1))).allMatch(Future::failed);
     assertThat(kit.state(Account.State.class)).contains(new Account.State(true, 100));
