@@ -41,6 +41,7 @@ public final class ActorPlan {
 
   private final RevertChoice choice;
   private final RunningForms forms;
+  private final SeenCancellations cancellations;
   private final LongSupplier clock;
   private final Map<ActorPart, PartUndo> parts = new EnumMap<>(ActorPart.class); // empty until something goes back
   private final List<ActorChange> undone = new ArrayList<>();
@@ -59,12 +60,14 @@ public final class ActorPlan {
   }
 
   /** @param clock the cluster's */
-  ActorPlan(PastTurn first, int partition, RevertChoice choice, RunningForms forms, LongSupplier clock) {
+  ActorPlan(PastTurn first, int partition, RevertChoice choice, RunningForms forms, SeenCancellations cancellations,
+      LongSupplier clock) {
     actor = first.change().actor();
     position = first.from();
     this.partition = partition;
     this.choice = choice;
     this.forms = forms;
+    this.cancellations = cancellations;
     this.clock = clock;
   }
 
@@ -72,7 +75,7 @@ public final class ActorPlan {
     return switch (part) {
       case STATE -> choice.isWhole() ? new StateUndo(forms) : new FieldsUndo(forms, choice.beforeFirst());
       case ENTRIES -> new EntriesUndo(choice);
-      case REMINDERS -> new ReminderUndo(choice, clock);
+      case REMINDERS -> new ReminderUndo(actor, cancellations, choice, clock);
       case MESSAGES, TASKS, FAILED_MESSAGES -> new OutboxUndo(part, choice);
       case ANSWERS -> new KeyUndo(clock);
     };
@@ -215,6 +218,11 @@ public final class ActorPlan {
         + "anew, so its other parts have begun again; revert it with --deleted and without --only");
     return TurnText.few(Stream.of(ofLife, shortfalls.stream(), parts.values().stream().flatMap(PartUndo::shortfalls))
         .flatMap(each -> each));
+  }
+
+  /** The operations that have run without a reminder that comes back, and so could not cancel it. */
+  Stream<String> missedReminders() {
+    return ((ReminderUndo) parts.get(ActorPart.REMINDERS)).missedBy();
   }
 
   /** The faulty changes that the operator has named, without their values. */

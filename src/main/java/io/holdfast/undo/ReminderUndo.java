@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  * successor: its next period, or the next reminder for the same operation.
  */
 final class ReminderUndo implements PartUndo {
+  private final String actor;
+  private final SeenCancellations cancellations;
   private final RevertChoice choice;
   private final LongSupplier clock;
   private final Map<String, FollowedReminder> reminders = new TreeMap<>();
@@ -37,6 +40,8 @@ final class ReminderUndo implements PartUndo {
     /** Of the change that has set the present one. */
     private boolean isOfFault;
     private String keyOfCause;
+    /** The operations that have run since it is missing, if their changes stay. */
+    private final Set<String> missedBy = new TreeSet<>();
 
     FollowedReminder(ReminderChange first) {
       name = first.name();
@@ -46,13 +51,30 @@ final class ReminderUndo implements PartUndo {
   }
 
   /** @param clock the cluster's */
-  ReminderUndo(RevertChoice choice, LongSupplier clock) {
+  ReminderUndo(String actor, SeenCancellations cancellations, RevertChoice choice, LongSupplier clock) {
+    this.actor = actor;
+    this.cancellations = cancellations;
     this.choice = choice;
     this.clock = clock;
   }
 
   static boolean isRunOf(ReminderChange change, PastTurn turn) {
     return turn.change().by().kind().equals("reminder") && turn.change().by().name().equals(change.name());
+  }
+
+  /** Whether the turn has run an operation of the actor's class. */
+  private static boolean isOfClass(PastTurn turn) {
+    String by = turn.change().by().kind();
+    return !turn.change().operation().isEmpty() && !by.equals("operator") && !by.equals("migration");
+  }
+
+  /** Takes any turn that is not faulty, also of an actor that is not chosen. */
+  static void learn(PastTurn turn, SeenCancellations cancellations) {
+    if (isOfClass(turn) && !RevertChoice.deletes(turn)) {
+      turn.reminders().stream().filter(change -> change.after().isEmpty() && !isRunOf(change, turn))
+          .flatMap(change -> change.before().stream())
+          .forEach(gone -> cancellations.add(turn.change().actor(), turn.change().operation(), gone));
+    }
   }
 
   /** The log does not name a reminder that has failed. Version 0.5 did not name one that changed no state either. */
@@ -64,6 +86,10 @@ final class ReminderUndo implements PartUndo {
 
   @Override
   public void add(TurnFate fate) {
+    if (!choice.isWhole() && isOfClass(fate.turn)) {
+      reminders.values().stream().filter(each -> each.now.isEmpty())
+          .forEach(each -> each.missedBy.add(fate.turn.change().operation()));
+    }
     List<ReminderChange> changes = new ArrayList<>();
     for (ReminderChange change : fate.turn.reminders()) {
       boolean isRun = mayBeRun(change, fate.turn);
@@ -119,6 +145,7 @@ final class ReminderUndo implements PartUndo {
 
   private void set(FollowedReminder reminder, Optional<PastReminder> now, TurnFate fate) {
     reminder.now = now;
+    reminder.missedBy.clear();
     reminder.isOfFault = fate.isFaulty || fate.followsFault;
     reminder.keyOfCause = fate.turn.keys().stream().filter(KeyChange::isOwn).map(KeyChange::id).findAny()
         .orElse(fate.keyOfCause);
@@ -149,7 +176,19 @@ final class ReminderUndo implements PartUndo {
 
   @Override
   public Stream<String> shortfalls() {
-    return shortfalls.stream();
+    return Stream.concat(shortfalls.stream(), wanted().flatMap(each -> each.missedBy.stream()
+        .filter(operation -> cancellations.has(actor, operation, each.wanted.orElseThrow()))
+        .map(operation -> "its reminder " + each.name + " comes back, although " + operation + " has run since, which "
+            + "has cancelled such reminders in other calls")));
+  }
+
+  /** The operations that have run without a reminder that comes back. */
+  Stream<String> missedBy() {
+    return wanted().flatMap(each -> each.missedBy.stream());
+  }
+
+  private Stream<FollowedReminder> wanted() {
+    return reminders.values().stream().filter(each -> each.wanted.isPresent());
   }
 
   @Override

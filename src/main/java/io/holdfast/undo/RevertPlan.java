@@ -49,6 +49,7 @@ public final class RevertPlan {
   final Consumer<String> notes;
 
   private final RunningForms forms;
+  private final SeenCancellations cancellations = new SeenCancellations();
   private final Map<String, ActorPlan> plans = new TreeMap<>();
   private final Set<String> operations = new TreeSet<>();
   private final List<PastTurn> pieces = new ArrayList<>(); // of the latest turn
@@ -95,6 +96,7 @@ public final class RevertPlan {
     }
     tellOfUnchosen();
     plans.values().removeIf(plan -> skipped.containsKey(plan.actor) || !plan.isNeeded() || isRefused(plan));
+    tellOfMissedReminders();
     return List.copyOf(plans.values());
   }
 
@@ -140,8 +142,11 @@ public final class RevertPlan {
       pieces.clear();
       TurnPage log = shortLogs.get(partitionOfPieces);
       operations.add(turn.change().operation());
+      if (!choice.isFaulty(turn)) {
+        ReminderUndo.learn(turn, cancellations);
+      }
       plans.computeIfAbsent(turn.change().actor(), first ->
-          new ActorPlan(turn, partitionOfPieces, choice, forms, clock))
+          new ActorPlan(turn, partitionOfPieces, choice, forms, cancellations, clock))
           .add(turn, log != null && !log.covers(turn.change().timeMs() - 1));
     }
   }
@@ -235,6 +240,13 @@ public final class RevertPlan {
       notes.accept("no faulty change has touched " + String.join(" or ", choice.only()) + "; 'holdfast history --all' "
           + "shows what has changed");
     }
+  }
+
+  private void tellOfMissedReminders() {
+    plans.values().stream().flatMap(ActorPlan::missedReminders).distinct().sorted().forEach(operation ->
+        tellOf(plan -> plan.missedReminders().anyMatch(operation::equals), "'" + operation.replace("%", "%%")
+            + "' has run on %s while a reminder was missing. If it would have cancelled that reminder, leave these "
+            + "actors out, or cancel it again afterwards"));
   }
 
   private void tellOf(Predicate<ActorPlan> which, String sentence) {

@@ -261,6 +261,20 @@ class RevertCommandTest {
   }
 
   @Test
+  void aReminderThatALaterCallMayHaveMeantToCancelIsNamedAndNotSafe() throws Exception {
+    IntStream.rangeClosed(1, 3).forEach(key -> good(key, "city Bern, remind bill" + HOUR));
+    IntStream.of(1, 2).forEach(key -> bad(key, "cancel bill"));
+    good(1, "status closed, cancel bill");
+    String options = FAULTY + "--only reminder:bill --safe";
+    assertThat(revert(0, options + " --dry-run")).contains("'good' has run on locker/1 while a reminder was missing");
+
+    good(3, "status closed, cancel bill");
+    assertThat(revert(1, options)).contains("locker/1 is skipped: its reminder bill comes back, although good");
+    assertThat(reminders(1)).isEmpty();
+    assertThat(reminders(2)).containsOnlyKeys("bill");
+  }
+
+  @Test
   void anActorThatWasMadeAnewGetsNoSinglePartsAndIsRevertedOnce() throws Exception {
     good(1, "city Bern, read, fee 3, remind bill" + HOUR);
     host.vertx().undeploy(deployment).await();
