@@ -14,6 +14,9 @@ public final class Principal {
   /** Everybody who has the shared key, runs in this JVM or is another node of the cluster. May do everything. */
   public static final Principal TRUSTED = new Principal(null, null, null, "", () -> { });
   private static final int MOST_SHOWN = 5;
+  /** Many reads ask for the permission of the operation {@code facts}, which their callers have never named. */
+  private static final String READ_ACCESS = ". To watch an object, or to read or search the states of actors, a user "
+      + "needs the permission '" + Permission.READS + "'";
 
   private final User user;
   private final UserToken token; // null unless the user has shown a token
@@ -46,6 +49,11 @@ public final class Principal {
    */
   public boolean may(String object, String type, String operation, boolean reads) {
     return user == null || user.entry().allowing(object, type, operation, reads).isPresent();
+  }
+
+  /** See {@link UserEntry#mayPutBack}. */
+  public boolean mayPutBack(String object, String operation) {
+    return user == null || user.entry().mayPutBack(object, operation);
   }
 
   /** Whether a permission for this name has the word {@value Permission#OWN}. */
@@ -102,7 +110,8 @@ public final class Principal {
     String what = object.isEmpty() ? "the host" : "'" + Shown.shortened(object) + "'";
     refusals.refused(name(), address, operation, "call '" + Shown.shortened(operation) + "' on " + what);
     return new Denied("user '" + name() + "' may not call '" + Shown.shortened(operation) + "' on " + what + "; "
-        + allowed() + ". An operator of the host can change this with 'holdfast users allow'");
+        + allowed() + (operation.equals("facts") ? READ_ACCESS : "")
+        + ". An operator of the host can change this with 'holdfast users allow'");
   }
 
   /** The same for event-bus traffic. @param action what the user tried: "send to" or "register at" */

@@ -101,6 +101,14 @@ public record UserEntry(String name, UserKey key, Optional<String> certificate, 
     return permissions.stream().filter(each -> each.allows(object, type, operation, reads)).findFirst();
   }
 
+  /**
+   * Whether this is {@code put_back}, and any permission covers the object. Clients call it by themselves for an item
+   * that their program cannot use, and it reaches only what their own session has taken.
+   */
+  public boolean mayPutBack(String object, String operation) {
+    return operation.equals("put_back") && permissions.stream().anyMatch(each -> each.covers(object));
+  }
+
   /** Whether anything at all is allowed on an object of that name and type. */
   boolean sees(String object, String type) {
     return permissions.stream().anyMatch(each -> each.covers(object)

@@ -15,8 +15,10 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Operation;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;
+import io.holdfast.model.Wait;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.SharedObject;
+import io.holdfast.types.SharedQueue;
 import io.holdfast.types.pool.WorkerReports;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -110,7 +112,7 @@ class OwnOperationsTest {
     for (String words : List.of("add shop --key-file shop --call purse/* --call fuse",
         "add all --key-file all --allow *", "add typed --key-file typed",
         "allow typed * own-operations reads --type purse", "add named --key-file named --call purse/*",
-        "allow named purse/* add")) {
+        "allow named purse/* add", "add taker --key-file taker", "allow taker jobs create get")) {
       assertThat(users(words).code()).as(words).isZero();
     }
     vertx = Vertx.vertx();
@@ -202,6 +204,24 @@ class OwnOperationsTest {
   void theErrorsOfItsBatchesHaveNoStack(String path, String body) throws Exception {
     assertThat(http("all", path, body).body()).contains("blown", ".java:");
     assertThat(http("shop", path, body).body()).contains("blown").doesNotContain(".java:");
+  }
+
+  @Test
+  void anItemThatItsTakerCannotReadGoesBackWithoutAPermissionForThat() throws Exception {
+    SharedQueue<String> jobs = connect("all").queue("jobs", String.class);
+    await(jobs.put("no number"));
+    SharedObjects taker = connect("taker");
+    assertThatThrownBy(() -> await(taker.queue("jobs", Integer.class).get())).isNotInstanceOf(Denied.class);
+
+    assertThat(await(jobs.get(Wait.none()))).isEqualTo("no number");
+    assertThat(users("check taker jobs put_back").code()).isZero();
+    assertThatThrownBy(() -> await(taker.call("fuse", "put_back", 1))).isInstanceOf(Denied.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"actors/purse/1/state", "actors/purse/1/entries?name=coins", "search/purse", "totals/purse"})
+  void aDeniedReadNamesThePermissionThatItNeeds(String path) throws Exception {
+    assertThat(http("shop", path, "").body()).contains("needs the permission 'reads'");
   }
 
   @Test

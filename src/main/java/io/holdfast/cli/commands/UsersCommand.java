@@ -436,6 +436,9 @@ public final class UsersCommand implements CliCommand {
         throw UsageException.of("OBJECT", object, "give the name to " + operation + ", or '~' for an anonymous object");
       }
       String known = object.isEmpty() ? "host" : type;
+      if (user.mayPutBack(object, operation)) {
+        return allowed(terminal, "for the user's own calls, by any permission on this object");
+      }
       List<String> words = wordsFor(object, operation);
       List<Decision> decisions = words.stream().map(word -> user.decide(object, word)).toList();
       if (decisions.stream().allMatch(Decision.DENIED::equals)) {

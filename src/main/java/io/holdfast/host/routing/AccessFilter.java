@@ -54,6 +54,11 @@ final class AccessFilter {
       router.call(call, new UserService(host.of(call), user, session));
       return;
     }
+    // Not in pass(), because a planned call runs in a session that others share. A guard would change the object.
+    if (session != null && call.guard() == null && user.mayPutBack(call.target().name(), call.operation())) {
+      router.call(call);
+      return;
+    }
     List<ObjectCall> later;
     try {
       if (call.operation().equals(JointTurn.OPERATION)) {
