@@ -58,7 +58,8 @@ class MigrateCommandTest {
     do { // the host reuses an overview for a moment
       top = said(0, host.run("top --once"));
     } while (!top.contains("Versions of savings"));
-    assertThat(top).contains("States of another version: 1010; actors with such entries: 1.");
+    assertThat(top).contains("States of another version: 1010; actors with such entries: 1.",
+        "converts those of earlier versions; for a later version, deploy its class");
 
     assertThat(said(1, host.run("migrate savings/ --dry-run"))).contains("1,010 states and 600 entries fit",
         "1 entry would be declined (savings/1 lines[600])");
@@ -115,6 +116,27 @@ class MigrateCommandTest {
   }
 
   @Test
+  void aWarningCanKeepAMigrationFromBeginning() throws Exception {
+    raiseLockersWithoutAnUpgradeOfEntries();
+    String migrate = "migrate locker/ --fail-on-warnings";
+    assertThat(said(1, host.run(migrate))).contains("have no upgrade", "has not begun");
+    assertThat(said(0, host.run(migrate + " --accept locker.log@2"))).contains("States stored anew: 1; entries: 1.");
+  }
+
+  @Test
+  void aPlainMigrationNamesTheEntriesThatItHasNotConverted() throws Exception {
+    raiseLockersWithoutAnUpgradeOfEntries();
+    assertThat(said(0, host.run("migrate locker/"))).contains("warning: the entries 'log' have no upgrade");
+    assertThat(said(0, host.run("migrate locker/"))).doesNotContain("warning");
+  }
+
+  private void raiseLockersWithoutAnUpgradeOfEntries() {
+    host.vertx().deployVerticle(Actors.of(Locker.LockerActor.class)).await();
+    objects.actor(Locker.class, "1").good("read").await();
+    host.vertx().deployVerticle(Actors.of(Locker.LockerInCents.class)).await();
+  }
+
+  @Test
   void anEntryIsEditedOnlyIfItFitsAndCanBeRemoved() throws Exception {
     savings(1).book(0, 2, 3).await();
     String entry = "state savings/1 --entries lines --key 1 ";
@@ -135,7 +157,6 @@ class MigrateCommandTest {
     assertThat(said(1, host.runAsAna("call", "", "actor_schemas", "cart"))).contains("Denied");
     savings(1).book(0, 0, 3).await();
     assertThat(said(1, host.runAsAna("migrate savings/ --dry-run"))).contains("may not call 'begin_migration'");
-    assertThat(said(2, host.run("migrate savings/ --fail-on-warnings"))).contains("--dry-run");
     assertThat(said(2, host.run("migrate savings/ --dry-run --accept lines"))).contains("order.total@2");
     assertThat(said(2, host.run("migrate savings/1"))).contains("all actors of a type");
   }

@@ -9,7 +9,9 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
@@ -18,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +31,13 @@ import picocli.CommandLine.Parameters;
 @Command(name = "migrate", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Store all states and entries of a type of actors in the version of its class.",
-      "The running class converts them while the actors serve. You can interrupt the command, and repeat it."
+      "The running class converts them while the actors serve. You can interrupt the command, and repeat it.",
+      "With --fail-on-warnings or --accept, it makes a dry run first, and begins only if that passes."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast migrate order/ --dry-run",
-      "  holdfast migrate order/",
+      "  holdfast migrate order/ --fail-on-warnings",
       "  holdfast migrate order/ --to 1",
       "",
       "Exit codes: 0 all actors are converted; 1 some could not be converted, or the host refused; 2 bad usage; 3 no "
@@ -69,35 +73,62 @@ public final class MigrateCommand implements CliCommand {
       throw UsageException.of("TYPE/", actors, "a migration converts all actors of a type; give one such as order/");
     } else if (to != null && to < 1) {
       throw UsageException.of("--to", to, "give a version of 1 or more");
-    } else if (dryRun) {
-      return tryOut(terminal, type, reporting.newReport());
-    } else if (reporting.areGiven()) {
-      throw new UsageException("migrate: --fail-on-warnings and --accept are for the report of --dry-run; add that");
+    } else if (dryRun || reporting.areGiven()) {
+      Findings report = reporting.newReport();
+      return client.converse(terminal, (vertx, objects) -> tryOut(terminal, vertx, objects.host(), type, report)
+          .compose(code -> dryRun ? Future.succeededFuture(code)
+              : code == ExitCode.OK ? migrate(terminal, vertx, objects.host(), type) : notBegun(terminal, code)));
     }
     return client.converse(terminal, (vertx, objects) -> check(terminal, vertx, objects.host(), type)
-        .compose(checked -> objects.host().beginMigration(type, Optional.ofNullable(to))).compose(version -> {
-          if (to != null && !client.json()) { // now, because it also holds if the command is interrupted
-            terminal.say("a later class of " + type + " stores version " + to + " from now on, until its last "
-                + "host or worker stops; to keep that class instead, run 'holdfast migrate " + type + "/'");
-          }
-          TypeMigration migration = new TypeMigration(vertx, objects.host(), type, version);
-          return withProgress(terminal, vertx, objects.host(), migration, migration.run()).andThen(over -> {
-            if (over.failed() && !client.json()) {
-              terminal.say("the migration to version " + version + " is incomplete; repeat the command to finish it");
-            }
-          }).map(counts -> report(terminal, counts));
-        }));
+        .compose(checked -> migrate(terminal, vertx, objects.host(), type)));
   }
 
-  private Future<Integer> tryOut(Terminal terminal, String type, Findings report) {
-    report.expect(type);
-    return client.converse(terminal, (vertx, objects) -> {
-      TypeMigration trial = new TypeMigration(vertx, objects.host(), type, to == null ? 0 : to);
-      return withProgress(terminal, vertx, objects.host(), trial, trial.tryOut(review -> report.add(type, review)))
-          .recover(why -> Future.failedFuture(why instanceof NoSuchOperation
-              ? new NoSuchOperation("a host is too old for --dry-run; upgrade it, or run 'holdfast preflight'") : why))
-          .map(done -> reporting.print(report, client.json(), terminal));
+  private Future<Integer> migrate(Terminal terminal, Vertx vertx, HostOperations host, String type) {
+    return host.beginMigration(type, Optional.ofNullable(to)).compose(version -> {
+      if (to != null && !client.json()) { // now, because it also holds if the command is interrupted
+        terminal.say("a later class of " + type + " stores version " + to + " from now on, until its last "
+            + "host or worker stops; to keep that class instead, run 'holdfast migrate " + type + "/'");
+      }
+      TypeMigration migration = new TypeMigration(vertx, host, type, version);
+      return withProgress(terminal, vertx, host, migration, migration.run()).andThen(over -> {
+        if (over.failed() && !client.json()) {
+          terminal.say("the migration to version " + version + " is incomplete; repeat the command to finish it");
+        }
+      }).compose(counts -> warnOfUnconverted(terminal, host, counts).map(told -> report(terminal, counts)));
     });
+  }
+
+  private Future<Integer> notBegun(Terminal terminal, int code) {
+    if (!client.json()) {
+      terminal.say("the migration has not begun, because of these findings");
+    }
+    return Future.succeededFuture(code);
+  }
+
+  /** Comes last, because a Java class tells its entries only with its first instance. Never fails the migration. */
+  private Future<?> warnOfUnconverted(Terminal terminal, HostOperations host, MigrationCounts counts) {
+    if (to != null || counts.entriesChanged() == 0 || reporting.areGiven() || client.json()) {
+      return Future.succeededFuture();
+    }
+    return host.actorSchemas(counts.type()).andThen(known -> Optional.ofNullable(known.result()).stream()
+        .flatMap(MigrateCommand::entriesWithoutUpgrade).forEach(name -> terminal.say("warning: the entries '" + name
+            + "' have no upgrade, so their values count as version " + counts.version() + " without a conversion. "
+            + "With --fail-on-warnings, a migration stops before it does that"))).otherwiseEmpty();
+  }
+
+  private static Stream<String> entriesWithoutUpgrade(ActorSchemas known) {
+    return known.running().map(ClassSchema::parse).stream().flatMap(running -> known.remembered().stream()
+        .map(ClassSchema::parse).filter(old -> old.version() < running.version())
+        .flatMap(old -> old.entries().keySet().stream()).distinct().filter(running::readsAsStored));
+  }
+
+  private Future<Integer> tryOut(Terminal terminal, Vertx vertx, HostOperations host, String type, Findings report) {
+    report.expect(type);
+    TypeMigration trial = new TypeMigration(vertx, host, type, to == null ? 0 : to);
+    return withProgress(terminal, vertx, host, trial, trial.tryOut(review -> report.add(type, review)))
+        .recover(why -> Future.failedFuture(why instanceof NoSuchOperation
+            ? new NoSuchOperation("a host is too old for --dry-run; upgrade it, or run 'holdfast preflight'") : why))
+        .map(done -> reporting.print(report, client.json(), terminal));
   }
 
   private Future<?> check(Terminal terminal, Vertx vertx, HostOperations host, String type) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** How {@code preflight} and {@code migrate --dry-run} treat the warnings of their report. */
+/** How {@code preflight} and {@code migrate} treat the warnings of their report. */
 final class ReportOptions {
   @Option(names = "--fail-on-warnings", description = "Exit with 1 for a warning, too.")
   private boolean failsOnWarnings;

@@ -192,7 +192,8 @@ public final class TopCommand implements CliCommand {
         + (use.downgraded() ? " until its class is rolled back, or until " + command + "'. " : ". ")
         + "States of another version: " + use.otherStates() + "; actors with such entries: " + use.otherEntries() + "."
         + (use.otherStates() + use.otherEntries() == 0 ? ""
-            : " " + command + (use.downgraded() ? " --to " + use.version() : "") + "' converts them.");
+            : " " + command + (use.downgraded() ? " --to " + use.version() + "' converts them."
+                : "' converts those of earlier versions; for a later version, deploy its class."));
   }
 
   private static void printTasks(PrintStream out, List<ActorUse> types) {

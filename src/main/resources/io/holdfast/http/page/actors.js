@@ -21,9 +21,11 @@ function Tasks({ use: { name, running, waiting, retrying, failed_attempts: faile
 
 function versionsOf(type, { version, downgraded, other_states: states, other_entries: entries }) {
   const command = `holdfast migrate ${type}/`;
+  const advice = downgraded ? ` '${command} --to ${version}' converts them.`
+    : ` '${command}' converts those of earlier versions; for a later version, deploy its class.`;
   return `It stores version ${version}${downgraded ? ` until its class is rolled back, or until '${command}'` : ''}. `
     + `States of another version: ${number(states)}; actors with such entries: ${number(entries)}.`
-    + (states + entries > 0 ? ` '${command}${downgraded ? ` --to ${version}` : ''}' converts them.` : '');
+    + (states + entries > 0 ? advice : '');
 }
 
 const indexOf = ({ paths, percent }) => `(${paths.join(', ')})${percent < 100 ? `, ${percent}% built` : ''}`;
