@@ -30,6 +30,8 @@ final class ActorOpenApi {
   private static final JsonObject REPLAYED = new JsonObject().put("Idempotent-Replayed", new JsonObject()
       .put("description", "True if this is the kept answer of an earlier call with the same key.")
       .put("schema", typed("boolean")));
+  /** These routes do not declare it, because a further parameter changes the signatures of generated clients. */
+  private static final String IN_VERSION = " Add state_version=N to the query to read in version N of the class.";
 
   private final JsonObject paths;
   private final JsonObject components;
@@ -117,10 +119,10 @@ final class ActorOpenApi {
     JsonObject found = stored.copy();
     found.getJsonObject("properties").put("state", state);
     searchResults.put(type, found);
-    answer(route(type, "get", "state", "get_" + type + "_state", "Returns the last committed state."),
+    answer(route(type, "get", "state", "get_" + type + "_state", "Returns the last committed state." + IN_VERSION),
         "The state, which is null if the actor has none.", "application/json", stored);
     JsonObject live = route(type, "get", "live", "follow_" + type + "_state",
-        "Sends the state now, and after its changes.");
+        "Sends the state now, and after its changes." + IN_VERSION);
     live.getJsonArray("parameters")
         .add(parameter(AnswerFeed.OPERATION, "query", typed("string"),
             "A reading operation. The events then have its answers instead of the state."))
@@ -130,7 +132,8 @@ final class ActorOpenApi {
   }
 
   private void entries(String type, Map<String, Type> entries, JsonSchemas schemas) {
-    JsonObject route = route(type, "get", "entries", "list_" + type + "_entries", "Returns a page of entries.");
+    JsonObject route = route(type, "get", "entries", "list_" + type + "_entries",
+        "Returns a page of entries." + IN_VERSION);
     route.getJsonArray("parameters")
         .add(parameter("name", "query", typed("string"), "The name of the entries"
             + (entries.isEmpty() ? "." : ": " + String.join(", ", entries.keySet()) + ".")).put("required", true))
@@ -170,7 +173,8 @@ final class ActorOpenApi {
 
   private static JsonArray searchParameters() {
     return new JsonArray().add(parameter("where", "query", texts(), "Conditions such as total>=100. All must hold."))
-        .add(parameter("prefix", "query", typed("string"), "Only actors whose keys begin with this text."));
+        .add(parameter("prefix", "query", typed("string"), "Only actors whose keys begin with this text."))
+        .add(parameter("state_version", "query", whole(), "The version of the class in which you read the states."));
   }
 
   private static JsonObject withCost(JsonObject properties) {

@@ -155,6 +155,10 @@ class StateRoutesTest extends HttpHost {
     assertThat(ana.get("/api/states?prefix=savings/&state_version=1").json().getJsonArray("states")).hasSize(1);
     assertThat(ana.get("/api/search/savings?order_by=euros&state_version=1").toString()).contains("{\"euros\":3}");
     assertThat(ana.get("/api/totals/savings?sum=euros&state_version=1").toString()).contains("{\"euros\":3}");
+    JsonObject described = ana.get("/api/openapi.json").json().getJsonObject("paths");
+    assertThat(List.of("search/savings", "totals/savings", "actors/savings/{key}/state", "actors/savings/{key}/live",
+        "actors/savings/{key}/entries"))
+        .allMatch(path -> described.getJsonObject("/api/" + path).encode().contains("state_version"));
     assertThat(ana.post("/api/host/matching_states", "[{\"versions\":[1]},\"sale\",[],[]]").error())
         .isEqualTo("Denied");
     await(vertx().undeploy(deployment));
