@@ -15,6 +15,7 @@ from holdfast.actors import turns
 from holdfast.actors.calls import Mismatch, method_of
 from holdfast.actors.data.pickles import opened
 from holdfast.actors.data.values import from_call
+from holdfast.actors.turns import described
 from holdfast.values import Opener
 
 from .attached import attached
@@ -437,6 +438,10 @@ class StrictArgumentsTest(ArgumentsCase):
     def test_the_schema_says_which_times_have_a_zone(self) -> None:
         self.assertEqual({"format": "date-time", "x-aware": True}, self.parameter_of("AwareDatetime", MODELS))
         self.assertEqual({"format": "date-time-local"}, self.parameter_of("NaiveDatetime", MODELS))
+
+    def test_the_schema_names_the_positions_of_a_named_tuple_in_a_model(self) -> None:
+        module, _ = self.shop("Trip", TYPES + MODELS, "class Trip(BaseModel):\n    start: Pair")
+        self.assertEqual(["day"], described(module.Shop)["rules"]["schema"]["$defs"]["Pair"].get("x-positions"))
 
 
 class NotStrictArgumentsTest(StrictArgumentsTest):

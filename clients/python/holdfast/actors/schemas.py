@@ -80,7 +80,8 @@ class _Nodes:
 
     def of_record(self, shape: Record) -> Schema:
         if shape.in_model and is_named_tuple(shape.kind):
-            return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()]}
+            return {"type": "array", "prefixItems": [self.of(each.shape) for each in shape.fields.values()],
+                    "x-positions": list(shape.fields)}
         properties = {name: {**self.of(field.shape), **_default(field, shape),
                              **_formerly([old for old, new in shape.former.items() if new == name]),
                              **({"x-other-names": list(dict.fromkeys((name, *field.aliases)))}

@@ -150,7 +150,7 @@ record NodeTypes(View view, Function<Named, String> names, Set<String> imports) 
         + (map.shownKeys().hasParts() ? imported("Tuple") : of(map.shownKeys())) + ", " + values + ">";
     String asObject = texts > 0 ? object : "Record<string, undefined>";
     return !map.takesPairs() ? Stream.of(asMap, asObject) : Stream.of(asMap, asObject,
-        of(new Items(new Positions(List.of(map.shownKeys(), map.values()), ""), false, false, "")));
+        of(new Items(new Positions(List.of(map.shownKeys(), map.values()), "", List.of()), false, false, "")));
   }
 
   private boolean takesText(Type key) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,7 +35,9 @@ public final class SchemaComparison {
     UNKNOWN_CHOICE,
     OTHER_TYPE,
     /** A component of a record has another position, and the record is in a set or is the key of a map. */
-    MOVED_IN_KEY
+    MOVED_IN_KEY,
+    /** A field of a named tuple has another position, and the tuple is stored as a list. */
+    MOVED_IN_TUPLE
   }
 
   /** The path is empty for the whole value. The detail names the choice, or the writer's and the reader's type. */
@@ -103,7 +106,8 @@ public final class SchemaComparison {
       return written.byName.entrySet().stream().filter(each -> !hasConstant(written, read, each.getValue()))
           .map(each -> new Difference(DifferenceKind.UNKNOWN_CHOICE, "", List.of(each.getKey()))).toList();
     } else if (!takesType(writer, reader)) {
-      return List.of(new Difference(DifferenceKind.OTHER_TYPE, "", List.of(shown(writer), shown(reader))));
+      return Stream.concat(movedInTuple(writer, reader),
+          Stream.of(new Difference(DifferenceKind.OTHER_TYPE, "", List.of(shown(writer), shown(reader))))).toList();
     }
     return reader instanceof Fields fields ? inRecord(writer.fields(), fields, isKey) : inItems(writer, reader, isKey);
   }
@@ -151,7 +155,16 @@ public final class SchemaComparison {
     for (int i = 0; i < parts.size(); i++) {
       found.addAll(compare(parts.get(i), reader.part(Value.of(i)), areKeys));
     }
-    return found.stream().map(each -> each.in("*")).toList();
+    return Stream.concat(movedInTuple(writer, reader), found.stream().map(each -> each.in("*"))).toList();
+  }
+
+  private static Stream<Difference> movedInTuple(Type writer, Type reader) {
+    if (!(writer instanceof Positions written && reader instanceof Positions read)) {
+      return Stream.empty();
+    }
+    return written.names().stream().filter(read.names()::contains)
+        .filter(name -> read.names().indexOf(name) != written.names().indexOf(name)).limit(1)
+        .map(name -> new Difference(DifferenceKind.MOVED_IN_TUPLE, ValueParts.text(name), List.of()));
   }
 
   private List<Difference> inRecord(Fields writer, Fields reader, boolean isKey) {

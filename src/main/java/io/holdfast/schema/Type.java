@@ -50,8 +50,8 @@ public sealed interface Type
   record Items(Type item, boolean isUnique, boolean isSet, String storedAs) implements Type {
   }
 
-  /** A tuple with a type for each position. */
-  record Positions(List<Type> items, String storedAs) implements Type {
+  /** A tuple with a type for each position. Only a named tuple has {@code names}. */
+  record Positions(List<Type> items, String storedAs, List<Value> names) implements Type {
   }
 
   /**

@@ -104,7 +104,8 @@ public final class TypeParser {
     } else if (node.get("properties") != null) {
       return fields(node, name);
     } else if (node.get("prefixItems") != null) {
-      return new Positions(all(node.get("prefixItems")), text(node.get("x-collection")));
+      return new Positions(all(node.get("prefixItems")), text(node.get("x-collection")),
+          names(node.get("x-positions")));
     } else if (type.equals("array") || node.get("items") != null) {
       return new Items(read(node.get("items")), isSet(node, "uniqueItems"), isSet(node, "uniqueItems") && !inModel,
           text(node.get("x-collection")));

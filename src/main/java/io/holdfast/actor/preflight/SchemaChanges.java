@@ -84,6 +84,9 @@ final class SchemaChanges {
   private void addMovedKeys(Findings report, String place, String what, Type old, Type now) {
     movedKeys(old, now).forEach(why ->
         report.add(type.name(), place, Severity.LOSS, what + " would be misread: " + why));
+    SchemaComparison.forClass(old, now).stream().filter(each -> each.kind() == DifferenceKind.MOVED_IN_TUPLE)
+        .forEach(each ->
+            report.add(type.name(), place, Severity.WARNING, what + " would be misread: " + ofArgument(each)));
   }
 
   private Stream<String> movedKeys(Type old, Type now) {
@@ -91,9 +94,10 @@ final class SchemaChanges {
         .map(this::ofArgument);
   }
 
-  /** Only Java stores records as tuples. */
+  /** Only Java stores records as tuples. A named tuple only causes a warning, because a validator may reorder it. */
   private Stream<Difference> relevant(List<Difference> all) {
-    return all.stream().filter(each -> type.isJava() || each.kind() != DifferenceKind.MOVED_IN_KEY);
+    return all.stream().filter(each -> type.isJava() || each.kind() != DifferenceKind.MOVED_IN_KEY)
+        .filter(each -> each.kind() != DifferenceKind.MOVED_IN_TUPLE);
   }
 
   /** Null if the new code has none. */
@@ -168,6 +172,8 @@ final class SchemaChanges {
       case OTHER_TYPE -> " would get " + one.detail().get(0) + ", and takes " + one.detail().get(1)
           + "; keep the type, and add a field or an operation for the new one";
       case MOVED_IN_KEY -> " has moved, and a record in a set or in a key is stored by position; restore the order";
+      case MOVED_IN_TUPLE -> " has moved, and a named tuple in a model is stored by position; restore the order, or "
+          + "raise the version and convert it";
     };
   }
 
