@@ -232,6 +232,7 @@ class PrivateHostTest(unittest.TestCase):
         page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")
         self.assert_prints(["2 5 7"], "\n".join(re.findall(r"^```python\n(.*?)^```", page, re.M | re.S)) + DEPLOYED)
 
+    @slow
     def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:
         self.assert_prints(["1", "11"], WITH_ASYNCIO)
 

@@ -80,6 +80,7 @@ class ContractTest(unittest.TestCase):
         failures = cases.in_parallel(runs)
         self.assertFalse(failures, "%d of %d fail:\n%s" % (len(failures), len(runs), "\n".join(failures)))
 
+    @slow
     def test_threads(self):
         self.check(for_threads, HOST)
 

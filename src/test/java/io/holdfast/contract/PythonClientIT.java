@@ -35,11 +35,12 @@ class PythonClientIT extends ContractHost {
       "tests.test_dev", "tests.test_task_workers", "tests.test_actor_slips", "tests.test_namesakes",
       "tests.test_names", "tests.test_revert", "tests.test_actor_batches", "tests.test_shown_results",
       "tests.test_odd_actors", "tests.test_aio_pool", "tests.test_actor_types", "tests.test_tasks",
-      "tests.test_bridge_workers");
+      "tests.test_bridge_workers", "tests.test_readers", "tests.test_fastapi");
   /** These are marked {@code slow}, and the rest of their modules is quick. */
   private static final List<String> SLOW_PARTS = List.of("tests.test_migration.WorkerTest",
       "tests.test_contract.ContractTest.test_asyncio", "tests.test_kit_keys.KitKeysTest.test_a_host_agrees",
-      "tests.test_pydantic.AgeingTest.test_on_a_host",
+      "tests.test_pydantic.AgeingTest.test_on_a_host", "tests.test_contract.ContractTest.test_threads",
+      "tests.test_actors.PrivateHostTest.test_a_class_that_is_defined_again_replaces_the_first",
       "tests.test_searches.HostContractTest.test_the_kit_agrees_on_each_type",
       "tests.test_searches.HostContractTest.test_a_host_takes_each_index_that_the_kit_takes",
       "tests.test_actors.PrivateHostTest.test_a_type_beyond_the_limit_is_refused",
