@@ -1,23 +1,16 @@
 package wallet;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 
-/** What callers can do with a wallet. Only actors can call the internal operations. */
+/** What callers can do with a wallet. Only actors can call the internal operation. */
 @SharedType("wallet")
 public interface Wallet {
   Future<Void> buy(long amount);
 
-  Future<Void> collect(String from, long amount);
+  Future<Void> pay(String to, long amount);
 
   @Internal
-  Future<Long> withdraw(long amount);
-
-  @Internal
-  Future<Long> deposit(long amount);
-
-  @Internal
-  Future<Long> failed(HoldfastException error);
+  Future<Void> deposit(long amount);
 }

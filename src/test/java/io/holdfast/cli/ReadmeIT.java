@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -75,11 +76,38 @@ class ReadmeIT {
   }
 
   @Test
+  @ReleaseTest
   void everyCommandPrintsWhatIsShown() throws Exception {
     assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(path -> Files.isExecutable(
         Path.of(path, "python3"))), "python3 is not installed");
+    assertThat(type(blocks("bash"))).as("commands with an output").isGreaterThanOrEqualTo(3);
+  }
+
+  @Test
+  void theTokenOfTheWalletSpendsOnlyItsOwnMoney() throws Exception {
+    String section = text(Path.of("README.md")).split("## An actor in Java")[1];
+    assertThat(type(blocks("bash", section))).as("commands with an output").isGreaterThanOrEqualTo(2);
+
+    assertThat(post("ann/deposit", "{'amount':5}")).contains("Denied");
+    assertThat(post("bob/buy", "{'amount':5}")).contains("Denied");
+    assertThat(post("bob/pay", "{'to':'ann','amount':5}")).contains("Denied");
+    assertThat(post("ann/pay", "{'to':'bob','amount':-5}")).contains("cannot pay -5");
+    assertThat(post("ann/pay", "{'to':'bob','amount':31}")).contains("cannot pay 31");
+    assertThat(CommandRun.run(directory, environment, "users", "check", "ann", "wallet/ann", "mend_state").toString())
+        .contains("denied");
+    type(List.of("./holdfast state wallet/ann  # {\"balance\":30,\"lines\":2}"));
+  }
+
+  private String post(String operation, String arguments) throws Exception {
+    return String.join("", HoldfastProcess.startCommand(directory, environment, List.of("curl", "--disable",
+        "--noproxy", "*", "-H", expanded("Authorization: Bearer $TOKEN"), "-d", arguments.replace('\'', '"'),
+        "http://" + addresses.get(HTTP) + "/api/actors/wallet/" + operation)).ended().out());
+  }
+
+  /** Runs the commands, and returns how many outputs it has compared. */
+  private int type(List<String> commands) throws Exception {
     int compared = 0;
-    for (String line : String.join("\n", blocks("bash")).split("\n")) {
+    for (String line : String.join("\n", commands).split("\n")) {
       Matcher exported = EXPORTED_OUTPUT.matcher(line);
       if (exported.matches()) {
         environment.put(exported.group(1), CommandRun.run(directory, environment, exported.group(2).split(" ")).out()
@@ -97,7 +125,9 @@ class ReadmeIT {
               : word.group(3))
           .map(word -> word.startsWith("examples/") ? Path.of(word).toAbsolutePath().toString()
               : addresses.getOrDefault(word, word)).toList());
-      switch (words.remove(0)) {
+      words.replaceAll(word -> word.equals("target/holdfast-run.jar") ? System.getProperty("java.class.path") : word);
+      String program = words.remove(0);
+      switch (program) {
         case "export" -> set(environment, words.get(0));
         case "./holdfast" -> {
           if (words.get(0).equals("serve")) {
@@ -109,8 +139,8 @@ class ReadmeIT {
             compared += shows(line, command.group(3), holdfast(own, words));
           }
         }
-        case "python3" -> {
-          words.add(0, "python3");
+        case "java", "python3" -> {
+          words.add(0, program);
           compared += shows(line, command.group(3), HoldfastProcess.startCommand(directory, own, words).ended());
         }
         case "curl" -> curl(line, words);
@@ -119,7 +149,7 @@ class ReadmeIT {
         default -> throw new AssertionError("the README has a command that no test runs: " + line);
       }
     }
-    assertThat(compared).as("commands with an output").isGreaterThanOrEqualTo(3);
+    return compared;
   }
 
   private String expanded(String quoted) {
@@ -142,7 +172,6 @@ class ReadmeIT {
         sources.getFileName().toString())) {
       files.forEach(file -> words.add(file.toString()));
     }
-    words.set(words.indexOf("target/holdfast-run.jar"), System.getProperty("java.class.path"));
     int output = words.indexOf("-d") + 1;
     words.set(output, directory.resolve(words.get(output)).toString());
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new))).isZero();
@@ -158,6 +187,9 @@ class ReadmeIT {
 
   /** At free ports, which later commands find at the addresses that the README names. */
   private void serve(Map<String, String> own, List<String> words) throws Exception {
+    for (HoldfastProcess earlier : hosts) {
+      earlier.terminate().ended();
+    }
     int bridge = words.indexOf("--bridge");
     String shown = bridge < 0 ? BRIDGE : words.get(bridge + 1);
     if (bridge < 0) {
