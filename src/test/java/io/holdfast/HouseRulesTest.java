@@ -140,13 +140,20 @@ class HouseRulesTest {
   }
 
   @Test
-  void theArchitecturePageNamesOnlyClassesThatExist() throws IOException {
-    Set<String> declared = new HashSet<>(Set.of("ContextInternal", "VertxInternal")); // of Vert.x
+  void theArchitectureAndTheRulesOfPackagesNameOnlyClassesThatExist() throws IOException {
+    Set<String> declared = new HashSet<>(Set.of("ContextInternal", "VertxInternal", // of libraries
+        "ApiStatus", "LinkedHashMap"));
     for (Path file : sources()) {
       declared.addAll(matches("(?:class|interface|enum|record) ([A-Z]\\w*)", Files.readString(file)));
     }
-    String page = Files.readString(Path.of("docs/architecture.md")).replaceAll("(?s)```java.*?```", "");
-    assertThat(matches("\\b((?:[A-Z][a-z]+){2,})\\b", page)).hasSizeGreaterThan(50).isSubsetOf(declared);
+    String className = "\\b((?:[A-Z][a-z]+){2,})\\b";
+    String packages = sources().stream().filter(file -> file.toString().matches("src/main/.*/package-info\\.java"))
+        .flatMap(file -> LINES.get(file).stream()).collect(Collectors.joining("\n"));
+    for (String text : List.of(Files.readString(Path.of("docs/architecture.md")), packages,
+        Files.readString(Path.of("CONTRIBUTING.md")).split("## Internals of libraries")[1])) {
+      assertThat(matches(className, text)).hasSizeGreaterThan(50).filteredOn(name -> !declared.contains(name))
+          .as("classes that do not exist").isEmpty();
+    }
   }
 
   private static Set<String> matches(String pattern, String text) {

@@ -6,3 +6,11 @@
  * or value may be null, which is Python's {@code None}. A {@code Future<Void>} completes with null.
  */
 package io.holdfast.client;
+
+/*
+ * For those who change this package. These notes stay out of the published Javadoc.
+ *
+ * A fact ends a hold of a lock that is overdue. The client measures the time too, from when it sent the last call that
+ * the host answered (SessionLife, HoldWatch). So a holder learns in time that it has lost the lock, even if the network
+ * is silent.
+ */
