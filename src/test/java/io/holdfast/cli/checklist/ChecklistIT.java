@@ -199,6 +199,7 @@ class ChecklistIT {
   }
 
   private void rollBack() throws Exception {
+    shell.run(page.commands("--dry-run"));
     shell.run(page.commands("--to 1"));
     ChecklistShop.checkOut(directory, 1);
     preflight();
