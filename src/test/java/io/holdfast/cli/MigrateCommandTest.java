@@ -120,7 +120,9 @@ class MigrateCommandTest {
     raiseLockersWithoutAnUpgradeOfEntries();
     String migrate = "migrate locker/ --fail-on-warnings";
     assertThat(said(1, host.run(migrate))).contains("have no upgrade", "has not begun");
-    assertThat(said(0, host.run(migrate + " --accept locker.log@2"))).contains("States stored anew: 1; entries: 1.");
+    assertThat(said(2, host.run("migrate locker/ --accept locker.other@2"))).contains("add --fail-on-warnings");
+    assertThat(host.run(migrate + " --accept locker.log@2 --json").out()).singleElement().asString()
+        .contains("\"states_changed\":1,\"entries_changed\":1");
   }
 
   @Test

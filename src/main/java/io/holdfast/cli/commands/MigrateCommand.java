@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Store all states and entries of a type of actors in the version of its class.",
       "The running class converts them while the actors serve. You can interrupt the command, and repeat it.",
-      "With --fail-on-warnings or --accept, it makes a dry run first, and begins only if that passes."
+      "With --fail-on-warnings, it makes a dry run first, and begins only if that passes."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -73,6 +73,8 @@ public final class MigrateCommand implements CliCommand {
       throw UsageException.of("TYPE/", actors, "a migration converts all actors of a type; give one such as order/");
     } else if (to != null && to < 1) {
       throw UsageException.of("--to", to, "give a version of 1 or more");
+    } else if (!dryRun && reporting.onlyAccept()) {
+      throw new UsageException("migrate: --accept alone would let other warnings pass, too; add --fail-on-warnings");
     } else if (dryRun || reporting.areGiven()) {
       Findings report = reporting.newReport();
       return client.converse(terminal, (vertx, objects) -> tryOut(terminal, vertx, objects.host(), type, report)
@@ -128,7 +130,8 @@ public final class MigrateCommand implements CliCommand {
     return withProgress(terminal, vertx, host, trial, trial.tryOut(review -> report.add(type, review)))
         .recover(why -> Future.failedFuture(why instanceof NoSuchOperation
             ? new NoSuchOperation("a host is too old for --dry-run; upgrade it, or run 'holdfast preflight'") : why))
-        .map(done -> reporting.print(report, client.json(), terminal));
+        .map(done -> client.json() && !dryRun && reporting.passes(report) ? ExitCode.OK // the counts will follow
+            : reporting.print(report, client.json(), terminal));
   }
 
   private Future<?> check(Terminal terminal, Vertx vertx, HostOperations host, String type) {

@@ -21,6 +21,10 @@ final class ReportOptions {
     return failsOnWarnings || !accepted.isEmpty();
   }
 
+  boolean onlyAccept() {
+    return !failsOnWarnings && !accepted.isEmpty();
+  }
+
   Findings newReport() {
     accepted.stream().filter(each -> !each.matches(".+\\..+@\\d+")).findAny().ifPresent(bad -> {
       throw UsageException.of("--accept", bad, "give the name at the end of the warning, such as order.total@2");
@@ -31,6 +35,10 @@ final class ReportOptions {
   /** Returns the exit code. */
   int print(Findings report, boolean asJson, Terminal terminal) {
     (asJson ? List.of(report.json().encode()) : report.lines()).forEach(terminal.out()::println);
-    return report.problems() > 0 || failsOnWarnings && report.warnings() > 0 ? ExitCode.FAILED : ExitCode.OK;
+    return passes(report) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  boolean passes(Findings report) {
+    return report.problems() == 0 && !(failsOnWarnings && report.warnings() > 0);
   }
 }
