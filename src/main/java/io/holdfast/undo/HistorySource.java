@@ -67,7 +67,7 @@ public abstract sealed class HistorySource permits HostHistory, ArchivedHistory 
     beginsMs = beginsMs.flatMap(before -> page.beginsMs().map(now -> Math.max(before, now)));
   }
 
-  /** As {@link HistoryPage#beginsMs}, for all partitions that were read. */
+  /** As {@link io.holdfast.overview.HistoryPage#beginsMs}, for all partitions that were read. */
   public Optional<Long> beginsMs() {
     return beginsMs;
   }
