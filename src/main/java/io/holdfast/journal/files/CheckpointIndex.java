@@ -48,7 +48,7 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
         try {
           for (SegmentFile segment : log.segments()) {
             if (segment.first() <= index && (segment.isOpen() || segment.last() >= index)) {
-              segment.scan(entry -> found[0] = entry.index() != index ? found[0]
+              segment.read(entry -> found[0] = entry.index() != index ? found[0]
                   : new Mark(index, entry.term(), Arrays.hashCode(entry.records())));
             }
           }

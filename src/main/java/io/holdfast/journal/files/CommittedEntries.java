@@ -123,7 +123,7 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
       InputStream in = new BufferedInputStream(Channels.newInputStream(file.position(HEADER_BYTES)), READ_BYTES);
       long index = segment.first();
       for (int at = HEADER_BYTES; !isOver(); index++) {
-        byte[] bytes = nextFrame(in);
+        byte[] bytes = SegmentFile.Frame.nextIn(in); // one at a time, because a reader may pause for long
         if (bytes.length == 0 || bytes[0] == 0) {
           return;
         }
@@ -148,14 +148,6 @@ public record CommittedEntries(LogFiles files, long last) implements PastEntries
         byte[] records = entry.getStateMachineLogEntry().getLogData().toByteArray();
         isStopped = Entry.header(records).term() == entry.getTerm() && !reader.entry(next, false, records);
       }
-    }
-
-    /** Returns as many of its bytes as the file has. One at a time, because a reader may pause for long. */
-    private static byte[] nextFrame(InputStream in) throws IOException {
-      in.mark(HEADER_BYTES);
-      byte[] head = in.readNBytes(HEADER_BYTES);
-      in.reset();
-      return in.readNBytes(SegmentFile.Frame.at(head, 0).end());
     }
   }
 }

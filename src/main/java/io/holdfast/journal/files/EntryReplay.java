@@ -67,7 +67,7 @@ public final class EntryReplay {
   public void rest() throws IOException {
     for (SegmentFile segment : files.segments()) {
       if (segment.isOpen() || segment.last() > whole.getIndex()) {
-        segment.scan(entry -> {
+        segment.read(entry -> {
           TermIndex at = TermIndex.valueOf(entry.term(), entry.index());
           if (entry.records() == null) {
             passed(at);

@@ -110,7 +110,7 @@ public final class FileCopy implements JournalCopy {
         break;
       } else if (segment.isOpen() || segment.last() > least) { // more is being written to its end
         long[] end = {SegmentFile.HEADER_BYTES};
-        long found = segment.scan(entry -> end[0] = entry.index() <= least ? entry.end() : end[0]).lastIndex();
+        long found = segment.read(entry -> end[0] = entry.index() <= least ? entry.end() : end[0]);
         add(directory, segment.path(), SegmentFile.openName(segment.first()), end[0]);
         next = Math.min(found, least) + 1;
         break;

@@ -193,7 +193,7 @@ public final class LogFiles {
     TermIndex[] last = {null};
     List<SegmentFile> segments = segments();
     for (int i = segments.size() - 1; i >= 0 && last[0] == null; i--) {
-      segments.get(i).scan(entry -> last[0] = TermIndex.valueOf(entry.term(), entry.index()));
+      segments.get(i).read(entry -> last[0] = TermIndex.valueOf(entry.term(), entry.index()));
     }
     Path snapshot = snapshot();
     return snapshot != null && (last[0] == null || at(snapshot).compareTo(last[0]) > 0) ? at(snapshot) : last[0];
@@ -334,7 +334,7 @@ public final class LogFiles {
     }
     SegmentFile last = segments.get(segments.size() - 1);
     long[] end = {-1};
-    last.scan(entry -> end[0] = end[0] < 0 && entry.index() > index ? entry.at() : end[0]);
+    last.read(entry -> end[0] = end[0] < 0 && entry.index() > index ? entry.at() : end[0]);
     if (end[0] >= 0) {
       truncate(last.path(), end[0]);
     }

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ public record SegmentFile(Path path, long first, long last) {
   static final int MOST_ENTRY_BYTES = Entry.MOST_BYTES + (64 << 10);
   static final int CHECKSUM_BYTES = 4;
   static final int MOST_LENGTH_BYTES = 5;
-  private static final int VERIFIED_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 64 << 10;
 
   public static boolean isOne(Path path) {
     return NAME.matcher(path.getFileName().toString()).matches();
@@ -110,6 +111,10 @@ public record SegmentFile(Path path, long first, long last) {
    * @param records the bytes of an {@link Entry}; null for an entry of Raft's own
    */
   public record RaftEntry(long index, long term, long at, long end, byte[] records) {
+    private static RaftEntry of(LogEntryProto entry, long at, long end) {
+      return new RaftEntry(entry.getIndex(), entry.getTerm(), at, end, entry.hasStateMachineLogEntry()
+          ? entry.getStateMachineLogEntry().getLogData().toByteArray() : null);
+    }
   }
 
   /**
@@ -124,7 +129,37 @@ public record SegmentFile(Path path, long first, long last) {
   public record Scan(long lastIndex, long end, String problem, boolean torn, long resume) {
   }
 
-  /** Reads all entries in order, up to the end or the first damaged one. */
+  /**
+   * Reads all entries in order, up to the end or the first damaged one. Only one of them is in the heap at a time.
+   *
+   * @return the index of the last of them; if there is none, one less than the first index
+   */
+  long read(Consumer<RaftEntry> entries) throws IOException {
+    long index = first - 1;
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES)) {
+      if (!Arrays.equals(in.readNBytes(HEADER.length), HEADER)) {
+        return index;
+      }
+      for (long at = HEADER.length; true; index++) {
+        byte[] bytes = Frame.nextIn(in);
+        Frame frame = Frame.at(bytes, 0);
+        LogEntryProto entry = frame.wrong != null ? null
+            : LogEntryProto.parser().parseFrom(bytes, frame.from, frame.length);
+        if (entry == null || entry.getIndex() != index + 1) {
+          return index;
+        }
+        entries.accept(RaftEntry.of(entry, at, at + frame.end()));
+        at += frame.end();
+      }
+    } catch (InvalidProtocolBufferException damaged) {
+      return index;
+    }
+  }
+
+  /**
+   * As {@link #read}, but also says what is damaged. For that, it needs the whole file in one array, for which the heap
+   * of a busy host may have no room.
+   */
   public Scan scan(Consumer<RaftEntry> entries) throws IOException {
     return scan(Files.readAllBytes(path), entries);
   }
@@ -141,9 +176,9 @@ public record SegmentFile(Path path, long first, long last) {
    */
   OptionalLong verify(long upTo) throws IOException {
     CRC32C sum = new CRC32C();
-    byte[] part = new byte[VERIFIED_BYTES];
+    byte[] part = new byte[BUFFER_BYTES];
     try (DataInputStream in = new DataInputStream(new CheckedInputStream(
-        new BufferedInputStream(Files.newInputStream(path), VERIFIED_BYTES), sum))) {
+        new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES), sum))) {
       boolean isIntact = Arrays.equals(in.readNBytes(HEADER.length), HEADER);
       long index = first - 1;
       for (; isIntact && index < upTo; index++) {
@@ -199,8 +234,7 @@ public record SegmentFile(Path path, long first, long last) {
             new TornTail(bytes, content).isAt(at, frame, last), frame.isIn(bytes) ? frame.end() : 0);
       }
       last = entry.getIndex();
-      entries.accept(new RaftEntry(last, entry.getTerm(), at, frame.end(), entry.hasStateMachineLogEntry()
-          ? entry.getStateMachineLogEntry().getLogData().toByteArray() : null));
+      entries.accept(RaftEntry.of(entry, at, frame.end()));
       at = frame.end();
     }
     if (content > at) {
@@ -237,6 +271,14 @@ public record SegmentFile(Path path, long first, long last) {
       sum.update(bytes, at, from + length - at);
       return new Frame(from, length, (int) sum.getValue() == ByteBuffer.wrap(bytes, from + length, CHECKSUM_BYTES)
           .getInt() ? null : "the checksum of an entry does not match its bytes");
+    }
+
+    /** Returns as many bytes of the next entry as the stream has. The stream must support marks. */
+    static byte[] nextIn(InputStream in) throws IOException {
+      in.mark(MOST_LENGTH_BYTES);
+      byte[] head = in.readNBytes(MOST_LENGTH_BYTES);
+      in.reset();
+      return in.readNBytes(at(head, 0).end());
     }
 
     /** Whether all bytes of the entry exist, right or wrong. */

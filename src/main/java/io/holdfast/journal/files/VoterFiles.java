@@ -90,7 +90,7 @@ public final class VoterFiles {
     Path snapshot = files.snapshot();
     long[] latest = {snapshot == null ? 0 : LogFiles.at(snapshot).getTerm()};
     for (SegmentFile segment : files.segments()) {
-      segment.scan(entry -> latest[0] = Math.max(latest[0], entry.term()));
+      segment.read(entry -> latest[0] = Math.max(latest[0], entry.term()));
     }
     long term = latest[0] + UNKNOWN_TERMS;
     writeVote(term);

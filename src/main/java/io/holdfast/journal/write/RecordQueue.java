@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class RecordQueue {
   private static final Logger log = LoggerFactory.getLogger(RecordQueue.class);
   private static final byte[] NOTHING = {};
+  /** Leaves room for headers. In a small heap, G1 would give two regions of 1 MiB to each entry that Ratis caches. */
+  private static final int FULL_BYTES = Entry.MOST_BYTES - (4 << 10);
 
   /**
    * Passes an entry to the log. It ends with {@link Batch#kept} or {@link RecordQueue#fail}. Never blocks.
@@ -172,8 +174,8 @@ public final class RecordQueue {
   private Future<Void> append(byte[] record, ReplyContext context, WhenFull whenFull) {
     List<byte[]> parts = List.of();
     byte[] last = record;
-    if (record.length > Entry.MOST_BYTES) {
-      parts = Entry.parts(record, Entry.MOST_BYTES);
+    if (record.length > FULL_BYTES) {
+      parts = Entry.parts(record, FULL_BYTES);
       last = parts.remove(parts.size() - 1);
     }
     Pending pending = new Pending(last, context, whenFull);
@@ -359,7 +361,7 @@ public final class RecordQueue {
       Pending taken = waiting.poll();
       bytes += taken.record.length;
       records.add(taken);
-    } while (!waiting.isEmpty() && bytes + waiting.peek().record.length + 8 * records.size() <= Entry.MOST_BYTES);
+    } while (!waiting.isEmpty() && bytes + waiting.peek().record.length + 8 * records.size() <= FULL_BYTES);
     waitingBytes -= bytes;
     return new Batch(records, bytes);
   }

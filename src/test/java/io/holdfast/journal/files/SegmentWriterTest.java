@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,33 @@ class SegmentWriterTest {
       }
     }
     return all;
+  }
+
+  @Test
+  void readingOneEntryAtATimeFindsWhatAScanFindsWhereverTheFileIsDamagedOrCut() throws IOException {
+    try (SegmentWriter writer = SegmentWriter.after(-1, files)) {
+      for (int bytes : new int[] {1, 140, 20}) {
+        writer.append(TERM, entry(bytes, bytes));
+      }
+    }
+    SegmentFile segment = files.segments().get(0);
+    byte[] whole = Arrays.copyOf(Files.readAllBytes(segment.path()), (int) found().get(2).end() + 10);
+    for (int at = 0; at < whole.length; at++) {
+      byte[] flipped = whole.clone();
+      flipped[at] ^= (byte) (1 << at % 8);
+      for (byte[] bytes : List.of(flipped, Arrays.copyOf(whole, at))) {
+        Files.write(segment.path(), bytes);
+        List<String> read = new ArrayList<>();
+        List<String> scanned = new ArrayList<>();
+        assertThat(segment.read(entry -> read.add(text(entry))))
+            .isEqualTo(segment.scan(entry -> scanned.add(text(entry))).lastIndex());
+        assertThat(read).as("at byte %d", at).isEqualTo(scanned);
+      }
+    }
+  }
+
+  private static String text(SegmentFile.RaftEntry entry) {
+    return List.of(entry.index(), entry.term(), entry.at(), entry.end()) + Arrays.toString(entry.records());
   }
 
   @Test

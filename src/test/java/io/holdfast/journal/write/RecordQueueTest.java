@@ -124,6 +124,19 @@ class RecordQueueTest {
   }
 
   @Test
+  void aFullEntryFitsIntoTheSmallestRegionOfG1WithItsHeaders() {
+    log.append(new byte[3 * Entry.MOST_BYTES], Runnable::run);
+    for (int i = 0; i < 3_000; i++) {
+      log.append(new byte[1_000], Runnable::run);
+    }
+    for (int i = 0; i < submitted.size(); i++) {
+      assertThat(submitted.get(i).entry().length).isLessThan((1 << 20) - 1_000);
+      submitted.get(i).kept();
+    }
+    assertThat(submitted).hasSizeGreaterThan(5);
+  }
+
+  @Test
   void nothingComesBetweenThePartsOfARecord() {
     Future<Void> large = log.append(new byte[Entry.MOST_BYTES + 1], Runnable::run);
     setRoom(10);
