@@ -347,6 +347,11 @@ public final class JournalCommand implements CliCommand {
         terminal.say("removed everything after entry " + to + ": " + lost.entries() + " entries, "
             + lost.records() + " records, " + lost.allFacts() + " facts"
             + (lost.unreadable() ? ", and an unreadable part" : ""));
+        if (lost.overlapsSnapshot()) {
+          terminal.say("warning: the snapshot may contain parts of the removed changes, because they may have been "
+              + "made while it was written. An actor's entries may then not match its state, or their count. Restore a "
+              + "backup instead if you have one; otherwise check the actors that were in use at that time");
+        }
         if (chosen > 0) {
           terminal.say("this copy can no longer take part in its cluster. If other hosts have partition " + chosen
               + ", delete " + PartitionFiles.of(directory(terminal), chosen) + " and start this host; otherwise export "

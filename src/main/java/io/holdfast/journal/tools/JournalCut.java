@@ -11,6 +11,7 @@ import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.StoredRecord.Turn;
 import io.holdfast.journal.single.LogReplay;
 import io.holdfast.system.DurableFiles;
@@ -49,9 +50,10 @@ public final class JournalCut {
    * @param facts the number of facts that each object lost, by the object's name
    * @param unreadable whether an unreadable part was removed, too
    * @param numbers the highest incarnation or fencing token in any readable entry, removed or not
+   * @param overlapsSnapshot whether removed changes may have been made while the snapshot was being written
    */
   public record Removal(Path copy, long entries, long records, Map<String, Long> facts, boolean unreadable,
-      long numbers) {
+      long numbers, boolean overlapsSnapshot) {
     /** The number of lost facts of all objects. */
     public long allFacts() {
       return facts.values().stream().mapToLong(count -> count).sum();
@@ -91,7 +93,8 @@ public final class JournalCut {
     Path copy = copy();
     journal.leaveCluster(); // first, so that no host starts there with a part of its log
     cut(segments);
-    return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable, losing.numbers);
+    return new Removal(copy, losing.entries, losing.records, losing.facts, losing.unreadable, losing.numbers,
+        losing.overlapsSnapshot());
   }
 
   /**
@@ -207,9 +210,28 @@ public final class JournalCut {
     private long records;
     private long numbers;
     private boolean unreadable;
+    private long snapshotEndMs = Long.MIN_VALUE;
+    private long latestKeptMs = Long.MIN_VALUE;
+    private long earliestRemovedMs = Long.MAX_VALUE;
 
     Losing(Consumer<StoredRecord> kept) {
       this.kept = kept;
+    }
+
+    boolean overlapsSnapshot() {
+      return earliestRemovedMs <= snapshotEndMs || unreadable && latestKeptMs < snapshotEndMs;
+    }
+
+    private void noteTime(Location at, StoredRecord record) {
+      if (record instanceof KeptUntil end && at.counts()) {
+        snapshotEndMs = end.timeMs();
+      } else if (record instanceof Turn turn && turn.stamp() != null) {
+        if (at.index() > to) {
+          earliestRemovedMs = Math.min(earliestRemovedMs, turn.stamp().timeMs());
+        } else {
+          latestKeptMs = Math.max(latestKeptMs, turn.stamp().timeMs());
+        }
+      }
     }
 
     @Override
@@ -222,6 +244,7 @@ public final class JournalCut {
 
     @Override
     public void record(Location at, StoredRecord record) {
+      noteTime(at, record);
       if (record.object() != null) {
         names.put(record.incarnation(), record.object());
       }
