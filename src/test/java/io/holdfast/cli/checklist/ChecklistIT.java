@@ -190,6 +190,10 @@ class ChecklistIT {
   }
 
   private void deploy() throws Exception {
+    List<String> user = page.commands("users add pipeline", 5);
+    shell.run(user.subList(0, 4));
+    onEach(HOSTS, user.subList(4, 5));
+    awaitOutput("holdfast state @as-pipeline cart/42", "items");
     ChecklistShop.checkOut(directory, 2);
     preflight();
     onEach(leaderLast(), page.commands("systemctl restart"));
