@@ -146,7 +146,7 @@ public final class ArchiveWriter {
     } catch (IOException | RuntimeException e) {
       if (hasReported && !(e instanceof BadArchive)) {
         try {
-          report(host, List.of(), String.valueOf(e.getMessage()));
+          report(host, List.of(), e instanceof IOException io ? Archive.reason(io) : String.valueOf(e.getMessage()));
         } catch (RuntimeException hostIsAway) {
           e.addSuppressed(hostIsAway);
         }

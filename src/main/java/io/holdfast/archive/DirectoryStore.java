@@ -1,6 +1,7 @@
 package io.holdfast.archive;
 
 import io.holdfast.system.DurableFiles;
+import io.holdfast.system.FileModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -67,8 +68,10 @@ public final class DirectoryStore implements Store {
 
   @Override
   public void put(String name, byte[] bytes) throws IOException {
-    DurableFiles.createPrivateDirectory(folderOf(name));
-    DurableFiles.replacePrivate(directory.resolve(name), draft -> Files.write(draft, bytes));
+    Path folder = DurableFiles.createPrivateDirectory(folderOf(name));
+    // Otherwise one backup by root would make the archive unreadable for the service that writes it.
+    DurableFiles.replacePrivate(directory.resolve(name),
+        draft -> FileModes.giveToOwnerOf(folder, Files.write(draft, bytes)));
   }
 
   @Override

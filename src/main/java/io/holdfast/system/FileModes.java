@@ -1,6 +1,7 @@
 package io.holdfast.system;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -58,6 +59,19 @@ public final class FileModes {
     }
     if (!before.owner().equals(now.getOwner())) {
       now.setOwner(before.owner());
+    }
+  }
+
+  /** Gives a draft to the owner of a directory, if this user may give files away, as root may. */
+  public static void giveToOwnerOf(Path directory, Path draft) throws IOException {
+    if (!isPosix(directory) || Files.getOwner(directory).equals(Files.getOwner(draft))) {
+      return;
+    }
+    try {
+      Files.getFileAttributeView(draft, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setOwner(Files.getOwner(directory));
+    } catch (FileSystemException notPermitted) {
+      // The file is still of use to the user who has written it.
     }
   }
 
