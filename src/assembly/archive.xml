@@ -26,6 +26,7 @@
         <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
         <include>cluster.xml</include>
+        <include>bench/README.md</include>
         <include>clients/**</include>
         <include>conf/**</include>
         <include>docs/**</include>
