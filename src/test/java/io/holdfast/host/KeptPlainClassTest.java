@@ -6,11 +6,14 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
 import io.holdfast.model.Default;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.StateForm;
@@ -244,6 +247,26 @@ class KeptPlainClassTest {
     await(objects.call("bob", "move", "press"));
     await(host.stop());
     host = null;
+  }
+
+  @Test
+  void aCallThatHasChangedNothingDoesNotRunAgainAfterARestart() throws Exception {
+    makeBobAndStop();
+    SharedObjects objects = restart(Employee.class);
+    Session session = host.sessions().open(60_000, Future::succeededFuture);
+    await(session.kept());
+    assertThat(raiseByNothing(session)).isEqualTo(Value.of(1100.0));
+    await(objects.call("bob", "raise", 10));
+
+    restart(Employee.class);
+    await(host.sessions().resume(session.id(), session.secret(), Future::succeededFuture));
+    assertThat(raiseByNothing(session)).isEqualTo(Value.of(1100.0));
+  }
+
+  private Value raiseByNothing(Session session) throws Exception {
+    TestCall call = new TestCall("bob", "raise", new Caller(session.id(), "main", 1, 1), Call.NO_DEADLINE, 0);
+    host.router().call(call);
+    return await(call.answer());
   }
 
   @Test
