@@ -80,6 +80,8 @@ class UsersCommandTest {
     assertThat(done("check", "ana", "", "status")).isNotEmpty();
     assertThat(done("check", "ana", "", "list").get(0)).contains("every user");
     assertThat(users("check", "ana", "orders/1", "size").out().get(0)).contains("--type");
+    assertThat(users("check", "ana", "orders/1", "total").out().get(0)).contains("unless the operation only reads");
+    assertThat(users("check", "ana", "orders/1", "total", "--type", "orders").out().get(0)).contains("only reads");
     assertThat(users("check", "ana", "orders/1", "drop", "--type", "queue").code()).isEqualTo(1);
     assertThat(users("check", "ana", "jobs", "put", "--type", "dict").out().get(0))
         .isEqualTo("denied: no permission of 'ana' allows it on a dict");

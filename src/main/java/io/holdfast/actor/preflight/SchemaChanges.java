@@ -54,8 +54,8 @@ final class SchemaChanges {
     // A program that reads a state learns its new names from the host. A consumer of the changes does not.
     unreadable(next.state(), running.state(), !type.sendsChanges()).forEach(why -> report.add(type.name(),
         "changes", type.sendsChanges() ? ofPrograms : Severity.NOTE, (type.sendsChanges() ? "running consumers"
-            : "programs with the running class") + " may not be able to read new states"
-            + (isRaised && !type.sendsChanges() ? " without a downgrade: " : ": ") + why));
+            : (isRaised ? "if the new class has no downgrade, " : "") + "programs with the running class")
+            + " may not be able to read new states: " + why));
     if (isRaised && type.isJava() && !next.hasClaims()
         && SchemaComparison.forClient(next.state(), running.state(), true).isEmpty()) {
       report.add(type.name(), "changes", ofPrograms == Severity.NOTE ? ofPrograms : Severity.WARNING, "Java programs "

@@ -444,12 +444,19 @@ public final class UsersCommand implements CliCommand {
       if (decisions.stream().allMatch(Decision.DENIED::equals)) {
         return denied(terminal, "no permission of '" + user.name() + "' names this operation on this object");
       }
+      boolean mayRead = user.allowing(object, known == null ? "" : known, operation, true).isPresent();
+      String ifReading = "the operation only reads, which its class decides";
       if (known == null && !decisions.contains(Decision.ALLOWED)) {
-        return denied(terminal, "unless the object has the right type, or the call the right first argument; give "
-            + "--type TYPE or OPERATION:ARGUMENT to know");
+        return denied(terminal, "unless " + (mayRead ? ifReading + ". It may also matter whether " : "")
+            + "the object has the right type, or the call the right first argument; give --type TYPE or "
+            + "OPERATION:ARGUMENT to know");
       }
       Optional<Permission> allowing = words.stream()
           .flatMap(word -> user.allowing(object, known == null ? "" : known, word, reads(known)).stream()).findFirst();
+      if (allowing.isEmpty() && mayRead && words.contains(Permission.OWN)
+          && BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(known))) {
+        return denied(terminal, "unless " + ifReading);
+      }
       return allowing.map(permission -> allowed(terminal, "by the permission: " + permission))
           .orElseGet(() -> denied(terminal, "no permission of '" + user.name() + "' allows it on a " + known));
     }
