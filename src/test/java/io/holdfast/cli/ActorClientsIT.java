@@ -206,7 +206,13 @@ class ActorClientsIT {
 
   /** A watch that waits keeps its actor. These pause, so they meet another actor, whose facts begin at 1 again. */
   @Test
-  void proxiesAndWatchesGoOnAtTheNextActorOfTheName() throws Exception {
+  void proxiesAndWatchesGoOnAtTheNextActorOfTheName(@TempDir Path own) throws Exception {
+    try (ServedShop empty = ServedShop.start(own)) { // the carts of other tests would stay loaded for minutes
+      removeWatchedCart(empty);
+    }
+  }
+
+  private static void removeWatchedCart(ServedShop shop) throws Exception {
     shop.call("cart/removed", "add", "tea", "1");
     SharedObjects java = Program.await(SharedObjects.connect(vertx, BridgeAddress.of(shop.at("bridge"),
         ServedShop.KEY)));
@@ -224,7 +230,8 @@ class ActorClientsIT {
       python.awaitLine("DELETED");
       node.awaitLine("DELETED");
       ServedShop.until("no cart is loaded", () -> new JsonObject(shop.call("", "overview")).getJsonArray("actors")
-          .getJsonObject(0).getLong("loaded") == 0);
+          .stream().map(JsonObject.class::cast)
+          .noneMatch(use -> use.getString("type").equals("cart") && use.getLong("loaded") > 0));
       shop.call("cart/removed", "add", "milk", "1");
       watch.resume();
       assertThat(events.poll(60, TimeUnit.SECONDS)).isInstanceOf(WatchEvent.Gap.class).asString().contains("milk");
