@@ -9,6 +9,7 @@ import io.holdfast.host.HostOperations.ClusterTime;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.BackupStatus;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -146,7 +147,8 @@ public final class ArchiveWriter {
     } catch (IOException | RuntimeException e) {
       if (hasReported && !(e instanceof BadArchive)) {
         try {
-          report(host, List.of(), e instanceof IOException io ? Archive.reason(io) : String.valueOf(e.getMessage()));
+          report(host, List.of(),
+              e instanceof FileSystemException onlyPath ? Archive.reason(onlyPath) : String.valueOf(e.getMessage()));
         } catch (RuntimeException hostIsAway) {
           e.addSuppressed(hostIsAway);
         }

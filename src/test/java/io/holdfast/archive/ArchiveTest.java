@@ -36,6 +36,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -335,6 +336,16 @@ class ArchiveTest {
     expireAll();
     assertThat(files()).as("no attempt has left a file").hasSize(check().files());
     assertThat(restoredNumber()).isEqualTo(Value.of(3));
+  }
+
+  @Test
+  void theHostLearnsWhyAFileCannotBeUsed() throws IOException {
+    backUp(0);
+    store.step = what -> {
+      throw new AccessDeniedException("rounds/7");
+    };
+    assertThatThrownBy(() -> backUp(1)).isInstanceOf(AccessDeniedException.class);
+    assertThat(statuses().get(0).problem()).contains("rounds/7", "check its owner");
   }
 
   @Test
