@@ -151,9 +151,6 @@ public final class HistoryCommand implements CliCommand {
     } else {
       out.println(count[0] == 0 ? "No change is known. If you expected one, check the name." : "");
       pages.knowledge(sinceMs).forEach(out::println);
-      if (location != null && abandoned == null && until == null) {
-        out.println("For the changes since the latest backup, leave out --archive.");
-      }
     }
     if (out.checkError()) {
       terminal.say("standard output was closed, or its disk is full, so the history is incomplete");
