@@ -243,6 +243,7 @@ class HouseRulesTest {
         .isSubsetOf("DurableFiles", "WorkDirectory", "Rehearsal",
             "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", // the log has rules of its own
             "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", // caches
+            "ForcedExit", // standard error
             "JournalDownload", "ExportRuns", "JournalCut", "ClusterDirectories", "WorkerCommand"); // in a WorkDirectory
   }
 }

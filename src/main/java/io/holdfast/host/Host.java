@@ -24,6 +24,7 @@ import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.LoneDirectory;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.objects.QuotaExchange;
+import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.AuditLog;
@@ -386,6 +387,12 @@ public final class Host implements Shareable {
   /** The host of a Vert.x instance; empty if none was started, or if it was stopped. */
   public static Optional<Host> of(Vertx vertx) {
     return Optional.ofNullable(vertx.sharedData().<String, Host>getLocalMap(SHARED_MAP).get(SHARED_MAP));
+  }
+
+  /** Watches whether the data of the start fits into the heap. */
+  @ApiStatus.Internal
+  public ReplayHeap replayHeap() {
+    return partitions.heap();
   }
 
   /** Takes the calls of entrances and clients to every object of the cluster. */

@@ -1,5 +1,6 @@
 package io.holdfast.server;
 
+import io.holdfast.host.Host;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Future;
@@ -17,6 +18,10 @@ public interface HostProgram {
 
   /** Applies the settings of the process, at the start and after each reload. May block. */
   default void apply(Settings settings) {
+  }
+
+  /** Gets the host while it reads its journal or waits for its cluster. */
+  default void starting(Host host) {
   }
 
   /** Reports that a long start has got further. May block. */

@@ -161,6 +161,7 @@ public final class Server {
   private void own(Host starting) {
     host = starting;
     host.ignoreCloseOfVertx();
+    program.starting(host);
     listeners = new Listeners(host, setup, program.terminal());
     declared = new DeclaredObjects(host, listeners, setup.input);
     toClose.push(() -> listeners.stopWithHost(lastCalls));

@@ -4,6 +4,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Cluster;
+import io.holdfast.host.Host;
 import io.holdfast.server.HostProgram;
 import io.holdfast.server.HostSetup;
 import io.holdfast.server.HostVerticle;
@@ -22,6 +23,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.tracing.TracingOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The process of {@code holdfast serve}: makes Vert.x, deploys a {@link HostVerticle}, and takes signals. */
@@ -32,6 +34,7 @@ final class ServeProcess implements HostProgram {
   private static final long SPIN_NANOS = 50_000;
   /** More removed objects are only counted. */
   private static final int MOST_NAMED = 10;
+  private static final long LONGEST_STOP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Supplier<Settings> again;
   private final List<NamePattern> fresh;
@@ -108,6 +111,11 @@ final class ServeProcess implements HostProgram {
   @Override
   public void apply(Settings settings) {
     logLevels.apply(settings.texts(Setting.LOG_LEVELS));
+  }
+
+  @Override
+  public void starting(Host host) {
+    host.replayHeap().afterRefusal(new ForcedExit(terminal, LONGEST_STOP_NANOS));
   }
 
   @Override

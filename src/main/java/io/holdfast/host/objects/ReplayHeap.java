@@ -10,11 +10,10 @@ import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -33,16 +32,16 @@ public final class ReplayHeap {
   private static final long HARMLESS_BYTES = HEAP_BYTES / 100;
   private static final int AROUND_RECORD = 48;
   private static final int RESERVE_BYTES = 256 << 10;
-  private static final long LOOK_EVERY_MS = 50;
+  private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int ROUND_MIB = 64;
-  private static final Executor LATER = CompletableFuture.delayedExecutor(LOOK_EVERY_MS, TimeUnit.MILLISECONDS,
-      Runnable::run);
 
   private final LongSupplier storedBytes;
   private final AtomicLong readBytes = new AtomicLong();
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private final Promise<Void> start = Promise.promise();
   private volatile HeapTooSmall refusal; // of the start; null while its data fits
+  private volatile HeapTooSmall prepared = advice(0); // in case no heap is left to make the refusal
+  private volatile Consumer<String> afterRefusal = reason -> { };
   private volatile long usedBefore; // about, without any data
   private volatile byte[] reserve; // is given up to make the message
   private volatile Reference<Object> untilExhausted; // the JVM clears it before it throws an OutOfMemoryError
@@ -65,6 +64,11 @@ public final class ReplayHeap {
       start.tryFail(refusal == null ? failure : refusal);
     });
     return start.future();
+  }
+
+  /** The action gets the reason for a refused start. It runs on a thread that it may block, perhaps with no heap. */
+  public void afterRefusal(Consumer<String> action) {
+    afterRefusal = action;
   }
 
   /** Ratis closes a log whose thread has run out of memory, and does not say why. The start would wait for ever. */
@@ -104,7 +108,9 @@ public final class ReplayHeap {
       usedBefore = Math.min(used(), HEAP_BYTES / 4); // it includes garbage
       reserve = new byte[RESERVE_BYTES];
       untilExhausted = new SoftReference<>(new Object());
-      LATER.execute(this::look);
+      Thread looking = new Thread(this::look, "holdfast-replay-heap"); // one of a pool would die of a full heap
+      looking.setDaemon(true);
+      looking.start();
     } else if (isExhausted()) { // but the replay goes on
       wasExhausted = true;
       untilExhausted = new SoftReference<>(new Object());
@@ -117,16 +123,22 @@ public final class ReplayHeap {
 
   private void look() {
     try {
-      if (start.future().isComplete()) {
-        reserve = null;
-      } else if (staysFull()) {
-        giveUp();
-      } else {
+      long stored = storedBytes.getAsLong();
+      while (refusal == null && !start.future().isComplete()) {
+        prepared = advice(stored);
+        if (staysFull()) {
+          giveUp();
+        }
         isExhausted(); // the JVM also clears a reference that nobody asks for
-        LATER.execute(this::look);
+        LockSupport.parkNanos(LOOK_EVERY_NANOS);
       }
     } catch (OutOfMemoryError e) {
       giveUp();
+    } finally {
+      reserve = null;
+      if (refusal != null) {
+        afterRefusal.accept(refusal.getMessage());
+      }
     }
   }
 
@@ -155,18 +167,26 @@ public final class ReplayHeap {
       return refusal;
     }
     reserve = null;
-    boolean isStarting = !start.future().isComplete();
-    double toRead = isStarting ? Math.max(1, (double) storedBytes.getAsLong() / Math.max(1, readBytes.get())) : 1;
+    if (start.future().isComplete()) {
+      return advice(0);
+    }
+    try {
+      refusal = advice(storedBytes.getAsLong());
+    } catch (OutOfMemoryError | LinkageError e) { // another thread has taken the reserve
+      refusal = prepared;
+    }
+    start.tryFail(refusal);
+    return refusal;
+  }
+
+  /** What to say if the heap is full now. @param stored the size of the journal; 0 if nothing more is to be read */
+  private HeapTooSmall advice(long stored) {
+    double toRead = Math.max(1, (double) stored / Math.max(1, readBytes.get()));
     // Half as much again: objects may fill only a part of the heap, and the estimate is rough.
     long mib = (long) Math.ceil((usedBefore + (HEAP_BYTES - usedBefore) * toRead) * 1.5 / (ROUND_MIB << 20))
         * ROUND_MIB;
-    HeapTooSmall why = new HeapTooSmall("the data of this host does not fit into its heap of " + (HEAP_BYTES >> 20)
+    return new HeapTooSmall("the data of this host does not fit into its heap of " + (HEAP_BYTES >> 20)
         + " MiB; it needs about " + mib + " MiB. The journal is intact. Start the host with a larger heap: set "
         + "HOLDFAST_JAVA_OPTS=-Xmx" + mib + "m, or give that option to java");
-    if (isStarting) {
-      refusal = why;
-      start.tryFail(why);
-    }
-    return why;
   }
 }
