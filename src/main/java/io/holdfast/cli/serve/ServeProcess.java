@@ -40,6 +40,7 @@ final class ServeProcess implements HostProgram {
   private final List<NamePattern> fresh;
   private final Terminal terminal;
   private final Systemd systemd;
+  private final ForcedExit forcedExit;
   private final LogLevels logLevels = new LogLevels();
   private volatile Vertx vertx;
 
@@ -54,6 +55,7 @@ final class ServeProcess implements HostProgram {
     this.fresh = fresh;
     this.terminal = terminal;
     systemd = new Systemd(terminal, System::nanoTime);
+    forcedExit = new ForcedExit(terminal, LONGEST_STOP_NANOS);
   }
 
   /** Serves until SIGTERM or Ctrl-C, and gives the exit code. */
@@ -115,7 +117,7 @@ final class ServeProcess implements HostProgram {
 
   @Override
   public void starting(Host host) {
-    host.replayHeap().afterRefusal(new ForcedExit(terminal, LONGEST_STOP_NANOS));
+    host.replayHeap().afterRefusal(forcedExit);
   }
 
   @Override
