@@ -27,7 +27,11 @@ final class ForcedExit implements Consumer<String> {
     write(0);
   }
 
-  /** Never returns. @param reason in ASCII */
+  /**
+   * Never returns.
+   *
+   * @param reason in ASCII
+   */
   @Override
   public void accept(String reason) {
     try {

@@ -179,7 +179,11 @@ public final class ReplayHeap {
     return refusal;
   }
 
-  /** What to say if the heap is full now. @param stored the size of the journal; 0 if nothing more is to be read */
+  /**
+   * What to say if the heap is full now.
+   *
+   * @param stored the size of the journal; 0 if nothing more is to be read
+   */
   private HeapTooSmall advice(long stored) {
     double toRead = Math.max(1, (double) stored / Math.max(1, readBytes.get()));
     // Half as much again: objects may fill only a part of the heap, and the estimate is rough.
