@@ -19,6 +19,8 @@ import org.HdrHistogram.Histogram;
 public final class ActorCalls {
   private static final int IN_FLIGHT = 256;
   private static final int FSYNCS = 100;
+  /** On two busy processors, the JIT compiler needs about 15 s of calls before the rate stops rising. */
+  private static final int WARM_UP_FACTOR = 6;
 
   private final List<KeeperProcess> keepers = new ArrayList<>();
   private final long millis;
@@ -34,7 +36,7 @@ public final class ActorCalls {
     ActorCalls calls = new ActorCalls(Long.parseLong(arguments[1]));
     try {
       calls.start(directory, count, arguments[4]);
-      calls.measure(IN_FLIGHT, rounds); // warms up
+      calls.measure(IN_FLIGHT, WARM_UP_FACTOR * rounds);
       System.out.printf(Locale.ROOT, "%,d actors or counters, called one after the other%n", count);
       System.out.printf("%-9s %-24s %9s %8s %8s %7s   %s%n", "in flight", "contestant", "calls/s", "p50 us", "p99 us",
           "cpu us", "actors' rate / its: median, worst, best rounds");
