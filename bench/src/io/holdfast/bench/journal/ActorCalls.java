@@ -19,7 +19,7 @@ import org.HdrHistogram.Histogram;
 public final class ActorCalls {
   private static final int IN_FLIGHT = 256;
   private static final int FSYNCS = 100;
-  /** On two busy processors, the JIT compiler needs about 15 s of calls before the rate stops rising. */
+  /** Rounds of warm-up for each measured round. On two processors, the first 15 s of calls are much slower. */
   private static final int WARM_UP_FACTOR = 6;
 
   private final List<KeeperProcess> keepers = new ArrayList<>();
