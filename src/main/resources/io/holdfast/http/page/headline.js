@@ -34,6 +34,7 @@ function oneThing({ kind, objects, clients }, names) {
     case 'disk': return 'The disk of a host needs attention';
     case 'backup_late': return 'A backup is late';
     case 'backup_expiry': return 'The expiry of backups needs attention';
+    case 'certificate': return 'A certificate needs attention';
     case 'no_class': return 'The host lacks the right class for some objects';
     default: return '1 thing is stuck';
   }

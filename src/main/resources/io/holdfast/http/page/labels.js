@@ -30,6 +30,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Expiry of backups: ' },
   { kind: 'no_users', label: 'no users', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Host [^ ]* does not check users' },
+  { kind: 'certificate', label: 'certificate', age: 'none', subject: 'Host',
+    reasons: ['dead_letters'], beginning: 'Certificate of ' },
   { kind: 'actors_failed', label: 'actors failed', age: 'ago', subject: 'Actors',
     reasons: ['dead_letters'], beginning: '' },
   { kind: 'stopped', label: 'stopped', age: 'for', subject: 'Partitions',
