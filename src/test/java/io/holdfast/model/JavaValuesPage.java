@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,10 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Currency;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
@@ -130,6 +134,7 @@ final class JavaValuesPage {
       new Line("`List`, `Collection`, `Deque`, arrays such as `int[]` and `String[]`", List.of(1, 2)),
       new Line("`Set`", Set.of(1)),
       new Line("`Map`", Map.of("n", 7)),
+      new Line("`Map.Entry`", new SimpleEntry<>("n", 7L)),
       new Line("`JsonObject`", new JsonObject().put("n", 7)),
       new Line("`JsonArray`", new JsonArray().add(7)),
       new Line("`Optional<T>`, `OptionalInt` …: as `T`, or null", Optional.empty()),
@@ -146,7 +151,12 @@ final class JavaValuesPage {
       new Line("`LocalTime`", NOON.toLocalTime()),
       new Line("`OffsetTime`, `YearMonth`, `MonthDay`, `Period`, `ZoneId`, `ZoneOffset`", YearMonth.of(2026, 1)),
       new Line("`Year`", Year.of(2026)),
-      new Line("`URI`, `Locale`", URI.create("https://example.org/")));
+      new Line("`URI`, `Locale`", URI.create("https://example.org/")),
+      new Line("`Currency`, `Path`, `File`, `Charset`, `TimeZone`, `InetAddress`, `MathContext`",
+          Currency.getInstance("EUR")),
+      new Line("`Timestamp`, `Date` and `Time` of `java.sql`: as `Instant`, `LocalDate` and `LocalTime`",
+          Timestamp.from(NOON.toInstant(ZoneOffset.UTC))),
+      new Line("`BitSet`: its `toByteArray()`", BitSet.valueOf(new byte[] {5})));
 
   /** More objects of the same lines. */
   static final List<Object> OTHERS = List.of((byte) -128, (short) -32768, Integer.MIN_VALUE, Long.MAX_VALUE,

@@ -17,6 +17,10 @@ import io.holdfast.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
+import java.net.InetSocketAddress;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.util.Calendar;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -84,7 +88,13 @@ final class BeanConversion implements Conversion {
     if (Iterator.class.isAssignableFrom(type) || BaseStream.class.isAssignableFrom(type)) {
       return "a List";
     }
-    return InputStream.class.isAssignableFrom(type) ? "byte[] or Buffer"
+    if (type == URL.class || type == InetSocketAddress.class) { // these look up host names
+      return "a URI, or text";
+    }
+    if (Calendar.class.isAssignableFrom(type)) {
+      return "a ZonedDateTime";
+    }
+    return InputStream.class.isAssignableFrom(type) || ByteBuffer.class.isAssignableFrom(type) ? "byte[] or Buffer"
         : "text, a number, a record or another type of docs/java-values.md";
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.model.binding;
 
+import com.fasterxml.jackson.databind.JavaType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Iteration;
 import io.holdfast.value.ListValue;
@@ -13,6 +14,8 @@ import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -31,20 +35,22 @@ final class CollectionConversions {
   /** What is made for an interface: the first that is one of it. */
   private static final List<Supplier<Object>> COLLECTIONS = List.of(ArrayList::new, LinkedHashSet::new, TreeSet::new,
       ArrayDeque::new);
-  private static final List<Supplier<Object>> MAPS = List.of(LinkedHashMap::new, TreeMap::new, ConcurrentHashMap::new);
+  private static final List<Supplier<Object>> MAPS = List.of(LinkedHashMap::new, TreeMap::new, ConcurrentHashMap::new,
+      ConcurrentSkipListMap::new);
   private static final Pattern WHOLE_NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,99}");
 
   private CollectionConversions() {
   }
 
   /** @param reads whether such collections are made of values, too */
-  static Conversion collection(Class<?> type, Conversion item, boolean reads) {
+  static Conversion collection(JavaType declared, Conversion item, boolean reads) {
+    Class<?> type = declared.getRawClass();
     if (type == Iterable.class) { // that a value cannot be iterated is found by doing it: the operation says what then
       return Conversion.of("a list, tuple, set, dict (its keys), text (its characters) or bytes",
           value -> (Iterable<Object>) () -> Iteration.of(value).stream().map(item::toJava).iterator(),
           objects -> list((Iterable<?>) objects, item));
     }
-    Supplier<Object> empty = reads ? emptyOf(type, COLLECTIONS) : null;
+    Supplier<Object> empty = reads ? emptyOf(declared, COLLECTIONS) : null;
     return Conversion.of("a list, each item " + item.expects(), value -> {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Collection<Object> made = (Collection<Object>) empty.get();
@@ -57,7 +63,7 @@ final class CollectionConversions {
         : objects -> list((Iterable<?>) objects, item));
   }
 
-  private static Object item(Conversion item, Value value, int index) {
+  static Object item(Conversion item, Value value, int index) {
     try {
       return item.toJava(value);
     } catch (IllegalArgumentException e) {
@@ -101,8 +107,9 @@ final class CollectionConversions {
    * @param reads whether such maps are made of values, too
    * @param refusesRepeats whether a dict is refused if two of its keys mean the same, as 7 and its text do
    */
-  static Conversion map(Class<?> type, Conversion key, Conversion item, boolean reads, boolean refusesRepeats) {
-    Supplier<Object> empty = reads ? emptyOf(type, MAPS) : null;
+  static Conversion map(JavaType declared, Conversion key, Conversion item, boolean reads, boolean refusesRepeats) {
+    Class<?> type = declared.getRawClass();
+    Supplier<Object> empty = reads ? emptyOf(declared, MAPS) : null;
     return Conversion.of("a dict", value -> {
       @SuppressWarnings("unchecked") // nobody else has it yet
       Map<Object, Object> made = (Map<Object, Object>) empty.get();
@@ -174,7 +181,13 @@ final class CollectionConversions {
     });
   }
 
-  private static Supplier<Object> emptyOf(Class<?> type, List<Supplier<Object>> known) {
+  @SuppressWarnings({"unchecked", "rawtypes"}) // the enum is known only at run time
+  private static Supplier<Object> emptyOf(JavaType declared, List<Supplier<Object>> known) {
+    Class<?> type = declared.getRawClass();
+    Class keys = declared.containedTypeOrUnknown(0).getRawClass();
+    if (keys.isEnum() && (type == EnumSet.class || type == EnumMap.class)) {
+      return type == EnumSet.class ? () -> EnumSet.noneOf(keys) : () -> new EnumMap(keys);
+    }
     for (Supplier<Object> each : known) {
       if (type.isInstance(each.get())) {
         return each;

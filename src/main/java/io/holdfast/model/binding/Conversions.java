@@ -97,7 +97,7 @@ public final class Conversions {
     try {
       reference.made = make(type);
     } catch (RuntimeException | Error refused) {
-      found.remove(type);
+      found.clear(); // the conversions of its parts may refer to it
       throw refused;
     }
     Conversion made = nulls ? reference : reference.made;
@@ -116,6 +116,10 @@ public final class Conversions {
     if (scalar != null) {
       return scalar;
     }
+    Conversion ofJdk = use.reads ? JdkConversion.of(raw) : JdkConversion.toWrite(raw);
+    if (ofJdk != null) {
+      return ofJdk;
+    }
     passesValuesOn |= Value.class.isAssignableFrom(raw) || OPEN.contains(raw);
     if (Value.class.isAssignableFrom(raw)) {
       return raw == Value.class ? Conversion.of("any value", value -> value, Value.class::cast)
@@ -124,7 +128,7 @@ public final class Conversions {
     if (raw == HoldfastException.class) {
       return ErrorConversion.INSTANCE;
     }
-    if (OPEN.contains(raw)) {
+    if (OPEN.contains(raw) || raw == Enum.class && !use.reads) {
       return Conversion.of("any value", value -> raw.cast(JavaValues.toJava(value)), JavaValues::toValue);
     }
     if (raw == Optional.class) {
@@ -138,15 +142,19 @@ public final class Conversions {
       JavaType key = part(parts, 0);
       Conversion keys = key(key);
       Conversion items = of(part(parts, 1));
-      Conversion map = CollectionConversions.map(raw, keys, items, use.reads,
+      Conversion map = CollectionConversions.map(type, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)));
       return reuses() ? CollectionConversions.reusingMap(map, keys, items) : map;
     }
     if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
       Conversion items = of(part(type.findTypeParameters(Iterable.class), 0));
-      Conversion all = CollectionConversions.collection(raw, items, use.reads);
+      Conversion all = CollectionConversions.collection(type, items, use.reads);
       return reuses() && raw != Iterable.class && !Set.class.isAssignableFrom(raw) ? new ReusingList(all, raw, items)
           : all;
+    }
+    if (PairConversion.converts(raw, use.reads)) {
+      JavaType[] parts = type.findTypeParameters(Map.Entry.class);
+      return new PairConversion(raw, of(part(parts, 0)), of(part(parts, 1)));
     }
     if (raw.isEnum()) {
       return EnumConversion.of(raw);

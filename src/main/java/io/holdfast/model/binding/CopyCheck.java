@@ -132,6 +132,10 @@ public final class CopyCheck {
       }
     } else if (was instanceof Iterable<?> items && is instanceof Iterable<?> others && is.getClass().isSynthetic()) {
       compareInOrder(ObjectContents.listOf(items), ObjectContents.listOf(others), where); // declared as an Iterable
+    } else if (was instanceof Map.Entry<?, ?> pair && is instanceof Map.Entry<?, ?> other
+        && PairConversion.converts(is.getClass(), true)) {
+      compare(pair.getKey(), other.getKey(), where);
+      compare(pair.getValue(), other.getValue(), where);
     } else if (type != is.getClass()) {
       compareAcrossClasses(was, is, where);
     } else if (ObjectContents.isHolder(was)) {

@@ -164,6 +164,10 @@ public class JavaSchemas {
 
   DictValue describe(JavaType type) {
     Class<?> raw = type.getRawClass();
+    JdkConversion<?, ?> ofJdk = JdkConversion.of(raw);
+    if (ofJdk != null) {
+      return SCALARS.get(ofJdk.scalar());
+    }
     if (ScalarConversions.of(raw) != null || Value.class.isAssignableFrom(raw) || raw == HoldfastException.class) {
       return SCALARS.getOrDefault(raw, ANY);
     } else if (raw == Optional.class) {

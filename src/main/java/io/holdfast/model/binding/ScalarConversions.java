@@ -223,7 +223,7 @@ public final class ScalarConversions {
     instant(moment, ScalarConversions::parseInstant, value -> aware(value).toInstant(), Instant.class,
         instant -> instantValue((Instant) instant));
     instant(moment, text -> Date.from(parseInstant(text)),
-        value -> Date.from(aware(value).toInstant()), Date.class, date -> instantValue(((Date) date).toInstant()));
+        value -> Date.from(aware(value).toInstant()), Date.class, date -> instantValue(instantOf((Date) date)));
     instant(moment, OffsetDateTime::parse, ScalarConversions::aware, OffsetDateTime.class,
         time -> isOfPython(((OffsetDateTime) time).getYear())
             ? new DateTimeValue(((OffsetDateTime) time).toLocalDateTime(), ((OffsetDateTime) time).getOffset())
@@ -262,6 +262,14 @@ public final class ScalarConversions {
       return Instant.parse(text);
     } catch (DateTimeParseException perhapsWithoutSeconds) { // which only this class insists on
       return OffsetDateTime.parse(text).toInstant();
+    }
+  }
+
+  private static Instant instantOf(Date date) {
+    try {
+      return date.toInstant();
+    } catch (UnsupportedOperationException dateOrTimeOfJdbc) {
+      return Instant.ofEpochMilli(date.getTime());
     }
   }
 
