@@ -53,11 +53,17 @@ public final class S3Store implements Store {
    */
   public S3Store(String bucket, String root, URI endpoint, String region, Map<String, String> environment)
       throws BadArchive {
+    this(bucket, root, endpoint, region, environment, LONGEST_REQUEST);
+  }
+
+  S3Store(String bucket, String root, URI endpoint, String region, Map<String, String> environment,
+      Duration longestRequest) throws BadArchive {
     this.bucket = bucket;
     this.root = root;
     hasRole = environment.containsKey("AWS_WEB_IDENTITY_TOKEN_FILE");
-    S3ClientBuilder builder = S3Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder())
-        .overrideConfiguration(settings -> settings.apiCallTimeout(LONGEST_REQUEST))
+    S3ClientBuilder builder = S3Client.builder()
+        .httpClient(UrlConnectionHttpClient.create(new S3Connections(longestRequest)))
+        .overrideConfiguration(settings -> settings.apiCallTimeout(longestRequest))
         // Many other servers refuse the SDK's own checksums and chunks, or store them as part of the file.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Certificates for tests, made with the JDK's own tool: issuers, and what they have issued. */
 public final class Certificates {
-  private static final String PASSWORD = "for-these-tests";
+  public static final String PASSWORD = "for-these-tests";
   private static final String THIS_MACHINE = "DNS:localhost,IP:127.0.0.1";
 
   private final Path directory;
@@ -74,7 +74,8 @@ public final class Certificates {
     }
   }
 
-  private Path store() {
+  /** All keys and certificates, in PKCS #12. */
+  public Path store() {
     return directory.resolve("store.p12");
   }
 
