@@ -7,6 +7,7 @@ const model = JSON.parse(readFileSync(new URL('../types.json', import.meta.url),
 const MORE = {
   queue: 'AsyncIterable<V>, Consumed<V>',
   topic: 'Followed<V>',
+  pool: 'Mapped<V>',
   lock: 'Exclusive',
   semaphore: 'Exclusive',
   rwlock: 'ReadersAndWriter',
@@ -117,7 +118,7 @@ function maker(type) {
     + `${type.options.length > 0 ? pascal(type.name) : 'Common'}Options`;
   const head = `  ${camel(type.name)}${generic(type, ' = any')}`;
   const named = given.replace('options:', 'options?:'); // an object that exists needs none
-  return `${head}(name: string, ${named}): ${shared(type)};\n${head}(${given}): ${shared(type)};`;
+  return `${head}(name: string | Literal, ${named}): ${shared(type)};\n${head}(${given}): ${shared(type)};`;
 }
 
 /** types.d.ts */
@@ -126,7 +127,8 @@ export function declarations() {
   const operations = host.operations.filter(({ name }) => !['create', 'find'].includes(name));
   return `// Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Literal, Mapped, ReadersAndWriter,
+  SharedObject,
 } from './index.js';
 
 ${types.map(declaration).join('\n\n')}

@@ -70,17 +70,17 @@ export interface Holdfast extends Types {
    * An object of any type, or of a class that a worker offers. The options `args` and `named` are the arguments of its
    * constructor. T has the class's methods, which return promises.
    */
-  object<T = HostedObject>(type: string, name: string, options?: object): T & SharedObject;
+  object<T = HostedObject>(type: string, name: string | Literal, options?: object): T & SharedObject;
   object<T = HostedObject>(type: string, options?: object): T & SharedObject;
   /** The actor of this type and key. Its first call makes it. */
-  actor<T extends keyof Actors, K extends EntryKey>(type: T, key: K): Actor<T>;
+  actor<T extends keyof Actors, K extends Key>(type: T, key: K): Actor<T>;
   /** The actor of this type and key. Its first call makes it. T has its operations, which return promises. */
-  actor<T = HostedObject>(type: string, key: string | Integer): T & SharedObject;
+  actor<T = HostedObject>(type: string, key: Key): T & SharedObject;
   /** The last committed state of an actor, as it is stored. It waits for no operation, and needs no class. */
-  state<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+  state<T extends keyof Actors, K extends Key>(type: T, key: K,
     options?: ReadOptions): Promise<ActorState<StateOf<T> | null>>;
   /** The same for a type that `Actors` lacks. */
-  state<S = any>(type: string, key: string | Integer, options?: ReadOptions): Promise<ActorState<S | null>>;
+  state<S = any>(type: string, key: Key, options?: ReadOptions): Promise<ActorState<S | null>>;
   /** Finds actors by their states. It asks for the next page when the loop wants more. */
   states<T extends keyof Actors, S extends StateOf<T>>(type: T,
     options?: SortOptions): AsyncGenerator<ActorState<S>, void>;
@@ -93,10 +93,10 @@ export interface Holdfast extends Types {
   /** Counts the actors that a search finds, and adds up their numbers at the paths in `sum`. */
   totals<P extends string = never>(type: string, options?: TotalsOptions<P>): Promise<Totals<P>>;
   /** The entries that an actor has under this name, by their keys. It asks for a page when the loop wants more. */
-  entries<T extends keyof Actors, K extends EntryKey, N extends keyof Actors[T]['entries']>(type: T, key: K, name: N,
+  entries<T extends keyof Actors, K extends Key, N extends keyof Actors[T]['entries']>(type: T, key: K, name: N,
     options?: EntryOptions): AsyncGenerator<ActorEntry<Actors[T]['entries'][N]>, void>;
   /** The same for entries that `Actors` lacks. */
-  entries<V = any, K extends EntryKey = EntryKey>(type: string, key: string | Integer, name: string,
+  entries<V = any, K extends EntryKey = EntryKey>(type: string, key: Key, name: string,
     options?: EntryOptions): AsyncGenerator<ActorEntry<V, K>, void>;
   /**
    * Changes parts of a state without an operation. Rejects with StaleToken if the state changes meanwhile, and with
@@ -104,11 +104,11 @@ export interface Holdfast extends Types {
    *
    * @param changes or a function that returns them for the present state
    */
-  mend<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+  mend<T extends keyof Actors, K extends Key>(type: T, key: K,
     changes: StateChanges<StateOf<T>> | ((state: StateOf<T>) => StateChanges<any> | Promise<StateChanges<any>>),
     options?: ReadOptions): Promise<void>;
   /** The same for a type that `Actors` lacks, and for values that the host converts, such as the text of a decimal. */
-  mend<S = any>(type: string, key: string | Integer,
+  mend<S = any>(type: string, key: Key,
     changes: StateChanges<S> | ((state: S) => StateChanges<S> | Promise<StateChanges<S>>),
     options?: ReadOptions): Promise<void>;
   /**
@@ -127,10 +127,10 @@ export interface Holdfast extends Types {
    * The state now, and the latest one after each change. It can skip states, and goes on through lost connections and
    * changes of the leader.
    */
-  follow<T extends keyof Actors, K extends EntryKey>(type: T, key: K,
+  follow<T extends keyof Actors, K extends Key>(type: T, key: K,
     options?: ReadOptions): AsyncGenerator<ActorState<StateOf<T> | null>, never>;
   /** The same for a type that `Actors` lacks. */
-  follow<S = any>(type: string, key: string | Integer,
+  follow<S = any>(type: string, key: Key,
     options?: ReadOptions): AsyncGenerator<ActorState<S | null>, never>;
   /** Waits for an answer of a reading operation that meets the condition. It asks as `follow` does. */
   until<A extends SharedObject, R, S extends R>(actor: A, question: (actor: A) => PromiseLike<R>,
@@ -143,12 +143,12 @@ export interface Holdfast extends Types {
   until<A extends SharedObject, R>(actor: A, question: (actor: A) => PromiseLike<R>, holds: (answer: R) => unknown,
     options?: Abortable): Promise<R>;
   /** Waits until the actor has a state that meets the condition. It can skip states, so give one that stays true. */
-  until<T extends keyof Actors, K extends EntryKey>(type: T, key: K, holds: (state: StateOf<T>) => unknown,
+  until<T extends keyof Actors, K extends Key>(type: T, key: K, holds: (state: StateOf<T>) => unknown,
     options?: ReadOptions): Promise<StateOf<T>>;
   /** The same for a type that `Actors` lacks. */
-  until<S = any>(type: string, key: string | Integer, holds: (state: S) => unknown, options?: ReadOptions): Promise<S>;
+  until<S = any>(type: string, key: Key, holds: (state: S) => unknown, options?: ReadOptions): Promise<S>;
   /** The object that has this name, and later the next one of that type. Rejects with NoSuchObject if there is none. */
-  find<T = HostedObject>(name: string): Promise<T & SharedObject>;
+  find<T = HostedObject>(name: string | Literal): Promise<T & SharedObject>;
   /** The object that a reference names, and no other: when it is gone, calls reject with ObjectGone. */
   at<T = HostedObject>(reference: Reference): T & SharedObject;
   /**
@@ -181,6 +181,9 @@ export interface ActorState<S = any> {
 
 export type EntryKey = string | Integer;
 
+/** A key as an argument. A literal stands for its text. */
+export type Key = EntryKey | Literal;
+
 /** One of an actor's entries, as it is stored. */
 export interface ActorEntry<V = any, K extends EntryKey = EntryKey> {
   key: K;
@@ -200,11 +203,11 @@ export interface ChangedEntries {
 
 export interface EntryOptions extends ReadOptions {
   /** Only this key and higher ones. */
-  from?: EntryKey;
+  from?: Key;
   /** Only this key and lower ones. */
-  through?: EntryKey;
+  through?: Key;
   /** Only lower keys. */
-  before?: EntryKey;
+  before?: Key;
   /** Only keys that begin with this text. */
   prefix?: string;
   /** The highest key first. */
@@ -302,7 +305,7 @@ export interface Terms {
    * For an actor: it runs the first call with this key, and a repeat gets the first answer, also in another process.
    * 1 to 255 characters. `undefined` is a TypeError, so that a missing id does not go unnoticed.
    */
-  idempotencyKey?: string;
+  idempotencyKey?: string | Literal;
   /** With true, the proxy means the present object alone, not the next one of its name. */
   pinned?: boolean;
 }
@@ -407,6 +410,21 @@ export interface LeasedJob<V = any> {
   fail(error: unknown, options?: { retry?: boolean; delay?: number }): Promise<void>;
 }
 
+export interface Mapped<V> {
+  /**
+   * Calls a function that workers offer with each item, and returns the results in the order of the items. The first
+   * failure cancels the calls that have not started. The calls have no deadline, unless `with` has set one.
+   */
+  map<R = V>(name: string, items: Iterable<V>, options?: MapOptions): Promise<R[]>;
+}
+
+export interface MapOptions {
+  /** How many calls are in flight at a time, from 1 to 1,000. The default is 100. */
+  concurrency?: number;
+  /** How often an item may run if workers are lost, as in `call`. */
+  tries?: number;
+}
+
 export interface Followed<V> {
   /**
    * The messages from this number on; by default those that are published from now on. With the name of a subscription
@@ -478,9 +496,11 @@ export class Float extends Number {}
 /** A value that JavaScript has no type for, such as an instance of a Python class. Pass it on as it is. */
 export class Opaque {
   private constructor();
+  /** The text of a Literal, such as '19.90'. For any other value, its JSON. */
+  toString(): string;
 }
 
-/** A decimal, a date, a time of day, a duration or a UUID. Its text is `json.$foreign.parts`. */
+/** A decimal, a date, a time of day, a duration or a UUID. `String(value)` is its text. */
 export interface Literal extends Opaque {
   readonly json: { readonly $foreign: { readonly language: string; readonly type: string; readonly parts: string } };
 }

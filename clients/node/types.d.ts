@@ -1,6 +1,7 @@
 // Written by generate.mjs from clients/types.json.
 import type {
-  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, ReadersAndWriter, SharedObject,
+  CommonOptions, Consumed, Exclusive, Followed, HoldfastError, Integer, Literal, Mapped, ReadersAndWriter,
+  SharedObject,
 } from './index.js';
 
 export interface ArrayOptions extends CommonOptions {
@@ -795,7 +796,7 @@ export interface PoolOptions extends CommonOptions {
  * attached; patience_ms, how long calls wait for another worker when the last one that offered what they need is
  * gone. A pool lives in memory; a cluster keeps which workers are attached.
  */
-export interface SharedPool<V = any> extends SharedObject {
+export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
   /**
    * For hosts: has a worker run a method of an actor with this state, and returns what it wants to change. Stores
    * nothing. With 'waits', it waits while no worker offers the type. A turn with 'task' is an attempt of a task of
@@ -2163,49 +2164,49 @@ export interface Host {
  * memory of one host until it is dropped or nobody has used it for the host's idle limit, one hour by default.
  */
 export interface Types {
-  array(name: string, options?: ArrayOptions): SharedArray;
+  array(name: string | Literal, options?: ArrayOptions): SharedArray;
   array(options: ArrayOptions): SharedArray;
-  barrier(name: string, options?: BarrierOptions): SharedBarrier;
+  barrier(name: string | Literal, options?: BarrierOptions): SharedBarrier;
   barrier(options: BarrierOptions): SharedBarrier;
-  boundedSemaphore(name: string, options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
+  boundedSemaphore(name: string | Literal, options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
   boundedSemaphore(options?: BoundedSemaphoreOptions): SharedBoundedSemaphore;
-  condition(name: string, options?: ConditionOptions): SharedCondition;
+  condition(name: string | Literal, options?: ConditionOptions): SharedCondition;
   condition(options?: ConditionOptions): SharedCondition;
-  counter(name: string, options?: CounterOptions): SharedCounter;
+  counter(name: string | Literal, options?: CounterOptions): SharedCounter;
   counter(options?: CounterOptions): SharedCounter;
-  dict<K = any, V = any>(name: string, options?: CommonOptions): SharedDict<K, V>;
+  dict<K = any, V = any>(name: string | Literal, options?: CommonOptions): SharedDict<K, V>;
   dict<K = any, V = any>(options?: CommonOptions): SharedDict<K, V>;
-  event(name: string, options?: CommonOptions): SharedEvent;
+  event(name: string | Literal, options?: CommonOptions): SharedEvent;
   event(options?: CommonOptions): SharedEvent;
-  joinableQueue<V = any>(name: string, options?: JoinableQueueOptions): SharedJoinableQueue<V>;
+  joinableQueue<V = any>(name: string | Literal, options?: JoinableQueueOptions): SharedJoinableQueue<V>;
   joinableQueue<V = any>(options?: JoinableQueueOptions): SharedJoinableQueue<V>;
-  latch(name: string, options?: LatchOptions): SharedLatch;
+  latch(name: string | Literal, options?: LatchOptions): SharedLatch;
   latch(options?: LatchOptions): SharedLatch;
-  limiter(name: string, options?: LimiterOptions): SharedLimiter;
+  limiter(name: string | Literal, options?: LimiterOptions): SharedLimiter;
   limiter(options: LimiterOptions): SharedLimiter;
-  list<V = any>(name: string, options?: CommonOptions): SharedList<V>;
+  list<V = any>(name: string | Literal, options?: CommonOptions): SharedList<V>;
   list<V = any>(options?: CommonOptions): SharedList<V>;
-  lock(name: string, options?: LockOptions): SharedLock;
+  lock(name: string | Literal, options?: LockOptions): SharedLock;
   lock(options?: LockOptions): SharedLock;
-  namespace(name: string, options?: CommonOptions): SharedNamespace;
+  namespace(name: string | Literal, options?: CommonOptions): SharedNamespace;
   namespace(options?: CommonOptions): SharedNamespace;
-  pool<V = any>(name: string, options?: PoolOptions): SharedPool<V>;
+  pool<V = any>(name: string | Literal, options?: PoolOptions): SharedPool<V>;
   pool<V = any>(options?: PoolOptions): SharedPool<V>;
-  queue<V = any>(name: string, options?: QueueOptions): SharedQueue<V>;
+  queue<V = any>(name: string | Literal, options?: QueueOptions): SharedQueue<V>;
   queue<V = any>(options?: QueueOptions): SharedQueue<V>;
-  rlock(name: string, options?: RlockOptions): SharedRlock;
+  rlock(name: string | Literal, options?: RlockOptions): SharedRlock;
   rlock(options?: RlockOptions): SharedRlock;
-  rwlock(name: string, options?: CommonOptions): SharedRwlock;
+  rwlock(name: string | Literal, options?: CommonOptions): SharedRwlock;
   rwlock(options?: CommonOptions): SharedRwlock;
-  schedule(name: string, options?: CommonOptions): SharedSchedule;
+  schedule(name: string | Literal, options?: CommonOptions): SharedSchedule;
   schedule(options?: CommonOptions): SharedSchedule;
-  semaphore(name: string, options?: SemaphoreOptions): SharedSemaphore;
+  semaphore(name: string | Literal, options?: SemaphoreOptions): SharedSemaphore;
   semaphore(options?: SemaphoreOptions): SharedSemaphore;
-  set<V = any>(name: string, options?: CommonOptions): SharedSet<V>;
+  set<V = any>(name: string | Literal, options?: CommonOptions): SharedSet<V>;
   set<V = any>(options?: CommonOptions): SharedSet<V>;
-  topic<V = any>(name: string, options?: TopicOptions): SharedTopic<V>;
+  topic<V = any>(name: string | Literal, options?: TopicOptions): SharedTopic<V>;
   topic<V = any>(options?: TopicOptions): SharedTopic<V>;
-  value<V = any>(name: string, options?: ValueOptions): SharedValue<V>;
+  value<V = any>(name: string | Literal, options?: ValueOptions): SharedValue<V>;
   value<V = any>(options?: ValueOptions): SharedValue<V>;
 }
 

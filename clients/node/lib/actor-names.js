@@ -1,5 +1,6 @@
 'use strict';
 const { inspect } = require('node:util');
+const { asKey } = require('./opaque.js');
 
 /**
  * A fixed list and no categories of Unicode, because those grow: a key has the same name in every client and version.
@@ -14,12 +15,14 @@ function inBytes(character) {
 }
 
 /** The name of an actor: TYPE/KEY. */
-function actorName(type, key) {
+function actorName(type, given) {
+  const key = asKey(given);
   if (typeof type !== 'string' || type === '' || type.includes('/')) {
     throw new TypeError(`the type of an actor is text without a slash, such as 'cart', not ${inspect(type)}`);
   }
   if (typeof key !== 'string' && typeof key !== 'bigint' && !Number.isSafeInteger(key)) {
-    throw new TypeError(`the key of an actor is text, a safe integer or a bigint, not ${inspect(key)}`);
+    throw new TypeError('the key of an actor is text, a safe integer, a bigint or a Literal such as a UUID, '
+      + `not ${inspect(key)}`);
   }
   return `${type}/${String(key).replace(ESCAPED, inBytes)}`;
 }

@@ -5,6 +5,7 @@ const { inspect } = require('node:util');
 const { actorName } = require('./actor-names.js');
 const { errors } = require('./errors.js');
 const { Hold } = require('./hold.js');
+const { asKey } = require('./opaque.js');
 const { Session } = require('./session.js');
 const { Caller, Target } = require('./shared-object.js');
 const { States } = require('./states.js');
@@ -94,7 +95,8 @@ class Holdfast {
   }
 
   /** An object of any type or offered class: it is made when it is first used, unless there is one with that name. */
-  object(type, name, options) {
+  object(type, given, options) {
+    const name = asKey(given);
     if (typeof name === 'object' && options === undefined) return this.object(type, undefined, name);
     const isByName = name !== undefined && name !== null;
     const target = new Target(async () => {
@@ -159,7 +161,8 @@ class Holdfast {
   }
 
   /** The object that has this name, and later the next one. */
-  async find(name) {
+  async find(given) {
+    const name = asKey(given);
     const reference = referenceTo(await this.host.find(name));
     if (reference.incarnation === 0) return this.#actor(reference);
     const { type } = reference;

@@ -1,6 +1,7 @@
 'use strict';
 const { inspect } = require('node:util');
 const { HoldfastError, errors } = require('./errors.js');
+const { asKey } = require('./opaque.js');
 const { Reference, encode } = require('./values.js');
 const { cameLate } = require('./versions.js');
 
@@ -255,6 +256,7 @@ class SharedObject {
    * `idempotencyKey`. With `pinned` it means the present object alone, and not the next one of its name.
    */
   with({ pinned = false, ...terms }) {
+    if (terms.idempotencyKey) terms.idempotencyKey = asKey(terms.idempotencyKey);
     return new this.constructor(this.#caller.with(terms), pinned ? this.#target.pinned() : this.#target);
   }
 
@@ -353,4 +355,4 @@ class SharedObject {
   }
 }
 
-module.exports = { CALL, Caller, Operation, SharedObject, TARGET, TERMS, Target };
+module.exports = { CALL, Caller, Operation, SharedObject, TARGET, TERMS, Target, onAbort };

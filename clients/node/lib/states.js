@@ -5,9 +5,9 @@ const { inspect, isDeepStrictEqual } = require('node:util');
 const { actorName } = require('./actor-names.js');
 const { backoffMs } = require('./backoff.js');
 const { errors } = require('./errors.js');
+const { Opaque, asKey } = require('./opaque.js');
 const { Question } = require('./question.js');
 const { TARGET } = require('./shared-object.js');
-const { Opaque } = require('./values.js');
 
 const PAGE = 1_000;
 const DEFAULT_LIMIT = 100;
@@ -149,7 +149,7 @@ class States {
 
   async* entries(type, key, name, { from, through, before, prefix, reverse = false, version, signal } = {}) {
     const actor = actorName(type, key);
-    const bounds = [from, through, before, prefix].map((bound) => bound ?? null);
+    const bounds = [from, through, before, prefix].map((bound) => asKey(bound) ?? null);
     let after = null;
     do {
       const page = await this.#read((host) => inVersion(host, version)

@@ -3,6 +3,7 @@ const { consume } = require('./consumer.js');
 const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
+const { map } = require('./pool-map.js');
 const { CALL, Operation, SharedObject } = require('./shared-object.js');
 
 /** `put_nowait` is `putNowait`, as in the Java client. */
@@ -70,6 +71,10 @@ for (const type of ['queue', 'joinable_queue']) {
     return fail.call(this, id, error instanceof Error ? error.stack ?? String(error) : error, ...rest);
   });
 }
+
+define('pool', 'map', function mapWith(name, items, options) {
+  return map(this, name, items, options);
+});
 
 /**
  * The messages of a topic from that number on, or those that are published from now on. With the name of a subscription

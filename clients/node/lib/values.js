@@ -1,6 +1,7 @@
 'use strict';
 // Values as the bridge writes them: docs/bridge-protocol.md, "Values".
 const { types } = require('node:util');
+const { Opaque, fromSource, toSource } = require('./opaque.js');
 
 const DEEPEST = 100;
 const MOST_WARNINGS = 100;
@@ -35,13 +36,9 @@ class Reference {
     this.incarnation = incarnation;
     Object.freeze(this);
   }
-}
 
-/** A value that JavaScript has no type for, such as an instance of a Python class. Pass it on as it is. */
-class Opaque {
-  constructor(json) {
-    this.json = json;
-    Object.freeze(this);
+  toString() {
+    return this.name;
   }
 }
 
@@ -55,6 +52,7 @@ const READERS = {
   $dict: (entries) => new Map(entries.map(([key, value]) => [decode(key), decode(value)])),
   $datetime: (text) => new WrittenDate(text),
   $ref: ({ name, type, incarnation }) => new Reference(name, type, incarnation),
+  $source: fromSource, // not on the wire: see parseFrame
 };
 
 /** The value that parsed JSON stands for. Changes the JSON in place, as most of it stays as it is. */
@@ -177,7 +175,7 @@ function known(value, depth) {
     return `{"$dict":[${entries}]}`;
   }
   if (value instanceof Reference) return `{"$ref":${JSON.stringify(value)}}`;
-  if (value instanceof Opaque) return JSON.stringify(value.json);
+  if (value instanceof Opaque) return toSource(value);
   if (!(value instanceof Float)) return undefined;
   return Number.isInteger(+value) && !Object.is(+value, -0) ? String(value).replace(/^-?\d+$/, '$&.0') : number(+value);
 }

@@ -1,5 +1,5 @@
 // What TypeScript accepts and refuses: compiled by a test, never run.
-import { connect, errors, Worker, type Hold, type SharedLock, type SharedQueue } from 'holdfast';
+import { connect, errors, Worker, type Hold, type Literal, type SharedLock, type SharedQueue } from 'holdfast';
 
 interface Job {
   row: number;
@@ -93,5 +93,11 @@ class Thermometer {
 }
 const worker = new Worker({ parallel: 8 }).host(Thermometer).offer((celsius: number) => celsius * 1.8 + 32, 'fahrenheit');
 await worker.attach('localhost:7870', { key: 'secret' });
+(await holdfast.pool('workers').map<number>('fahrenheit', new Set([20]), { concurrency: 8 }))[0].toFixed();
+// @ts-expect-error a worker's function is called by its name
+await holdfast.pool('workers').map(Math.sqrt, [4]);
+const buyer = await holdfast.queue<Literal>('buyers').get();
+await holdfast.actor('customer', buyer).with({ idempotencyKey: buyer }).greet(buyer.toString());
+await holdfast.lock(buyer).using(() => holdfast.state('customer', buyer));
 await worker.close();
 await holdfast.close();

@@ -23,13 +23,23 @@ public final class CommandRun {
   /** As above. @param in its standard input */
   static Ended run(Path directory, Map<String, String> environment, InputStream in, String... arguments)
       throws Exception {
+    return run(directory, environment, in, false, arguments);
+  }
+
+  private static Ended run(Path directory, Map<String, String> environment, InputStream in, boolean onScreen,
+      String... arguments) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(in, new PrintStream(out, true, StandardCharsets.UTF_8),
-        new PrintStream(err, true, StandardCharsets.UTF_8), environment, directory, false);
+        new PrintStream(err, true, StandardCharsets.UTF_8), environment, directory, false, onScreen);
     int code = HoldfastCommand.run(terminal, arguments).toCompletionStage().toCompletableFuture().get(300,
         TimeUnit.SECONDS);
     return new Ended(code, lines(out), lines(err));
+  }
+
+  /** Runs a command whose results a person reads. */
+  static Ended onScreen(Path directory, Map<String, String> environment, String... arguments) throws Exception {
+    return run(directory, environment, InputStream.nullInputStream(), true, arguments);
   }
 
   private static List<String> lines(ByteArrayOutputStream bytes) {

@@ -151,7 +151,9 @@ public final class CallCommand implements CliCommand {
 
   private int print(Terminal terminal, Value result) {
     if (client.json() || !(result instanceof StringValue) && result != NoneValue.NONE) {
-      terminal.out().println(ValueJson.toText(result));
+      String json = client.shown(terminal, ValueJson.toText(result));
+      boolean isLiteral = !client.json() && json.startsWith("\"");
+      terminal.out().println(isLiteral ? json.substring(1, json.length() - 1) : json);
     } else if (result instanceof StringValue text) {
       terminal.out().println(text.value());
     }

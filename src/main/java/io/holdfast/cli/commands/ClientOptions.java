@@ -1,5 +1,6 @@
 package io.holdfast.cli.commands;
 
+import io.holdfast.cli.terminal.LiteralText;
 import io.holdfast.cli.terminal.NoConnection;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -94,6 +95,11 @@ final class ClientOptions {
 
   boolean json() {
     return json;
+  }
+
+  /** A line with values in it as JSON. A person sees the text of a UUID or a date, and a script gets its tag. */
+  String shown(Terminal terminal, String line) {
+    return terminal.onScreen() && !json ? LiteralText.untagged(line) : line;
   }
 
   /** Connects, runs the conversation and disconnects. If the host refuses something, prints why. */

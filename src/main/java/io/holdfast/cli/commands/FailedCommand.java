@@ -128,14 +128,15 @@ public final class FailedCommand implements CliCommand {
     if (client.json()) {
       messages.forEach(message -> terminal.out().println(ValueJson.toText(JavaValues.toValue(message))));
     } else {
-      messages.forEach(message -> lines(message).forEach(line -> terminal.out().println(TextTable.plain(line))));
+      messages.forEach(message -> lines(terminal, message)
+          .forEach(line -> terminal.out().println(TextTable.plain(line))));
     }
     return Future.succeededFuture();
   }
 
   /** Errors are sentences, which a table would cut. */
-  private List<String> lines(FailedMessage message) {
-    String arguments = ValueJson.toText(message.call().args());
+  private List<String> lines(Terminal terminal, FailedMessage message) {
+    String arguments = client.shown(terminal, ValueJson.toText(message.call().args()));
     String age = Ages.text(message.agoMs());
     List<String> lines = new ArrayList<>(List.of(message.actor() + "  id " + message.id() + "  "
         + (message.waits() ? "waits for " + age

@@ -136,7 +136,8 @@ public final class HistoryCommand implements CliCommand {
       if (client.json()) {
         turns.forEach(turn -> out.println(ValueJson.toText(JavaValues.toValue(all ? turn : turn.change()))));
       } else {
-        HistoryPages.lines(turns.stream().map(TurnText::described).toList(), !isOne).forEach(out::println);
+        HistoryPages.lines(turns.stream().map(TurnText::described).toList(), !isOne)
+            .forEach(line -> out.println(client.shown(terminal, line)));
       }
     };
     HistorySource.WantedHistory wanted = new HistorySource.WantedHistory(patterns, sinceMs, client.json(), all);

@@ -152,7 +152,7 @@ public final class RevertCommand implements CliCommand {
     PrintStream out = terminal.out();
     List<ActorPlan> planned = plan.make(location == null ? null
         : () -> HistoryPages.open(terminal, archiveOptions, location));
-    planned.forEach(actor -> show(out, actor));
+    planned.forEach(actor -> show(terminal, actor));
     Map<String, String> told = client.json() ? Map.of() : new TreeMap<>(plan.skipped);
     told.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " is skipped: " + why)));
     if (!client.json()) {
@@ -160,28 +160,30 @@ public final class RevertCommand implements CliCommand {
     }
     boolean isWanted = !dryRun && !planned.isEmpty() && (yes || confirms(terminal));
     RevertRun run = new RevertRun(plan, yes || safe || !choice.isReset());
-    report(out, new RevertSummary(planned.size(), isWanted ? run.apply(planned) : 0, plan.skipped, run.failed,
+    report(terminal, new RevertSummary(planned.size(), isWanted ? run.apply(planned) : 0, plan.skipped, run.failed,
         run.notWhole, run.lostMeanwhile), told.keySet(), isWanted);
     return plan.skipped.isEmpty() && run.failed.isEmpty() && (isWanted || dryRun || planned.isEmpty()) ? ExitCode.OK
         : ExitCode.FAILED;
   }
 
-  private void show(PrintStream out, ActorPlan plan) {
+  private void show(Terminal terminal, ActorPlan plan) {
+    PrintStream out = terminal.out();
     int turns = plan.turns().size();
     if (client.json()) {
       out.println(ValueJson.toText(JavaValues.toValue(
           new PlannedRevert(plan.actor, plan.difference(), turns, plan.undone(), plan.lost(), plan.shortfalls()))));
       return;
     }
-    out.println(Terminal.oneLine(plan.actor + ": " + String.join("; ", plan.difference()))
+    out.println(Terminal.oneLine(plan.actor + ": " + client.shown(terminal, String.join("; ", plan.difference())))
         + (turns > 1 ? " (in " + turns + " turns, because one cannot change so much)" : ""));
-    showLost(out, plan.lost());
+    showLost(terminal, plan.lost());
     plan.shortfalls().forEach(why -> out.println("  not whole: " + Terminal.oneLine(why)));
   }
 
-  private static void showLost(PrintStream out, List<ActorChange> lost) {
+  private void showLost(Terminal terminal, List<ActorChange> lost) {
+    PrintStream out = terminal.out();
     HistoryPages.lines(lost.subList(0, Math.min(MOST_LINES, lost.size())), false)
-        .forEach(line -> out.println("  lost: " + line));
+        .forEach(line -> out.println("  lost: " + client.shown(terminal, line)));
     if (lost.size() > MOST_LINES) {
       out.println("  lost: " + (lost.size() - MOST_LINES) + " more, which --json lists");
     }
@@ -208,14 +210,15 @@ public final class RevertCommand implements CliCommand {
   }
 
   /** @param told the skipped actors that the preview has named */
-  private void report(PrintStream out, RevertSummary summary, Set<String> told, boolean wasWanted) {
+  private void report(Terminal terminal, RevertSummary summary, Set<String> told, boolean wasWanted) {
+    PrintStream out = terminal.out();
     if (client.json()) {
       out.println(ValueJson.toText(JavaValues.toValue(summary)));
       return;
     }
     summary.lostMeanwhile.forEach((actor, lost) -> {
       out.println(Terminal.oneLine(actor + " has changed while the command ran:"));
-      showLost(out, lost);
+      showLost(terminal, lost);
     });
     summary.notWhole.forEach((actor, why) -> out.println(Terminal.oneLine(actor + " is not whole: "
         + String.join("; ", why))));

@@ -366,8 +366,8 @@ public final class StateCommand implements CliCommand {
     return over.future();
   }
 
-  private static void println(Terminal terminal, String json) {
-    terminal.out().println(UNPRINTABLE.matcher(json).replaceAll(found ->
+  private void println(Terminal terminal, String json) {
+    terminal.out().println(UNPRINTABLE.matcher(client.shown(terminal, json)).replaceAll(found ->
         Matcher.quoteReplacement(String.format("\\u%04X", (int) found.group().charAt(0)))));
   }
 }

@@ -84,7 +84,7 @@ public final class WatchCommand implements CliCommand {
     if (event instanceof Changed changed) {
       terminal.out().println(client.json()
           ? ValueJson.toText(DictValue.of("number", changed.number(), "fact", changed.fact(), "parts", changed.parts()))
-          : line(changed.number(), changed.fact(), changed.parts()));
+          : client.shown(terminal, line(changed.number(), changed.fact(), changed.parts())));
       return;
     }
     Gap gap = (Gap) event;
@@ -93,7 +93,7 @@ public final class WatchCommand implements CliCommand {
           .<Value>map(facts -> new ListValue(facts.stream().<Value>map(
               fact -> DictValue.of("fact", fact.name(), "parts", fact.parts())).toList())).orElse(Value.none()))));
     } else {
-      state(gap.number(), gap.state()).forEach(terminal.out()::println);
+      state(gap.number(), gap.state()).forEach(line -> terminal.out().println(client.shown(terminal, line)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.server.settings;
 
 import io.holdfast.overview.Ages;
+import java.io.Console;
 import java.io.File;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -20,10 +21,17 @@ import org.jetbrains.annotations.ApiStatus;
  * @param environment the environment variables
  * @param directory the working directory
  * @param interactive whether standard error is a terminal, so that progress can be drawn in place
+ * @param onScreen whether standard output is a terminal too, so that a person reads the results
  */
 @ApiStatus.Internal
 public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
-    Path directory, boolean interactive) {
+    Path directory, boolean interactive, boolean onScreen) {
+
+  /** A terminal whose results a program reads. */
+  public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, Path directory,
+      boolean interactive) {
+    this(in, out, err, environment, directory, interactive, false);
+  }
 
   /** The terminal of this process. */
   public static Terminal ofProcess() {
@@ -31,7 +39,17 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
     // Java 17 cannot ask about standard error alone; the launcher can, and says so
     boolean interactive = environment.getOrDefault("HOLDFAST_TERMINAL", System.console() == null ? "0" : "1")
         .equals("1");
-    return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive);
+    return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive,
+        interactive && isTerminal(System.console()));
+  }
+
+  /** Java 22 to 24 have a console even if the output is a pipe. */
+  private static boolean isTerminal(Console console) {
+    try {
+      return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+    } catch (ReflectiveOperationException beforeJava22) {
+      return true;
+    }
   }
 
   /**

@@ -72,6 +72,12 @@ function untagged(tree) {
 /** For people. */
 export const readable = tree => written(tree, '', untagged);
 
+const TAGGED = /\{"\$datetime":"[\w.:+-]+"\}|\{"\$foreign":\{(?:"\w+":"[\w.]+",){2}"parts":"[\w.:+-]+"\}\}/g;
+const CUT_TAG = /\{"\$(?=fo|da)[\w":{,.]*?(?:(?:parts|datetime)":"([\w.:+-]*)"?\}?)?(?=…)/g;
+
+/** The same for a line with compact JSON in it, which the host may have cut short. */
+export const readableLine = line => line.replace(TAGGED, json => readable(parse(json))).replace(CUT_TAG, '$1');
+
 /** At most so many characters of a text. */
 export const cut = (text, most) => text.length > most ? `${text.slice(0, most)}…` : text;
 

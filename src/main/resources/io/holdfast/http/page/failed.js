@@ -1,6 +1,7 @@
 /** The messages and reminders of actors that have failed or wait, with buttons that retry and discard them. */
 import { Act, Acts } from './act.js';
 import { Dialog } from './dialog.js';
+import { readableLine } from './exact.js';
 import { callHost } from './host.js';
 import { Name, ObjectName, objectAddress, plain } from './names.js';
 import { html, useEffect, useRef, useState } from './preact.js';
@@ -100,7 +101,7 @@ function Message({ message: { actor, id, waits, reminder, call, ago_ms: ago, tim
         : `failed ${times > 1 ? `${number(times)} times, last ` : ''}${duration(ago)} ago`}</small>
       ${error && html`<small class="alarm"><bdi>${plain(error)}</bdi></small>`}
       <details><summary>Arguments${stack && ' and stack'}</summary>
-        <pre>${[JSON.stringify(call.args).slice(0, LONGEST_ARGUMENTS), ...stack.split('\n')]
+        <pre>${[readableLine(JSON.stringify(call.args)).slice(0, LONGEST_ARGUMENTS), ...stack.split('\n')]
           .map(line => plain(line.replaceAll('\t', '  '))).join('\n')}</pre></details>
     </li>`;
 }

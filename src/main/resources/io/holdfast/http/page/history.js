@@ -1,4 +1,5 @@
 /** The changes of one actor that the host's log still has, the latest first. */
+import { readableLine } from './exact.js';
 import { callHost } from './host.js';
 import { plain } from './names.js';
 import { html, useEffect, useRef, useState } from './preact.js';
@@ -51,7 +52,7 @@ export function ActorHistory({ name }) {
         <li><p><span class="soft"><${Time} ms=${ms} /></span> <b><bdi>${plain(operation)}</bdi></b>
           ${' '}<span class="soft">by <bdi>${plain(by.text)}</bdi></span></p>
           ${(difference.length ? difference : ['no difference']).map(line => html`
-            <p class="json"><bdi>${plain(line)}</bdi></p>`)}</li>`)}</ol>`}
+            <p class="json"><bdi>${plain(readableLine(line))}</bdi></p>`)}</li>`)}</ol>`}
       ${problem && html`<p class=${isFinal ? 'soft' : 'alarm'} role=${isFinal ? 'status' : 'alert'}>
         ${plain(problem)}</p>`}
       ${!problem && (isReading || !next) && html`<p class="soft" role="status">${isReading ? 'Reading the log…'

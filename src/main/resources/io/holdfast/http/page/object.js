@@ -3,6 +3,7 @@ import { Acts } from './act.js';
 import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
 import { Calling } from './calling.js';
 import { Dialog } from './dialog.js';
+import { readableLine } from './exact.js';
 import { ActorHistory } from './history.js';
 import { Jobs } from './jobs.js';
 import { ObjectName, Sentence } from './names.js';
@@ -25,7 +26,7 @@ function Details({ about, isActor }) {
   return html`
     <h3>${isActor ? 'Details' : 'State'}</h3>
     <dl>${all.map(([key, value]) => html`<dt>${key.replaceAll('_', ' ')}</dt>
-      <dd><bdi>${typeof value === 'string' ? value : JSON.stringify(value)}</bdi></dd>`)}</dl>`;
+      <dd><bdi>${typeof value === 'string' ? value : readableLine(JSON.stringify(value))}</bdi></dd>`)}</dl>`;
 }
 
 function Facts({ facts }) {
@@ -33,7 +34,8 @@ function Facts({ facts }) {
     <h3>Latest facts</h3>
     ${facts.length ? html`<ol class="events">${facts.map(({ number, fact, parts, at }) => html`
       <li key=${number}><time class="soft">${timeOfDay(at, 0)}</time>
-        <span class="fact">${fact} <bdi class="soft">${JSON.stringify(parts)}</bdi></span></li>`)}</ol>`
+        <span class="fact">${fact} <bdi class="soft">${readableLine(JSON.stringify(parts))}</bdi></span>
+      </li>`)}</ol>`
       : html`<p class="soft">Nothing has changed since you opened this.</p>`}`;
 }
 
