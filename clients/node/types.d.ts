@@ -981,9 +981,9 @@ export interface QueueOptions extends CommonOptions {
  * A queue: first in first out, last in first out, or smallest first. Options: kind, one of fifo, lifo and
  * priority; maxsize, the most items it holds, 0 for no limit; max_deliveries, how often an item is delivered
  * before it becomes a dead letter if nobody acknowledges it, 0 for no limit; max_dead_letters, how many of those
- * are kept before the oldest is dropped. Waiting callers are served in order of arrival. Leased and delayed items
- * count for maxsize, so there is always room for them to come back; dead letters do not, and they count as done
- * for join. A priority queue returns equal items in order of arrival.
+ * are kept before the oldest is dropped, 0 for no limit. Waiting callers are served in order of arrival. Leased
+ * and delayed items count for maxsize, so there is always room for them to come back; dead letters do not, and
+ * they count as done for join. A priority queue returns equal items in order of arrival.
  */
 export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V>, Consumed<V> {
   /**
@@ -1186,7 +1186,8 @@ export interface SharedQueue<V = any> extends SharedObject, AsyncIterable<V>, Co
 
   /**
    * Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-   * many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
+   * many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. One
+   * call reads at most an eighth of the host's heap from disk, so it may requeue fewer if they are large. Fails
    * with ShutDown once the queue is shut down.
    */
   requeueDeadLetters(most?: Integer): Promise<number>;

@@ -50,17 +50,17 @@ class Objects:
         return self._make("set", {}, ("update", [members]) if members else None)
 
     def Queue(self, maxsize: int = 0, *, kind: str = "fifo", max_deliveries: int = 0,
-              max_dead_letters: int = 1000) -> proxies.Queue[Any]:
-        """A queue. `kind` is fifo, lifo or priority."""
+              max_dead_letters: int = 0) -> proxies.Queue[Any]:
+        """A queue. `kind` is fifo, lifo or priority. A limit of 0 means no limit."""
         return self._queue("queue", maxsize, kind, max_deliveries, max_dead_letters)
 
     def JoinableQueue(self, maxsize: int = 0) -> proxies.JoinableQueue[Any]:
         """The same as Queue."""
-        return self._queue("joinable_queue", maxsize, "fifo", 0, 1000)
+        return self._queue("joinable_queue", maxsize, "fifo", 0, 0)
 
     def _queue(self, type: str, maxsize: int, kind: str, max_deliveries: int, max_dead_letters: int) -> Any:
         asked = {"kind": (kind, "fifo"), "max_deliveries": (max_deliveries, 0),
-                 "max_dead_letters": (max_dead_letters, 1000), "maxsize": (max(0, maxsize), 0)}
+                 "max_dead_letters": (max_dead_letters, 0), "maxsize": (max(0, maxsize), 0)}
         return self._make(type, {name: value for name, (value, usual) in asked.items() if value != usual})
 
     def Event(self) -> proxies.Event:

@@ -1126,8 +1126,9 @@ class JoinableQueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letters(self, most: int = 10000) -> Answer[int]:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
-        with ShutDown once the queue is shut down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. One call
+        reads at most an eighth of the host's heap from disk, so it may requeue fewer if they are large. Fails with
+        ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
 
     def resume(self) -> Answer[bool]:
@@ -1632,9 +1633,9 @@ class QueueOperations(ObjectOperations, Generic[V]):
     """A queue: first in first out, last in first out, or smallest first. Options: kind, one of fifo, lifo and priority;
     maxsize, the most items it holds, 0 for no limit; max_deliveries, how often an item is delivered before it becomes a
     dead letter if nobody acknowledges it, 0 for no limit; max_dead_letters, how many of those are kept before the
-    oldest is dropped. Waiting callers are served in order of arrival. Leased and delayed items count for maxsize, so
-    there is always room for them to come back; dead letters do not, and they count as done for join. A priority queue
-    returns equal items in order of arrival."""
+    oldest is dropped, 0 for no limit. Waiting callers are served in order of arrival. Leased and delayed items count
+    for maxsize, so there is always room for them to come back; dead letters do not, and they count as done for join. A
+    priority queue returns equal items in order of arrival."""
 
     def acknowledge(self, id: int) -> Answer[None]:
         """Removes a leased item for good. Fails with NotOwner if another session leased the item, or if it was
@@ -1806,8 +1807,9 @@ class QueueOperations(ObjectOperations, Generic[V]):
 
     def requeue_dead_letters(self, most: int = 10000) -> Answer[int]:
         """Puts the oldest dead letters back into the queue, up to most and as many as there is room for. Returns how
-        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. Fails
-        with ShutDown once the queue is shut down."""
+        many. Those whose key is taken again stay, and those that a priority queue cannot order with its items. One call
+        reads at most an eighth of the host's heap from disk, so it may requeue fewer if they are large. Fails with
+        ShutDown once the queue is shut down."""
         return self._call("requeue_dead_letters", most)
 
     def resume(self) -> Answer[bool]:

@@ -123,12 +123,18 @@ public final class FactPage {
         name -> new Link(name, heapBytes, size, weight, own, index.get()));
   }
 
+  /** As above, for a page that its object cannot restore from a link. A checkpoint gets a copy of the facts. */
+  public synchronized FactsOnDisk onDisk(BitSet present) {
+    return new Selection(file, present, Map.of(), codec, references, weight * present.cardinality() / size, null);
+  }
+
+  /** @param link null if a checkpoint cannot refer to the file */
   private record Selection(Scratch.FactFile file, BitSet present, Map<Integer, ?> changed, FactCodec codec,
       Set<String> references, long weight, Function<String, Link> link) implements FactsOnDisk {
     /** Facts that stay in the heap mean more to the object than their places, so it has to apply them. */
     @Override
     public byte[] keepIn(Path checkpoint) throws IOException {
-      return changed.isEmpty() ? link.apply(file.linkInto(checkpoint)).encode() : null;
+      return link != null && changed.isEmpty() ? link.apply(file.linkInto(checkpoint)).encode() : null;
     }
 
     @Override

@@ -163,6 +163,8 @@ final class LiveObject {
   void requireReadable(Object fact) {
     if (!type.facts().isReadable(fact, host.journal().protocol())) {
       throw needsLaterVersion();
+    } else if (fact instanceof CommonFact.OptionsChanged change) {
+      ChangedDefaults.requireReadable(type, change.options(), host.journal().protocol());
     }
   }
 

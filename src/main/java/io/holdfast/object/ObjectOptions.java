@@ -54,7 +54,7 @@ final class ObjectOptions {
   }
 
   private boolean hasHad(Value option, Value value) {
-    return value.equals(atCreation.entries().get(option))
+    return value.equals(atCreation.entries().get(option)) || ChangedDefaults.wasDefault(type, atCreation, option, value)
         || changes.stream().anyMatch(change -> value.equals(change.options().entries().get(option)));
   }
 

@@ -82,6 +82,11 @@ public final class Pager {
     return windowBytes;
   }
 
+  /** How much heap the pages should take that one call reads, if the call can leave the rest to the next one. */
+  public static long portionBytes() {
+    return MOST_WANTED_BYTES / 2;
+  }
+
   /** How much heap the facts of one page should take. */
   public long pageBytes() {
     return Math.max(1, Math.min(LARGEST_PAGE, windowBytes / PAGES_IN_WINDOW));

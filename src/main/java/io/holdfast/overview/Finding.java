@@ -27,6 +27,7 @@ public enum Finding {
   MISSING_PARTY(Age.FOR, "", "", Reason.MISSING_PARTY),
   DROPPED(Age.AGO, "", "Dropped ", Reason.DEAD_LETTERS),
   FAILED(Age.AGO, "", "Failed ", Reason.DEAD_LETTERS),
+  WILL_DROP(Age.NONE, "", "Its dead letters are near ", Reason.DEAD_LETTERS),
   DEAD_LETTERS(Age.AGO, "", "", Reason.DEAD_LETTERS),
   DISK(Age.NONE, "Host", "Disk of host |[Ii]dle actors and entries cannot ", Reason.DEAD_LETTERS,
       Reason.REFUSES_WRITES),

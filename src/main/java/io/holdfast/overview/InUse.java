@@ -18,7 +18,8 @@ public record InUse(String name, String type, Who who, Optional<Use> use, long s
 
   private long weight() {
     long held = who.holders().isEmpty() ? 0 : who.holders().get(0).heldMs() / 1000;
-    long items = use.orElse(null) instanceof Use.Queue queue ? queue.items() : 0;
+    long items = use.orElse(null) instanceof Use.Queue queue
+        ? queue.items() + queue.nearLimit().orElse(0L) : 0;
     return Math.min(Integer.MAX_VALUE, held + items) + ((long) who.waits() << Integer.SIZE);
   }
 

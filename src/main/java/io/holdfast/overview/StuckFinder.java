@@ -153,6 +153,9 @@ final class StuckFinder {
           : " new dead letters") + (queue.diedBy().isEmpty() ? "." : ", the last one from " + queue.diedBy() + "."),
           queue.diedMs());
     }
+    queue.nearLimit().ifPresent(limit -> add(Reason.DEAD_LETTERS, object, List.of(), "Its dead letters are near their "
+        + "limit: " + queue.dead() + " of " + limit + ". Beyond it, the oldest are dropped. Requeue or take them, or "
+        + "remove the limit: holdfast options NAME max_dead_letters=0", 0));
   }
 
   static boolean puts(Who.Waits wait) {

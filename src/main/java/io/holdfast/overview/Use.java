@@ -1,5 +1,6 @@
 package io.holdfast.overview;
 
+import io.holdfast.model.marks.AbsentIfEmpty;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -32,12 +33,19 @@ public sealed interface Use {
    * @param diedMs how long ago the last one came
    * @param diedBy the client that had it
    * @param paused whether it gives out no items; never null
+   * @param nearLimit its {@code max_dead_letters}, if it will soon begin to drop dead letters
    */
   record Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
-      String diedBy, Boolean paused) implements Use {
+      String diedBy, Boolean paused, @AbsentIfEmpty Optional<Long> nearLimit) implements Use {
     /** Hosts before version 0.3 cannot pause a queue. */
     public Queue {
       paused = paused != null && paused;
+    }
+
+    /** A queue that has room for more dead letters. */
+    public Queue(long items, long leased, long dead, long max, long in, long out, String taker, long died, long diedMs,
+        String diedBy, Boolean paused) {
+      this(items, leased, dead, max, in, out, taker, died, diedMs, diedBy, paused, Optional.empty());
     }
 
     /** A queue that is not paused. */
@@ -48,7 +56,7 @@ public sealed interface Use {
 
     /** The same, paused or not. */
     public Queue withPaused(boolean now) {
-      return new Queue(items, leased, dead, max, in, out, taker, died, diedMs, diedBy, now);
+      return new Queue(items, leased, dead, max, in, out, taker, died, diedMs, diedBy, now, nearLimit);
     }
 
     @Override
@@ -59,7 +67,7 @@ public sealed interface Use {
     @Override
     public Use named(UnaryOperator<String> nameOfSession) {
       return new Queue(items, leased, dead, max, in, out, nameOfSession.apply(taker), died, diedMs,
-          nameOfSession.apply(diedBy), paused);
+          nameOfSession.apply(diedBy), paused, nearLimit);
     }
   }
 

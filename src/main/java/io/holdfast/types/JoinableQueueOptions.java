@@ -18,7 +18,7 @@ public final class JoinableQueueOptions extends TypeOptions<JoinableQueueOptions
     return set("max_deliveries", maxDeliveries);
   }
 
-  /** Sets the option {@code max_dead_letters}; default {@code 1000}. */
+  /** Sets the option {@code max_dead_letters}; default {@code 0}. */
   public JoinableQueueOptions setMaxDeadLetters(int maxDeadLetters) {
     return set("max_dead_letters", maxDeadLetters);
   }

@@ -4,6 +4,7 @@ import io.holdfast.model.Default;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
+import io.holdfast.model.marks.ChangedDefault;
 import io.holdfast.model.marks.LeftOutIfUnfit;
 import io.holdfast.model.marks.NullIfUnfit;
 import io.holdfast.value.Value;
@@ -27,9 +28,11 @@ import java.util.Optional;
 @SharedType(value = "queue", python = "Queue", doc = "A queue: first in first out, last in first out, or smallest "
     + "first. Options: kind, one of fifo, lifo and priority; maxsize, the most items it holds, 0 for no limit; "
     + "max_deliveries, how often an item is delivered before it becomes a dead letter if nobody acknowledges it, 0 for "
-    + "no limit; max_dead_letters, how many of those are kept before the oldest is dropped. Waiting callers are served "
-    + "in order of arrival. Leased and delayed items count for maxsize, so there is always room for them to come back; "
+    + "no limit; max_dead_letters, how many of those are kept before the oldest is dropped, 0 for no limit. "
+    + "Waiting callers are served in order of arrival. "
+    + "Leased and delayed items count for maxsize, so there is always room for them to come back; "
     + "dead letters do not, and they count as done for join. A priority queue returns equal items in order of arrival.")
+@ChangedDefault(option = "max_dead_letters", was = 1_000, protocol = 6, meanwhile = 1_000_000)
 public interface SharedQueue<V> {
   /** Which item comes next. */
   enum Kind {
@@ -227,7 +230,8 @@ public interface SharedQueue<V> {
 
   @Operation(value = "Puts the oldest dead letters back into the queue, up to most and as many as there is room for. "
       + "Returns how many. Those whose key is taken again stay, and those that a priority queue cannot order with "
-      + "its items. Fails with ShutDown once the queue is shut down.", grows = true)
+      + "its items. One call reads at most an eighth of the host's heap from disk, so it may requeue fewer if they are "
+      + "large. Fails with ShutDown once the queue is shut down.", grows = true)
   Future<Integer> requeueDeadLetters(@Default("10000") int most);
 
   @Operation(value = "Removes all dead letters and returns how many there were.", shrinks = true)

@@ -70,11 +70,11 @@ class ReleasedClusterIT {
 
   @Test
   void threeHostsOpenWhatThreeOfTheLatestReleaseHaveStored() throws Exception {
-    open("124251ae");
+    open("7164afd0");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
+  @ValueSource(strings = {"970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae"})
   void threeHostsOpenWhatThreeOfAnEarlierReleaseHaveStored(String version) throws Exception {
     open(version);
   }
@@ -102,6 +102,10 @@ class ReleasedClusterIT {
         new PythonOptions(key).setAddress(LOOPBACK, 0).setTemplates(templates)), "a python entrance").port();
     assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
         directory.resolve("authkey"))).last().asString().endsWith("values are there");
+    if (version.equals("7164afd0")) {
+      assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
+          directory.resolve("authkey"))).last().isEqualTo("all work is done");
+    }
 
     URL programs = RELEASED.resolve(version + "/programs.jar").toUri().toURL();
     try (URLClassLoader released = new URLClassLoader(new URL[] {programs}, getClass().getClassLoader())) {

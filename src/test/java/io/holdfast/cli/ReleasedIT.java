@@ -47,26 +47,36 @@ class ReleasedIT {
   @LongTest
   @Test
   void whatWorkedWithTheLatestReleaseWorks() throws Exception {
-    works("124251ae");
+    works("7164afd0");
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"49d6d624", "124251ae"})
+  @ValueSource(strings = {"49d6d624", "124251ae", "7164afd0"})
   void thePresentPythonClientReadsTheModelsThatAReleaseHasStored(String version) throws Exception {
+    checkModels(version, "models.py");
+  }
+
+  @LongTest
+  @Test
+  void fieldsThatAReleaseHasStoredAsUnsetStayUnset() throws Exception {
+    checkModels("7164afd0", "unset_fields.py");
+  }
+
+  private void checkModels(String version, String script) throws Exception {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     unpack(version);
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--http", "off", "--python", "off",
         "--bridge", "127.0.0.1:0")) {
       String path = Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder();
-      assertThat(PythonScript.run(pydantic.python(), Map.of("PYTHONPATH", path), RELEASED.resolve("models.py"), "check",
+      assertThat(PythonScript.run(pydantic.python(), Map.of("PYTHONPATH", path), RELEASED.resolve(script), "check",
           host.awaitBridge(), directory.resolve("data/authkey"))).last().isEqualTo("all models are there");
     }
   }
 
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624"})
+  @ValueSource(strings = {"25e2062", "970a4f76", "6277ddce", "2fe021ff", "49d6d624", "124251ae"})
   void whatWorkedWithAnEarlierReleaseWorks(String version) throws Exception {
     works(version);
   }
@@ -101,6 +111,10 @@ class ReleasedIT {
       }
       if (commands.get(0).contains("Clerk")) {
         assertThat(PythonScript.run(interpreter, RELEASED.resolve("clerks.py"), "check", bridge,
+            directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
+      }
+      if (version.equals("7164afd0")) {
+        assertThat(PythonScript.run(interpreter, RELEASED.resolve("dead_letters.py"), "check", bridge,
             directory.resolve("data/authkey"))).last().isEqualTo("all work is done");
       }
       for (String command : commands.subList(1, commands.size())) {

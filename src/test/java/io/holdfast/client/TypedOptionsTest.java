@@ -41,7 +41,7 @@ class TypedOptionsTest {
     assertThat(job.item()).isEqualTo("now");
     assertThat(job.leaseMs()).isEqualTo(7_000);
     assertThat(objects.describe("jobs").await().get("options"))
-        .isEqualTo(DictValue.of("maxsize", 0, "kind", "lifo", "max_deliveries", 2, "max_dead_letters", 1_000));
+        .isEqualTo(DictValue.of("maxsize", 0, "kind", "lifo", "max_deliveries", 2, "max_dead_letters", 0));
     assertThat(objects.barrier("one", new BarrierOptions().setParties(1).setTimeout(Duration.ofSeconds(9))).await()
         .await()).isZero();
   }

@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,13 +84,14 @@ class ReleasedUpgradeIT {
   @LongTest
   @Test
   void hostsOfTheLatestReleaseAreReplacedWithTheirPartitionsAndActorsAndNoCallFails() throws Exception {
-    replaceWithClerks("124251ae");
+    replaceWithClerks("7164afd0");
   }
 
   @ReleaseTest
-  @Test
-  void hostsOfTheFirstReleaseWithEntriesAndTasksAreReplacedAndNoCallFails() throws Exception {
-    replaceWithClerks("49d6d624");
+  @ParameterizedTest
+  @ValueSource(strings = {"49d6d624", "124251ae"})
+  void hostsOfAnEarlierReleaseWithEntriesAndTasksAreReplacedAndNoCallFails(String version) throws Exception {
+    replaceWithClerks(version);
   }
 
   private void replaceWithClerks(String version) throws Exception {
@@ -170,10 +172,35 @@ class ReleasedUpgradeIT {
     assertThat(cluster.connect(vertx, upgraded).states("postman/", DictValue.class).count().await()).isZero();
   }
 
+  @ReleaseTest
+  @Test
+  void aReleasedLeaderKeepsTheDeadLettersOfAQueueThatAnUpgradedOneHasCreated() throws Exception {
+    startCluster(RELEASED.resolve("7164afd0").resolve("host.jar"));
+    HostProcess released = cluster.owner();
+    HostProcess upgraded = cluster.others().get(0);
+    upgrade(upgraded);
+    makeLeader(upgraded);
+    SharedObjects objects = cluster.connect(vertx, released);
+    assertThatThrownBy(objects.host().create("queue", Optional.of("jobs"), DictValue.of("max_dead_letters", 0))::await)
+        .hasMessageContaining("needs a later version");
+    objects.host().create("queue", Optional.of("jobs"), DictValue.of()).await();
+    objects.host().create("queue", Optional.of("limited"), DictValue.of("max_dead_letters", 1_200)).await();
+    for (String queue : List.of("jobs", "limited")) {
+      objects.queue(queue, Integer.class).putMany(IntStream.range(0, 1_200).boxed().toList()).await();
+      for (int round = 0; round < 12; round++) {
+        Future.all(Stream.generate(() -> objects.call(queue, "set_aside")).limit(100).toList()).await();
+      }
+    }
+    Events.until(() -> objects.host().overview().await().queues().stream().anyMatch(queue -> queue.name()
+        .equals("limited")), "a queue near its limit in the overview of a released host");
+    makeLeader(released);
+    assertThat(objects.call("jobs", "requeue_dead_letters").await()).isEqualTo(Value.of(1_200));
+  }
+
   /** Two upgraded hosts have a link. The one that goes back has only the event bus, and is needed for a quorum. */
   @ReleaseTest
   @ParameterizedTest
-  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae"})
+  @ValueSource(strings = {"6277ddce", "2fe021ff", "49d6d624", "124251ae", "7164afd0"})
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);

@@ -48,12 +48,12 @@ class RollingUpgradeIT {
 
   private String nextVersion() throws Exception {
     Path classes = directory.resolve("next-version");
-    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(5, 2)", "new Protocol(6, 2)");
+    change(classes, "io/holdfast/journal/format/Protocol", "new Protocol(6, 2)", "new Protocol(7, 2)");
     change(classes, "io/holdfast/types/coordination/CounterObject", "permits Became {", """
         permits Became, WasSet {
           }
 
-          @io.holdfast.journal.format.SinceProtocol(6)
+          @io.holdfast.journal.format.SinceProtocol(7)
           record WasSet(long value) implements CounterFact {
         """, "long before = value;\n    commit(new Became(newValue));",
         "long before = value;\n    commit(new WasSet(newValue));",
@@ -106,7 +106,7 @@ class RollingUpgradeIT {
         host.start().awaitReady();
       }
     }
-    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 6"));
+    cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 7"));
     assertThat(Calls.await(counter.set(2), "the next version's call")).isEqualTo(1);
     for (CountingClient client : clients) {
       client.awaitAnswer();

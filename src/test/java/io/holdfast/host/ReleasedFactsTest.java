@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedFactsTest {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   /**
-   * The one known correction: in these scenes 0.3.0 showed its bookkeeping, such as {@code $dated}, {@code dead_job}
+   * A correction: in these scenes 0.3.0 showed its bookkeeping, such as {@code $dated}, {@code dead_job}
    * and {@code terms}. They are as in 0.2.0 again.
    */
   private static final Map<String, Set<String>> CORRECTED = Map.of("2fe021ff", Set.of("dict_with_ttl", "expiry",
@@ -56,7 +56,9 @@ class ReleasedFactsTest {
   @ParameterizedTest
   @MethodSource("released")
   void watchersSeeWhatTheySaw(String version) throws Exception {
-    Map<String, List<String>> seen = byScene(Files.readAllLines(RELEASED.resolve(version).resolve("facts.txt")));
+    Map<String, List<String>> seen = byScene(Files.readString(RELEASED.resolve(version).resolve("facts.txt"))
+        .replace("\"max_dead_letters\": 1000", "\"max_dead_letters\": 0") // a correction: that default lost jobs
+        .lines().toList());
     seen.keySet().removeAll(CORRECTED.getOrDefault(version, Set.of()));
     assertThat(seen).isNotEmpty()
         .allSatisfy((scene, lines) -> assertThat(present.get(scene)).containsExactlyElementsOf(lines));

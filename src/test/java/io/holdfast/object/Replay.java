@@ -46,6 +46,10 @@ public final class Replay {
     facts.forEach(object.state()::replay);
   }
 
+  public static void eraseRemoved(ObjectRuntime object) {
+    object.eraseRemoved();
+  }
+
   public static void countFor(ObjectRuntime object, QuotaAccount account) {
     object.countFor(List.of(account));
   }

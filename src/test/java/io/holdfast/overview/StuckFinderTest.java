@@ -3,9 +3,12 @@ package io.holdfast.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.overview.Overview.Node;
+import io.holdfast.kit.ObjectKit;
+import io.holdfast.object.Replay;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Overview.Thresholds;
+import io.holdfast.types.queue.QueueObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -141,6 +144,21 @@ class StuckFinderTest {
         new Use.Meeting(1, 4, 3), LONG)), Reason.MISSING_PARTY))
         .isEqualTo("start: 3 of 4 are there; nobody has come for 4 min.");
     assertThat(stuck(List.of(), object("jobs", List.of(), List.of(), queue(3, 0, 0), 1_000))).isEmpty();
+  }
+
+  @Test
+  void aQueueWithALimitIsReportedBeforeItDropsItsFirstDeadLetter() {
+    try (ObjectKit kit = ObjectKit.of(QueueObject.class, "max_dead_letters", 5)) {
+      for (int dead = 1; dead <= 6; dead++) {
+        kit.call("s", "h", "put", dead).result();
+        kit.call("s", "h", "set_aside").result();
+        kit.passTime(Use.NEW_DEATH_MS);
+        Use use = Replay.used(kit.runtime()).use().named(String::valueOf);
+        assertThat(stuck(List.of(), object("jobs", List.of(), List.of(), use, 0)).stream().map(Finding::of).toList())
+            .as("%d dead", dead).isEqualTo(dead == 4 || dead == 5 ? List.of(Finding.WILL_DROP) : List.of());
+      }
+      assertThat(kit.losses()).hasSize(1);
+    }
   }
 
   @Test

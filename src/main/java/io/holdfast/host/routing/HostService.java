@@ -261,10 +261,10 @@ public final class HostService implements HostOperations {
         return retry(TRIES, () -> ofOtherType(type, name, wanted));
       }
       CreateOptions wanted = CreateOptions.of(type, options);
-      DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
       boolean lasts = wanted.lasts(known, name.isPresent(), settings.getJournal().durable())
           || known.isReplicated() && isOwners && wanted.durable().isEmpty() && overview.cluster().isPresent();
       String id = name.orElseGet(() -> ObjectPlaces.anonymous(directory.nodeId(), ids.get()));
+      DictValue complete = wanted.withCreator(objects.completeOptions(id, known, wanted.own(), lasts));
       Supplier<LocalObjects.Registered> maker = () -> objects.make(id, known, complete, wanted.ttlMs(), lasts,
           () -> known.create(complete), loop);
       return name.isEmpty() ? made(maker.get().entry()) : retry(TRIES, () -> findOrMake(id, type, wanted, maker));

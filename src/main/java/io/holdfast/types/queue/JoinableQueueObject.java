@@ -9,7 +9,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class JoinableQueueObject extends QueueObject implements SharedJoinableQueue<Value> {
   JoinableQueueObject(@Changeable @Default("0") int maxsize, @Changeable @Default("\"fifo\"") Kind kind,
-      @Changeable @Default("0") int maxDeliveries, @Changeable @Default("1000") int maxDeadLetters) {
+      @Changeable @Default("0") int maxDeliveries, @Changeable @Default("0") int maxDeadLetters) {
     super(maxsize, kind, maxDeliveries, maxDeadLetters);
   }
 }

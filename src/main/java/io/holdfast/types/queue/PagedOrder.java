@@ -285,15 +285,16 @@ final class PagedOrder implements QueueOrder {
   // ---------------------------------------------------------------- between turns
 
   @Override
-  public void arrange() {
+  public boolean arrange() {
     if (addedBytes >= pager.pageBytes()) {
       makePages();
     }
-    if (!dropped.isEmpty() || pager.hasOthersInHeap()) {
-      dropped.forEach(page -> pager.free(page.stored));
-      dropped.clear();
-      pager.keepOnly(window());
+    if (dropped.isEmpty()) {
+      return false;
     }
+    dropped.forEach(page -> pager.free(page.stored));
+    dropped.clear();
+    return true;
   }
 
   /** See {@link io.holdfast.object.PagedObject#pagesWithRemoved}. */
@@ -344,8 +345,8 @@ final class PagedOrder implements QueueOrder {
     return top.items(true).toList();
   }
 
-  /** The pages that stay in the heap: at least the next one. */
-  private List<FactPage> window() {
+  @Override
+  public List<FactPage> window() {
     List<FactPage> next = new ArrayList<>();
     long bytes = 0;
     for (QueuePage page : pagesAhead()) {

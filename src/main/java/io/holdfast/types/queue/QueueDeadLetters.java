@@ -2,17 +2,23 @@ package io.holdfast.types.queue;
 
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.object.Pager;
 import io.holdfast.overview.Use;
 import io.holdfast.types.DeadLetter;
 import io.holdfast.types.queue.DeadLetterList.Letter;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Makes, shows, removes and requeues the dead letters of a queue. */
 final class QueueDeadLetters {
+  /** The overview warns when the dead letters have reached this share of their limit. */
+  private static final double NEAR_LIMIT = 0.8;
+
   private final QueueObject queue;
   private final QueueState state;
 
@@ -37,12 +43,14 @@ final class QueueDeadLetters {
     }
     noteDeath(session);
     queue.dropped(state.dropped() - dropped, "dead letters", "The queue keeps only its latest " + state.mostDeadLetters
-        + ". Mend what makes the jobs fail, requeue or take dead letters, or raise max_dead_letters.");
+        + ". Fix what makes the jobs fail, requeue or take dead letters, or set max_dead_letters to 0 for no limit.");
   }
 
   Future<List<DeadLetter<Value>>> deadLetters(long from, int most) {
     Bulk room = new Bulk(most);
-    return Future.succeededFuture(state.deadLetters.from(from).map(Letter::shown)
+    DeadLetterList letters = state.deadLetters;
+    letters.requireInHeap(letters.numbersFrom(from).limit(most), Bulk.HEAVIEST);
+    return Future.succeededFuture(letters.numbersFrom(from).limit(most).mapToObj(letters::get).map(Letter::shown)
         .takeWhile(letter -> room.admits(letter.item(), List.of(letter.error()))).toList());
   }
 
@@ -75,31 +83,46 @@ final class QueueDeadLetters {
     if (!queue.puts.hasRoom(1)) {
       throw queue.puts.noRoom();
     }
-    if (isKeyTaken(letter)) {
+    if (isKeyTaken(letter.number())) {
       throw new Failed("ValueError", "the queue has another item with the key '" + letter.name().orElseThrow().key()
           + "', or keeps the key; requeue the dead letter later, or take it");
     }
     state.items.requirePlaces(List.of(letter.item()));
   }
 
-  private boolean isKeyTaken(Letter letter) {
-    return letter.name().filter(name -> state.keys.isTaken(name.key())).isPresent();
+  private boolean isKeyTaken(long number) {
+    return state.deadLetters.keyOf(number).filter(state.keys::isTaken).isPresent();
   }
 
   Future<Integer> requeueDeadLetters(int most) {
     queue.puts.requireOpen();
     Bulk.requireMost(most);
+    readForRequeue(queue.maxsize > 0 ? Math.min(most, Math.max(0, queue.maxsize - state.held())) : most);
+    DeadLetterList letters = state.deadLetters;
     int requeued = 0;
-    for (Letter letter : state.deadLetters.from(0).toList()) {
-      if (!queue.puts.hasRoom(1) || requeued == most) {
+    for (long number = letters.ceiling(0); number != DeadLetterList.NONE && requeued < most && queue.puts.hasRoom(1);
+        number = letters.ceiling(number + 1)) {
+      if (isKeyTaken(number)) {
+        continue;
+      }
+      if (requeued > 0 && !letters.isInHeap(number)) { // after its first fact, an operation cannot wait for the disk
         break;
       }
-      if (!isKeyTaken(letter) && queue.puts.hasPlace(letter.item())) {
-        queue.make(new QueueFact.Requeued(letter.number()));
+      if (queue.puts.hasPlace(letters.get(number).item())) {
+        queue.make(new QueueFact.Requeued(number));
         requeued++;
       }
     }
     return Future.succeededFuture(requeued);
+  }
+
+  /** Of several letters with the same key, only the oldest can be requeued. */
+  private void readForRequeue(int most) {
+    DeadLetterList letters = state.deadLetters;
+    Set<String> keys = new HashSet<>();
+    letters.requireInHeap(letters.numbersFrom(0)
+        .filter(number -> !isKeyTaken(number) && letters.keyOf(number).map(keys::add).orElse(true)).limit(most),
+        Pager.portionBytes());
   }
 
   Future<Integer> clearDeadLetters() {
@@ -122,6 +145,14 @@ final class QueueDeadLetters {
     long out = state.arrivals() - state.waiting() - state.delays.size();
     return new Use.Queue(state.waiting(), state.leases.size(), state.deadLetters.size(),
         Math.max(0, queue.maxsize), state.arrivals(), out, queue.takes.taker(), deaths, queue.clockMs() - diedMs,
-        diedBy);
+        diedBy, state.isPaused(), nearLimit());
+  }
+
+  /** A queue that has been dropping letters reports those losses instead: its user may want only the latest ones. */
+  private Optional<Long> nearLimit() {
+    long limit = state.mostDeadLetters;
+    int dead = state.deadLetters.size();
+    boolean isDropping = dead >= limit && state.dropped() > 0;
+    return limit > 0 && dead >= NEAR_LIMIT * limit && !isDropping ? Optional.of(limit) : Optional.empty();
   }
 }

@@ -130,7 +130,7 @@ final class QueueJobs {
   }
 
   private static QueuedJob<Value> dead(Letter letter) {
-    return new QueuedJob<>(letter.job().map(DeadJob::arrival).orElse(QueueState.NOBODY), letter.item(), State.DEAD,
+    return new QueuedJob<>(letter.arrival(), letter.item(), State.DEAD,
         letter.name().map(NamedDead::key), letter.job().flatMap(DeadJob::group), letter.buried().deliveries(),
         Optional.empty(), letter.job().flatMap(DeadJob::error));
   }

@@ -57,12 +57,13 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   private final WaitLine joiners;
 
   QueueObject(@Changeable @Default("0") int maxsize, @Changeable @Default("\"fifo\"") Kind kind,
-      @Changeable @Default("0") int maxDeliveries, @Changeable @Default("1000") int maxDeadLetters) {
+      @Changeable @Default("0") int maxDeliveries, @Changeable @Default("0") int maxDeadLetters) {
     if (maxDeliveries < 0) {
       throw new BadArguments("'max_deliveries' is 1 or more, or 0 for no limit, not " + maxDeliveries);
     }
-    if (maxDeadLetters < 1 || maxDeadLetters > MOST_DEAD_LETTERS) {
-      throw new BadArguments("'max_dead_letters' is 1 to " + MOST_DEAD_LETTERS + ", not " + maxDeadLetters);
+    if (maxDeadLetters < 0 || maxDeadLetters > MOST_DEAD_LETTERS) {
+      throw new BadArguments("'max_dead_letters' is 1 to " + MOST_DEAD_LETTERS + ", or 0 for no limit, not "
+          + maxDeadLetters);
     }
     this.maxsize = maxsize;
     this.kind = kind;
@@ -389,7 +390,8 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
   protected void prepareOptionsOf(SharedObject<?> changed) {
     QueueObject next = (QueueObject) changed;
     int most = next.state.mostDeadLetters;
-    if (most < state.mostDeadLetters && most < state.deadLetters.size()) {
+    boolean isLower = most > 0 && (state.mostDeadLetters == 0 || most < state.mostDeadLetters);
+    if (isLower && most < state.deadLetters.size()) {
       throw new BadArguments("the queue has " + state.deadLetters.size() + " dead letters, more than max_dead_letters="
           + most + "; requeue, take or clear them first");
     }
@@ -428,7 +430,7 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
 
   @Override
   protected Use use() {
-    return deadLetters.use().withPaused(state.isPaused());
+    return deadLetters.use();
   }
 
   // ---------------------------------------------------------------- state
@@ -473,6 +475,7 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
     if (state.items instanceof PagedOrder paged) {
       paged.pagesWithRemoved(taker);
     }
+    state.deadLetters.pagesWithRemoved(taker);
   }
 
   @Override
@@ -482,8 +485,7 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
 
   @Override
   public boolean arrangePages() {
-    state.items.arrange();
-    state.spill.arrange();
+    state.arrangePages();
     return takes.readForWaiting();
   }
 
@@ -509,9 +511,10 @@ public class QueueObject extends BuiltInObject<QueueFact> implements SharedQueue
     details.accept("kind", Value.of(kind.name().toLowerCase(Locale.ROOT)));
     details.accept("paused", Value.of(state.isPaused()));
     details.accept("shut_down", Value.of(state.isShutDown()));
-    long bytesOnDisk = state.items.bytesOnDisk() + state.spill.bytesOnDisk();
+    long bytesOnDisk = state.items.bytesOnDisk() + state.spill.bytesOnDisk() + state.deadLetters.bytesOnDisk();
     if (bytesOnDisk > 0) {
-      details.accept("items_on_disk", Value.of(state.items.itemsOnDisk() + state.spill.itemsOnDisk()));
+      details.accept("items_on_disk",
+          Value.of(state.items.itemsOnDisk() + state.spill.itemsOnDisk() + state.deadLetters.itemsOnDisk()));
       details.accept("bytes_on_disk", Value.of(bytesOnDisk));
     }
   }

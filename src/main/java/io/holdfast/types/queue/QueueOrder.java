@@ -1,5 +1,6 @@
 package io.holdfast.types.queue;
 
+import io.holdfast.object.FactPage;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.queue.QueueFact.Held;
 import io.holdfast.types.state.UndoLog;
@@ -98,8 +99,14 @@ interface QueueOrder {
   default void requireRoom() {
   }
 
-  /** See {@link io.holdfast.object.PagedObject#arrangePages}. */
-  default void arrange() {
+  /** Makes and deletes pages between turns. Returns true if it has deleted any, so that its window has moved. */
+  default boolean arrange() {
+    return false;
+  }
+
+  /** The pages that stay in the heap: at least the next one. */
+  default List<FactPage> window() {
+    return List.of();
   }
 
   /** See {@link QueuePage#indexBytes}. */

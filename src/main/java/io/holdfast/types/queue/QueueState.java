@@ -76,7 +76,7 @@ final class QueueState {
   final NavigableMap<Long, Lent> leases = new TreeMap<>(); // by id: in order of delivery
   final NavigableMap<Long, Held> blocked = new TreeMap<>(); // by arrival
   QueueOrder items;
-  int mostDeadLetters;
+  int mostDeadLetters; // 0 for no limit
   FactSpill spill = FactSpill.NONE; // of delayed items and errors
 
   private final UndoLog undos;
@@ -166,10 +166,9 @@ final class QueueState {
   /** The same if the items stay in the heap: leased, and then perhaps delayed or dead. */
   void requireHeapToKeep() {
     if (pager != null && pager.lacksHeap()) {
-      Stream<Value> kept = Stream.concat(leases.values().stream().map(Lent::item),
-          deadLetters.from(0).map(Letter::item));
+      Stream<Value> kept = leases.values().stream().map(Lent::item);
       // Only retries let the index grow, and only leases let it shrink. So it counts until the last retry is due.
-      long indexBytes = delays.hasRetries() ? spill.indexBytes() + items.indexBytes() : 0;
+      long indexBytes = deadLetters.heapBytes() + (delays.hasRetries() ? spill.indexBytes() + items.indexBytes() : 0);
       pager.requireLittleInHeap(kept, indexBytes, "items that were delivered or delayed: "
           + leases.size() + " leased, " + delays.size() + " delayed, " + deadLetters.size() + " dead",
           "Acknowledge leased items, take dead letters out, wait until delayed items are due, take items with get");
@@ -218,13 +217,23 @@ final class QueueState {
 
   // ---------------------------------------------------------------- change
 
-  /** Items that wait in order of arrival may go to disk from now on. */
+  /** Items that wait in order of arrival, and dead letters, may go to disk from now on. */
   void pageWith(Pager given, SharedQueue.Kind kind) {
     pager = given;
     spill = given.spill(undos::add);
     delays.spillTo(spill);
     errors.spillTo(spill);
+    deadLetters.pageWith(given);
     reorder(kind, kind);
+  }
+
+  /** See {@link io.holdfast.object.PagedObject#arrangePages}. */
+  void arrangePages() {
+    deadLetters.arrange();
+    if (items.arrange() || pager.hasOthersInHeap()) {
+      pager.keepOnly(Stream.concat(items.window().stream(), deadLetters.window()).toList());
+    }
+    spill.arrange();
   }
 
   /** The items are taken in another order from now on. It is never undone. */
@@ -546,15 +555,16 @@ final class QueueState {
       deadLetters.add(new NamedDead(number, name.key(), name.keepMs()));
     }
     leave(item.arrival(), false);
-    int over = deadLetters.size() > mostDeadLetters ? 1 : 0;
+    int over = mostDeadLetters > 0 && deadLetters.size() > mostDeadLetters ? 1 : 0;
     if (over == 1) {
-      deadLetters.remove(deadLetters.oldest().number());
+      deadLetters.remove(deadLetters.ceiling(0));
     }
     count(new Counted(counted.arrivals(), counted.deliveries(), counted.finished(), number, counted.dropped() + over));
   }
 
   private void requeue(long number) {
-    Letter letter = deadLetters.remove(number);
+    Letter letter = deadLetters.get(number);
+    deadLetters.remove(number);
     Held item = arrived(letter.item());
     letter.name().ifPresent(name -> keys.take(new Named(item.arrival(), name.key(), name.keepMs())));
     letter.job().flatMap(DeadJob::group).ifPresent(group -> groups.join(new Grouped(item.arrival(), group)));

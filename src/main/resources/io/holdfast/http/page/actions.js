@@ -37,6 +37,15 @@ export function endSession(client, { held, clients }, names, { may }) {
   };
 }
 
+const MOST_REQUEUED = 10_000;
+
+/** One call may requeue only a part. Counting down ends the loop even if the jobs keep failing. */
+async function requeue(name, dead) {
+  for (let left = dead, moved = 1; left > 0 && moved > 0; left -= moved) {
+    moved = await call(name, 'requeue_dead_letters', { most: Math.min(left, MOST_REQUEUED) });
+  }
+}
+
 /** Delivers the dead letters of a queue again. */
 export function requeueDeadLetters(name, dead, may) {
   const letters = counted(dead, 'dead letter', 'dead letters');
@@ -44,7 +53,7 @@ export function requeueDeadLetters(name, dead, may) {
     verb: `Requeue ${letters}`,
     question: html`Requeue ${letters} of <${ObjectName} name=${name} />?`,
     effects: ['They go to the end of the queue and are delivered again, as new items.'],
-    run: () => call(name, 'requeue_dead_letters'),
+    run: () => requeue(name, dead),
     done: html`The dead letters of <${ObjectName} name=${name} /> are in the queue again.`,
     may,
     needs: 'requeue_dead_letters',

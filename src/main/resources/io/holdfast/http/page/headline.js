@@ -23,6 +23,7 @@ function oneThing({ kind, objects, clients }, names) {
     case 'no_taker': return `Nobody takes items from ${what}`;
     case 'full': return `${what} is full`;
     case 'dead_letters': return `${what} has new dead letters`;
+    case 'will_drop': return `${what} will soon drop dead letters`;
     case 'dropped': return `${what} has dropped something`;
     case 'failed': return `Something has failed in ${what}`;
     case 'missing_party': return `A party is missing at ${what}`;

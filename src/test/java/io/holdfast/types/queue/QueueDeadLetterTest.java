@@ -254,7 +254,7 @@ class QueueDeadLetterTest {
 
   @Test
   void optionsOutsideTheirRangesAreRefused() {
-    for (Object[] options : new Object[][] {{"max_deliveries", -1}, {"max_dead_letters", 0},
+    for (Object[] options : new Object[][] {{"max_deliveries", -1}, {"max_dead_letters", -1},
         {"max_dead_letters", 1_000_001}}) {
       assertThatThrownBy(() -> ObjectKit.of(QueueObject.class, options)).isInstanceOf(BadArguments.class)
           .hasMessageContaining((String) options[0]);

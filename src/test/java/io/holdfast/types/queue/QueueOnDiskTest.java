@@ -276,6 +276,7 @@ class QueueOnDiskTest {
       assertThat(written(follower.capture())).as("a follower, seed %d", seed).isEqualTo(state);
       follower.discard();
       call("clear").result();
+      call("clear_dead_letters").result();
       assertThat(directory).isEmptyDirectory();
     }
     assertThat(mostOnDisk).isGreaterThan(50);
