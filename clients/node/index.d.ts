@@ -13,8 +13,8 @@ export interface ConnectOptions {
   keyFile?: string | URL;
   /** The user to connect as; by default the client has the shared key. */
   user?: string;
-  /** For a connection over TLS: what Node's tls.connect takes, such as `ca`. */
-  tls?: ConnectionOptions;
+  /** For a connection over TLS: the options of tls.connect, and PEM files that are read for each connection. */
+  tls?: ConnectionOptions & { caFile?: string; certFile?: string; keyFile?: string };
   /**
    * How long the host keeps the session while the connection is broken, in milliseconds. After that its locks are
    * released. The default is 10,000.
@@ -54,8 +54,9 @@ export interface CommonOptions {
  */
 export interface Actors {}
 
-/** The proxy of an actor of a known type. What every object can do hides an operation of the same name. */
-export type Actor<T extends keyof Actors> = Omit<Actors[T]['operations'], keyof SharedObject | 'then'> & SharedObject;
+/** The proxy of an actor of a known type. What every object can do hides an operation of that name, except describe. */
+export type Actor<T extends keyof Actors> =
+  Omit<Actors[T]['operations'], Exclude<keyof SharedObject, 'describe'> | 'then'> & SharedObject;
 
 /** The state of an actor of a known type, as it is stored. */
 export type StateOf<T extends keyof Actors> = Actors[T]['state'];

@@ -209,6 +209,7 @@ class Session {
     if (call.incarnation) body += `,"incarnation":${call.incarnation}`;
     if (call.guard) body += `,"guard":${JSON.stringify(call.guard)}`;
     if (call.idempotencyKey !== undefined) body += `,"idempotency_key":${JSON.stringify(call.idempotencyKey)}`;
+    if (call.overload) body += `,"overload":"${call.overload}"`;
     if (call.trace) body += call.trace;
     if (call.deadlineMs < Infinity) body += `,"timeout":${Math.max(0, Math.ceil(call.deadlineMs - call.sentMs))}`;
     const address = call.name === '' ? 'holdfast.objects' : `holdfast.object.${call.name}`;

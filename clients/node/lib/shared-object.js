@@ -21,9 +21,10 @@ const TERMS = Symbol('terms');
 
 /** An operation as proxies call it. `parameters` are the names of its parameters, undefined if they are not known. */
 class Operation {
-  constructor(name, parameters) {
+  constructor(name, parameters, overload) {
     this.name = name;
     this.parameters = parameters;
+    this.overload = overload;
     this.wait = parameters?.indexOf('wait') ?? -1;
     this.planned = parameters?.indexOf('call') ?? -1;
     this.holds = /^(acquire|lease)/.test(name);
@@ -196,7 +197,7 @@ class Caller {
         call = {
           op: operation.name, args, timeout, trace, holds: operation.holds, holder: this.#holder?.name,
           guard: guard && { lock: guard.lock, token: guard.token }, idempotencyKey,
-          persists: hold !== undefined && operation.releases,
+          persists: hold !== undefined && operation.releases, overload: operation.overload,
         };
         if (gone && timeout !== undefined) call.timeout = Math.max(0, timeout - (performance.now() - madeMs));
         try {

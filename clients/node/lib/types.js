@@ -141,11 +141,20 @@ class HostedObject extends SharedObject {
     super(...given);
     return new Proxy(this, { get: member });
   }
+
+  describe(...given) {
+    return this[CALL](methodOfClass('describe'), given);
+  }
 }
+
+/** Every object has these operations. Only a call with `overload` surely means a class's method of such a name. */
+const AMBIGUOUS = new Set(['cancel', 'who', 'facts', 'put_back']);
+
+const methodOfClass = (name) => new Operation(name, undefined, AMBIGUOUS.has(name) ? '*' : undefined);
 
 function member(target, name) {
   if (name === 'then') return undefined; // else await would call it
-  if (typeof name === 'string' && !(name in target)) return (...given) => target[CALL](new Operation(name), given);
+  if (typeof name === 'string' && !(name in target)) return (...given) => target[CALL](methodOfClass(name), given);
   return typeof target[name] === 'function' && name !== 'constructor' ? target[name].bind(target) : target[name];
 }
 

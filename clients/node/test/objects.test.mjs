@@ -44,6 +44,15 @@ test('options change in place, and a class of a worker keeps its method of that 
     [['change_options', [{ limit: 50 }]], ['changeOptions', ['A4']]]);
 });
 
+test('cancel and describe reach the methods of a class, with their arguments', async () => {
+  for (const booking of [holdfast.actor('booking', 1), holdfast.object('Booking', 'booking')]) {
+    await booking.cancel(7);
+    await booking.describe('de');
+    assert.deepEqual(calls.slice(-2).map(({ op, args, overload }) => [op, args, overload]),
+      [['cancel', [7], '*'], ['describe', ['de'], undefined]]);
+  }
+});
+
 test('a job is planned after the object that it calls is made, and later calls stay behind it', async () => {
   const plans = holdfast.schedule('plans');
   await plans.size();

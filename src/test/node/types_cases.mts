@@ -101,3 +101,16 @@ await holdfast.actor('customer', buyer).with({ idempotencyKey: buyer }).greet(bu
 await holdfast.lock(buyer).using(() => holdfast.state('customer', buyer));
 await worker.close();
 await holdfast.close();
+
+declare module 'holdfast' {
+  interface Actors {
+    booking: {
+      operations: { cancel(seat: number): Promise<string>; describe(language: string): Promise<string> };
+      state: object;
+      entries: object;
+    };
+  }
+}
+(await holdfast.actor('booking', buyer).describe('de')).trim();
+// @ts-expect-error its own cancel takes a number
+await holdfast.actor('booking', buyer).cancel('7');
