@@ -47,6 +47,18 @@ def class_at(name: str) -> Any:
     return defined.get(type) if slash else None
 
 
+SHARED_NAMES = ("cancel", "describe")  # every object has these operations, and a class may have its own
+_MISTAKABLE = frozenset(("cancel", "batch", "drop", "expire_after", "facts", "never_expire", "put_back", "who"))
+
+
+def for_method(proxy: Any, name: str) -> Any:
+    """The proxy for a call of a class's method. If every object has an operation of this name, it tells the host that
+    it means the method: `order.cancel(7)` does not cancel the call with the number 7."""
+    if name not in _MISTAKABLE or hasattr(proxy, "_batch"):  # a batch has only operations of the type
+        return proxy
+    return proxy._with(_tail=proxy._tail + ',"overload":"*"')
+
+
 def method_at(proxy: Any, name: str, call: Any) -> Any:
     """The method of a proxy, with the conversions of the actor's class. A proxy that was made with the name of the type
     gets data, unless its manager opens instances."""

@@ -7,7 +7,7 @@ import weakref
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
-from .actor_names import method_at
+from .actor_names import for_method, method_at
 from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
@@ -424,8 +424,9 @@ class Remote(Proxy):
     def __getattr__(self, name: str) -> Callable[..., Answer[Any]]:
         if name[:1] == "_":
             raise AttributeError(name)
-        return method_at(self, name, lambda *args, **named: (self._send(name, encoded_named(args, named)) if named
-                                                             else self._call(name, *args)))
+        via = for_method(self, name)
+        return method_at(self, name, lambda *args, **named: (via._send(name, encoded_named(args, named)) if named
+                                                             else via._call(name, *args)))
 
 
 classes: DictOf[str, Type[Proxy]] = {

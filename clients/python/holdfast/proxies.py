@@ -6,7 +6,7 @@ from collections.abc import MutableMapping, MutableSequence, MutableSet
 from typing import Any, Callable, Dict as DictOf, Iterable, Iterator, List as ListOf, Optional, Tuple, TypeVar
 
 from . import _operations as operations, natives
-from .actor_names import method_at
+from .actor_names import for_method, method_at
 from .arguments import entries_of, items_of, value_of
 from .consumer import Consumer
 from .errors import NoSuchOperation
@@ -426,7 +426,7 @@ class Remote(Proxy):
     def __getattr__(self, name: str) -> Callable[..., Any]:
         if name[:1] == "_":
             raise AttributeError(name)
-        return method_at(self, name, _Method(self, name))
+        return method_at(self, name, _Method(for_method(self, name), name))
 
     def __call__(self, *args: Any) -> Any:
         return self._call("__call__", *args)

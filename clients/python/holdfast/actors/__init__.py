@@ -10,7 +10,7 @@ from typing import (Any, Callable, ClassVar, Coroutine, Dict, List, NamedTuple, 
                     TypeVar, Union, overload)
 
 from .._operations import ObjectOperations
-from ..actor_names import Key, actor_at, class_at, defined, is_name
+from ..actor_names import SHARED_NAMES, Key, actor_at, class_at, defined, is_name
 from ..proxy import Proxy
 from ..times import Span, Time, in_ms, interval_ms, moment_ms
 from .calls import ERROR, RESULT, Method, ProxyMethod, method_of, packed, through_proxy
@@ -243,8 +243,7 @@ class Actor:
                     member is vars(Actor)[name] or member is getattr(Actor, name)):
                 continue
             if name in vars(Actor) and name not in _YIELDING or (
-                    inspect.isfunction(member) and hasattr(ObjectOperations, name)
-                    and not (name == "cancel" and is_marked_internal(cls, name))):  # clients get that of every object
+                    inspect.isfunction(member) and hasattr(ObjectOperations, name) and name not in SHARED_NAMES):
                 raise TypeError("%s cannot have '%s', because every actor has that; rename it" % (cls.__name__, name))
             if inspect.isfunction(member):
                 cls._methods[name] = member

@@ -2,6 +2,7 @@
 from typing import Any
 
 from .._operations import ObjectOperations
+from ..actor_names import SHARED_NAMES
 from . import Actor
 from .calls import renamed_methods
 from .data.formerly import former_names, marks_in
@@ -25,7 +26,7 @@ def check_marks(kind: Any) -> None:
         raise TypeError("Formerly would be ignored on '%s' of %s, which is neither an attribute of the state nor an "
                         "operation; remove the mark. Entries cannot be renamed" % (ignored[0], kind.__name__))
     for old, name in renamed_methods(kind).items():
-        if old.startswith("_") or not old.isidentifier() or old != "cancel" and hasattr(ObjectOperations, old):
+        if old.startswith("_") or not old.isidentifier() or old not in SHARED_NAMES and hasattr(ObjectOperations, old):
             raise TypeError("%s.%s is marked Formerly(\"%s\"), but no operation can have had that name; correct it"
                             % (kind.__name__, name, old))
     for name, form in declared(kind).items():

@@ -207,7 +207,14 @@ class ActorWorker:
         is_over = False
 
         def describe(name: str) -> Any:
-            return lane.ask(task["id"], Message(name, "describe", [])._asdict(), False, troubles.append)
+            def ask_for(op: str) -> Any:
+                return lane.ask(task["id"], Message(name, op, [])._asdict(), False, troubles.append)
+            with contextlib.suppress(Denied):
+                reply = ask_for("$describe")  # never a method of the object's class
+                if reply["code"] in (None, "", NoSuchObject.__name__):
+                    return reply
+            reply = ask_for("describe")  # hosts before 0.7 know only this name
+            return reply if isinstance(reply.get("result"), dict) else dict(reply, result=None)
 
         def ask(question: Message) -> Any:
             with in_use:

@@ -30,7 +30,7 @@ final class CallScanner {
   private enum Field {
     TYPE("type"), ADDRESS("address"), REPLY_ADDRESS("replyAddress"), HEADERS("headers"), BODY("body"),
     OP("op"), ARGS("args"), CALL("call"), FLOOR("floor"), INCARNATION("incarnation"), TIMEOUT("timeout"),
-    HOLDER("holder"), KEY(IdempotencyKey.FIELD);
+    HOLDER("holder"), KEY(IdempotencyKey.FIELD), OVERLOAD("overload");
 
     private static final Field[][] BY_INITIAL = new Field[256][0];
 
@@ -165,6 +165,10 @@ final class CallScanner {
       case KEY -> {
         call.idempotencyKey = idempotencyKey();
         return call.idempotencyKey != null;
+      }
+      case OVERLOAD -> {
+        call.overload = plainText();
+        return call.overload != null;
       }
       case HOLDER -> {
         call.holder = plainText();

@@ -1,5 +1,8 @@
 package io.holdfast.client;
 
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -18,6 +21,25 @@ public final class BlockingClient {
    */
   public SharedObjects objects() {
     return objects;
+  }
+
+  /** Sends the calls of a blocking proxy. */
+  public interface Operations {
+    /**
+     * Calls an operation.
+     *
+     * @param proxy the result of a fluent method
+     * @param cancel if it is not null, the call has no deadline, and is cancelled when this completes
+     */
+    Future<?> call(Object proxy, OperationModel operation, Object[] arguments, Future<?> cancel);
+  }
+
+  /** The operations of the object that has this name. */
+  public Operations operationsOf(TypeModel model, String name) {
+    ObjectProxy handler = ObjectProxy.behind(objects.proxy(model, objects.named(name)));
+    return (proxy, operation, arguments, cancel) -> (cancel == null ? handler
+        : handler.with(handler.terms().withTimeout(Long.MAX_VALUE).withCancel(CancelSignal.of(cancel))))
+        .call(operation, arguments).map(result -> operation.isFluent() ? handler.orProxy(result, proxy) : result);
   }
 
   /** Returns a proxy for the same object that is a holder of its own. */

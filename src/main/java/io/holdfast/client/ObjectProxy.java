@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
@@ -8,6 +9,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -103,7 +105,8 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     OperationModel operation = model.operation(method);
     if (operation != null) {
-      return CallFutures.of(call(operation, arguments));
+      Future<?> answer = call(operation, arguments);
+      return operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy)) : CallFutures.of(answer);
     }
     if (method.isDefault()) {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
@@ -114,6 +117,15 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
       default -> model.name() + " " + (reference.found().succeeded()
           ? "'" + reference.found().result().name() + "'" : "(being found)");
     };
+  }
+
+  /** A fluent method answers with a reference to its object, for which the caller expects its proxy. */
+  Object orProxy(Object result, Object proxy) {
+    if (result instanceof RefValue other && !other.name().equals(reference.name())) {
+      throw new Failed("TypeError", "the call has run, but it has returned another shared object; declare the result "
+          + "as RefValue, and pass it to at()", List.of(other), "");
+    }
+    return result instanceof RefValue ? proxy : result;
   }
 
   private Future<Object> inPages(OperationModel operation, Throwable failure) {

@@ -18,6 +18,7 @@ import io.holdfast.model.SharedType;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
@@ -266,7 +267,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     return Objects.requireNonNull(name, "'name' is null; for an object without a name, call anonymous()");
   }
 
-  private Reference named(String name) {
+  Reference named(String name) {
     given(name);
     return Reference.byName(name, () -> host.find(name).map(SharedObjects::reference));
   }
@@ -290,7 +291,7 @@ public final class SharedObjects implements ProxiesWithOptions {
   }
 
   private TypeModel model(Class<?> view, Type... valueTypes) {
-    return models.computeIfAbsent(List.of(view, List.of(valueTypes)), key -> TypeModel.of(view, valueTypes));
+    return models.computeIfAbsent(List.of(view, List.of(valueTypes)), key -> TypeModel.ofProxy(view, valueTypes));
   }
 
   Object proxy(TypeModel model, Reference reference) {
@@ -507,7 +508,7 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   /** Describes an object: its name, type, options, number of changes and waiting callers, and what its type adds. */
   public Future<DictValue> describe(String object) {
-    return call(object, "describe").map(DictValue.class::cast);
+    return call(object, CommonNames.DESCRIPTION).map(DictValue.class::cast);
   }
 
   /**

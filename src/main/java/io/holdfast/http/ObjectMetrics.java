@@ -6,6 +6,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -66,7 +67,7 @@ final class ObjectMetrics {
   private Future<?> look(String name, List<Row<?>> counts, List<Row<?>> holds) {
     Tags object = Tags.of("object", name);
     return Future.join(
-        call(name, "describe").onSuccess(details -> {
+        call(name, CommonNames.DESCRIPTION).onSuccess(details -> {
           if (details.get("leased") != null) {
             STATES.forEach((detail, state) -> counts.add(Row.of(object.and("state", state), number(details, detail))));
           }

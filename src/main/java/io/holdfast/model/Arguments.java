@@ -9,19 +9,28 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The arguments of a call: some by position, then some by name. The object binds them to parameters, because only it
  * knows its type. Immutable; the arrays given to it must not be changed any more.
  */
 public final class Arguments {
+  /** For {@link #forOverload}: whichever method of the class fits the arguments best. */
+  public static final String BEST_FIT = "*";
   private static final String[] NO_NAMES = {};
   private static final Arguments NONE = new Arguments(NO_NAMES);
 
   private final String[] names;
   private final Value[] values;
+  private final String overload;
 
   private Arguments(String[] names, Value... values) {
+    this(null, names, values);
+  }
+
+  private Arguments(String overload, String[] names, Value[] values) {
+    this.overload = overload;
     this.names = names;
     this.values = values;
   }
@@ -91,6 +100,20 @@ public final class Arguments {
       }
     }
     throw new BadArguments("'args' must be a list by position or a dict by name, not " + args.typeName());
+  }
+
+  /**
+   * The same arguments for one overload of a plain class's method.
+   *
+   * @param types of its parameters as {@code describe} shows them, such as {@code int,Object}; or {@link #BEST_FIT}
+   */
+  public Arguments forOverload(String types) {
+    return Objects.equals(types, overload) ? this : new Arguments(types, names, values);
+  }
+
+  /** What was given to {@link #forOverload}, or null. */
+  public String overload() {
+    return overload;
   }
 
   /** How many there are of both kinds. */

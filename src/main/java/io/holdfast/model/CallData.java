@@ -1,5 +1,6 @@
 package io.holdfast.model;
 
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TraceContext;
 import org.jetbrains.annotations.ApiStatus;
@@ -19,6 +20,13 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,
     Guard guard, Origin origin, TraceContext trace, IdempotencyKey idempotencyKey) {
+
+  public CallData {
+    if (CommonNames.DESCRIPTION.equals(operation)) {
+      operation = CommonNames.DESCRIBE;
+      arguments = arguments.forOverload(CommonNames.OF_HOST);
+    }
+  }
 
   /** A call without an idempotency key. */
   public CallData(CallTarget target, String operation, Arguments arguments, Caller caller, long deadlineMs,

@@ -8,17 +8,19 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.LazyHandle;
+import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.binding.RoundTrip;
 import io.holdfast.model.call.CallVersions;
-import io.holdfast.model.marks.FormerArguments;
+import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.plain.Signatures;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -66,22 +68,40 @@ public final class OperationModel {
   private final Strictness strictness;
   private final LazyHandle handle;
   private final int waitParameter;
+  private final PlainMethod plain; // null unless a plain class has it
+  private final Overloads<OperationModel> overloads; // null unless it stands for several methods
+  private final String overload; // what the calls of a typed proxy name; null for nothing
   private volatile Parameters fromActors; // made on first use, because only actors and tasks need them
   private final Function<Value, Object> converter = this::convert; // these two are made once: every call uses them
   private final Function<Object, Object> resultReader = this::resultObject;
 
   /**
-   * @param variables what the type variables of the method's class stand for
+   * An operation of an interface.
+   *
+   * @param direct null if this side only calls it
    * @param isTried whether to check that arguments and results arrive as they are
    * @param strictness of the declaration
-   * @throws IllegalArgumentException when a parameter or the result can never be a value
    */
-  OperationModel(String typeName, Method method, Conversions arguments, Conversions results, TypeBindings variables,
-      MethodHandles.Lookup lookup, boolean isTried, Strictness strictness) throws IllegalAccessException {
+  OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried, Strictness strictness,
+      OperationModel former, String overload) {
+    this(typeName, form, direct, isTried, strictness, former, overload, null);
+  }
+
+  /** An operation of a plain class. */
+  OperationModel(String typeName, PlainMethod plain, Strictness strictness) {
+    this(typeName, plain.form(), plain.handle(), false, strictness, null, null, plain);
+  }
+
+  private OperationModel(String typeName, MethodForm form, MethodHandle direct, boolean isTried,
+      Strictness strictness, OperationModel former, String overload, PlainMethod plain) {
     this.strictness = strictness;
+    this.former = former;
+    this.overload = overload;
+    this.plain = plain;
+    overloads = null;
+    method = form.method();
+    name = form.name();
     Operation declared = method.getAnnotation(Operation.class);
-    this.method = method;
-    name = Names.snakeCase(method.getName());
     doc = declared == null ? "" : declared.value();
     reads = declared != null && declared.reads();
     grows = declared != null && declared.grows();
@@ -90,39 +110,30 @@ public final class OperationModel {
     python = declared == null ? List.of() : List.of(declared.python());
     formerly = Stream.concat(Stream.ofNullable(declared).flatMap(its -> Arrays.stream(its.formerly())),
         Names.formerOf(method).stream()).toList();
-    this.variables = variables;
+    variables = form.variables();
     versions = new CallVersions(this, isTried);
-    try {
-      parameters = new Parameters(typeName + "." + name,
-          Arrays.stream(method.getParameters()).map(p -> new ParameterModel(p, arguments, variables)).toList());
-      result = results.of(resultType(method), variables);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(method.getDeclaringClass().getName() + "." + method.getName()
-          + " cannot be an operation: " + e.getMessage()
-          + (declared != null ? "" : "; or leave the method out of those to expose"), e);
-    }
+    int count = method.getParameterCount();
+    parameters = new Parameters(typeName + "." + name, IntStream.range(0, count)
+        .mapToObj(i -> new ParameterModel(method.getParameters()[i], form.parameters().get(i))).toList(),
+        plain != null && method.isVarArgs());
+    result = form.result();
     answersWithData = !reads && !FIT_EVERYBODY.contains(resultType(method));
     triesArguments = isTried && !Arrays.stream(method.getGenericParameterTypes()).allMatch(t -> isPlain(t, variables));
     triesResult = isTried && !isPlain(resultType(method), variables);
-    int count = method.getParameterCount();
     waitParameter = IntStream.range(0, count).filter(i -> parameters().get(i).waits()).findFirst().orElse(-1);
-    handle = new LazyHandle(lookup.unreflect(method), count, SPREAD);
-    Method earlier = method.isAnnotationPresent(FormerArguments.class) ? null : former(method);
-    former = earlier == null ? null
-        : new OperationModel(typeName, earlier, arguments, results, variables, lookup, isTried, strictness);
+    handle = direct == null ? null : new LazyHandle(direct, count, SPREAD);
   }
 
   private static boolean isPlain(Type type, TypeBindings variables) {
     return RoundTrip.alwaysArrives(TypeFactory.defaultInstance().resolveMemberType(type, variables));
   }
 
-  private static Method former(Method method) {
-    return Arrays.stream(method.getDeclaringClass().getMethods()).filter(other -> other.getName().equals(
-        method.getName()) && other.isAnnotationPresent(FormerArguments.class)).findFirst().orElse(null);
-  }
-
-  /** See {@link #passedOn}. */
-  private OperationModel(String typeName, String name, String doc, boolean reads, boolean isInternal) {
+  /** An operation without a method of its own: see {@link #passedOn} and {@link #overloaded}. */
+  private OperationModel(String typeName, String name, String doc, boolean reads, boolean isInternal,
+      Overloads<OperationModel> overloads) {
+    this.overloads = overloads;
+    plain = null;
+    overload = null;
     this.isInternal = isInternal;
     this.name = name;
     this.doc = doc;
@@ -150,12 +161,49 @@ public final class OperationModel {
    * {@link #run}: the object's stand-in passes the call on.
    */
   public static OperationModel passedOn(String typeName, String name, String doc, boolean reads) {
-    return new OperationModel(typeName, name, doc, reads, false);
+    return new OperationModel(typeName, name, doc, reads, false, null);
   }
 
   /** The same for an {@link Internal} one. */
   public static OperationModel passedOnInternally(String typeName, String name) {
-    return new OperationModel(typeName, name, "", false, true);
+    return new OperationModel(typeName, name, "", false, true, null);
+  }
+
+  /** Stands for the methods of a plain class that have one name. It only reads if all of them do. */
+  static OperationModel overloaded(String typeName, List<OperationModel> all, String leftOut) {
+    String name = all.get(0).name;
+    return new OperationModel(typeName, name, all.get(0).doc, all.stream().allMatch(OperationModel::reads),
+        false, new Overloads<>(typeName + "." + name, all.stream().map(OperationModel::candidate).toList(), leftOut));
+  }
+
+  private Overloads.Candidate<OperationModel> candidate() {
+    return new Overloads.Candidate<>(this, signature(), parameters,
+        parameters().stream().<Class<?>>map(each -> resolve(each.type()).getRawClass()).toList(), plain.overloads());
+  }
+
+  /** The methods that this operation stands for; empty unless its name is overloaded. */
+  public List<OperationModel> overloads() {
+    return overloads == null ? List.of() : overloads.all();
+  }
+
+  /** The overload to {@link #run} with these arguments. Throws {@code BadArguments} if none fits best. */
+  public OperationModel choose(Arguments arguments) {
+    return overloads == null ? this : overloads.choose(arguments);
+  }
+
+  /** The name and the parameter types of its method, such as {@code add(int,Object)}. */
+  public String signature() {
+    return Signatures.of(name, Signatures.parametersOf(method));
+  }
+
+  /** Null unless it is a method of a plain class. */
+  public PlainMethod plain() {
+    return plain;
+  }
+
+  /** Whether the caller's interface expects its proxy in place of a reference. */
+  public boolean isFluent() {
+    return overload != null && overload.endsWith(Signatures.FLUENT);
   }
 
   /** What the method returns, or its Future. */
@@ -247,7 +295,7 @@ public final class OperationModel {
     return resultReader;
   }
 
-  /** The method that was read; null for an operation of an object that lives in another process. */
+  /** The method that was read; null if the operation has overloads, or its object lives in another process. */
   public Method method() {
     return method;
   }
@@ -265,8 +313,18 @@ public final class OperationModel {
   public void check(Arguments arguments) {
     if (former != null && !parameters.have(arguments)) {
       former.check(arguments);
-    } else if (method != null) {
-      bind(arguments);
+    } else if (method != null || overloads != null) {
+      choose(arguments).bind(arguments);
+    }
+  }
+
+  /** Whether {@link #check} passes. */
+  public boolean accepts(Arguments arguments) {
+    try {
+      check(arguments);
+      return true;
+    } catch (BadArguments unfit) {
+      return false;
     }
   }
 
@@ -331,6 +389,8 @@ public final class OperationModel {
   public Object run(Object target, Arguments arguments) throws Throwable {
     if (former != null && !parameters.have(arguments)) {
       return former.run(target, arguments);
+    } else if (plain != null) {
+      return plain.run(handle.get(), target, parameters.bind(arguments), arguments.overload());
     }
     return (Object) handle.get().invokeExact(target, parameters.bind(arguments));
   }
@@ -401,7 +461,7 @@ public final class OperationModel {
   /** The same for a call that an actor makes, which may be strict itself. */
   public Arguments arguments(Object[] objects, Strictness sender) {
     if (objects == null || objects.length == 0) {
-      return Arguments.none();
+      return Arguments.none().forOverload(overload);
     }
     List<ParameterModel> models = parameters.models();
     int count = objects.length;
@@ -413,7 +473,7 @@ public final class OperationModel {
     for (int i = 0; i < values.length; i++) {
       values[i] = argument(i, objects[i], sender);
     }
-    return Arguments.positional(values);
+    return Arguments.positional(values).forOverload(overload);
   }
 
   /** One of them, by its position. */

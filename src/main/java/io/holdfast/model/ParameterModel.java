@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeBindings;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
 import io.holdfast.model.marks.Changeable;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -23,13 +24,13 @@ public final class ParameterModel {
 
   /** @throws IllegalArgumentException when its type can never be a value */
   ParameterModel(Parameter parameter, Conversions conversions, TypeBindings variables) {
+    this(parameter, MethodForm.conversionOf(parameter, conversions, variables));
+  }
+
+  ParameterModel(Parameter parameter, Conversion conversion) {
     name = Names.snakeCase(parameter.getName());
     type = parameter.getParameterizedType();
-    try {
-      conversion = conversions.of(type, variables);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("parameter '" + parameter.getName() + "': " + e.getMessage(), e);
-    }
+    this.conversion = conversion;
     waits = parameter.getType() == Wait.class;
     changeable = parameter.isAnnotationPresent(Changeable.class);
     Default given = parameter.getAnnotation(Default.class);

@@ -3,20 +3,30 @@ package io.holdfast.model;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.binding.UnfitPart;
+import io.holdfast.schema.ValueParts;
+import io.holdfast.value.BytesValue;
 import io.holdfast.value.Value;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The parameters of an operation or of a type's options, and how arguments bind to them. */
 final class Parameters {
   private final String owner;
   private final List<ParameterModel> models;
+  private final boolean isVariadic;
 
   /** @param owner what takes them, for error messages: {@code queue.put} */
   Parameters(String owner, List<ParameterModel> models) {
+    this(owner, models, false);
+  }
+
+  /** @param isVariadic whether callers may give the items of the last parameter one by one */
+  Parameters(String owner, List<ParameterModel> models, boolean isVariadic) {
+    this.isVariadic = isVariadic;
     this.owner = owner;
     this.models = List.copyOf(models);
   }
@@ -53,6 +63,46 @@ final class Parameters {
     return arguments.positionalCount() <= models.size();
   }
 
+  /** Whether there is also an argument for each parameter that needs one. */
+  boolean areCoveredBy(Arguments arguments) {
+    for (int i = arguments.positionalCount(); i < models.size(); i++) {
+      String name = models.get(i).name();
+      if (models.get(i).absent() == null && IntStream.range(arguments.positionalCount(), arguments.size())
+          .noneMatch(given -> name.equals(arguments.name(given)))) {
+        return false;
+      }
+    }
+    return have(arguments);
+  }
+
+  boolean accept(Arguments arguments) {
+    try {
+      bind(arguments);
+      return true;
+    } catch (BadArguments unfit) {
+      return false;
+    }
+  }
+
+  /** Whether the last arguments are the items of a variadic parameter, rather than its array. */
+  boolean gather(Arguments arguments) {
+    int last = models.size() - 1;
+    if (!isVariadic || arguments.size() != arguments.positionalCount() || arguments.size() < last) {
+      return false;
+    } else if (arguments.size() != models.size()) {
+      return arguments.size() > last || models.get(last).absent() == null;
+    }
+    Value only = arguments.value(last);
+    return only != null && only != Value.none() && ValueParts.itemsOf(only) == null
+        && !(only instanceof BytesValue && models.get(last).type() == byte[].class);
+  }
+
+  private Arguments gathered(Arguments arguments) {
+    int last = models.size() - 1;
+    return Arguments.positional(IntStream.rangeClosed(0, last).mapToObj(i -> i < last ? arguments.value(i)
+        : Value.list(IntStream.range(last, arguments.size()).mapToObj(arguments::value).toList())).toList());
+  }
+
   /** The values in the order of the parameters, defaults filled in. */
   Value[] values(Arguments arguments) {
     int positional = arguments.positionalCount();
@@ -82,7 +132,7 @@ final class Parameters {
   }
 
   Object[] bind(Arguments arguments) {
-    return bind(values(arguments));
+    return bind(values(gather(arguments) ? gathered(arguments) : arguments));
   }
 
   Object[] bind(Value[] values) {
@@ -105,7 +155,7 @@ final class Parameters {
     return bound;
   }
 
-  private int indexOf(String name) {
+  int indexOf(String name) {
     for (int i = 0; i < models.size(); i++) {
       if (models.get(i).name().equals(name)) {
         return i;

@@ -174,7 +174,7 @@ public final class StateModel {
   }
 
   /** Returns true if the class has the method because of {@link StateForm}. */
-  static boolean isOfForm(Class<?> type, Method method) {
+  public static boolean isOfForm(Class<?> type, Method method) {
     Class<?>[] parameters = method.getParameterTypes();
     return StateForm.class.isAssignableFrom(type) && (isUpgrade(method)
         || method.getName().equals("state") && parameters.length == 0

@@ -5,15 +5,18 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.plain.MethodList;
+import io.holdfast.model.plain.PlainClass;
+import io.holdfast.model.plain.Signatures;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A shared type: its name and operations, read from its declaration once. Immutable. */
@@ -42,37 +48,30 @@ public final class TypeModel {
   private final Map<String, OperationModel> byOtherName;
   private final Map<Method, OperationModel> byMethod;
   private final Supplier<List<ClassSchema>> versions;
+  private final MethodList methods;
 
-  private TypeModel(String name, String doc, String python, JavaType type, List<Method> methods, Conversions arguments,
-      Conversions results, boolean isOfTasks) {
+  private TypeModel(String name, Class<?> declaration, List<OperationModel> all, MethodList methods,
+      boolean storesAnnotatedRecords) {
+    SharedType declared = declaration.isInterface() ? declaration.getAnnotation(SharedType.class) : null;
     this.name = name;
-    this.doc = doc;
-    this.python = python;
-    declaration = type.getRawClass();
+    this.declaration = declaration;
+    this.methods = methods;
+    this.storesAnnotatedRecords = storesAnnotatedRecords;
+    doc = declared == null ? "" : declared.doc();
+    python = declared == null ? "" : declared.python();
     byOtherName = new HashMap<>();
     byMethod = new HashMap<>();
     versions = List::of;
-    // A container such as a dict may hold values that only another language reads.
-    boolean isTried = isOfTasks || declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
     Map<String, OperationModel> byName = new LinkedHashMap<>();
-    try {
-      MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(declaration, MethodHandles.lookup());
-      for (Method method : methods) {
-        OperationModel operation = new OperationModel(name, method, arguments, results,
-            type.findSuperType(method.getDeclaringClass()).getBindings(), lookup, isTried, Strictness.of(declaration));
-        operation.formerly().forEach(former -> byOtherName.put(former, operation));
-        if (byName.putIfAbsent(operation.name(), operation) != null) {
-          throw new IllegalArgumentException(declaration.getName() + " declares " + method.getName()
-              + " more than once; operations need different names, because clients call them by name alone");
-        }
-        byMethod.put(method, operation);
-      }
-    } catch (IllegalAccessException e) {
-      throw new IllegalArgumentException("the methods of " + declaration.getName() + " cannot be reached: "
-          + e.getMessage(), e);
+    all.stream().collect(Collectors.groupingBy(OperationModel::name, LinkedHashMap::new, Collectors.toList()))
+        .forEach((its, same) -> byName.put(its, same.get(0).plain() == null
+            || same.size() == 1 && methods.explain(its).isEmpty() ? same.get(0)
+            : OperationModel.overloaded(name, same, methods.explain(its))));
+    for (OperationModel operation : all) {
+      operation.formerly().forEach(former -> byOtherName.put(former, operation));
+      byMethod.put(operation.method(), operation);
     }
-    storesAnnotatedRecords = isBuiltIn(declaration) && !results.annotatedRecords().isEmpty();
-    internal = byName.values().stream().filter(OperationModel::isInternal).toList();
+    internal = all.stream().filter(OperationModel::isInternal).toList();
     internal.forEach(operation -> byOtherName.put(operation.name(), byName.remove(operation.name())));
     operations = Collections.unmodifiableMap(byName);
   }
@@ -89,6 +88,7 @@ public final class TypeModel {
     byOtherName = new HashMap<>();
     byMethod = new HashMap<>();
     versions = List::of;
+    methods = MethodList.NONE;
     Arrays.stream(unlisted).forEach(operation -> byOtherName.put(operation.name(), operation));
     internal = Arrays.stream(unlisted).filter(OperationModel::isInternal).toList();
     this.name = name;
@@ -104,8 +104,9 @@ public final class TypeModel {
     operations = Collections.unmodifiableMap(byName);
   }
 
-  private TypeModel(TypeModel same, Supplier<List<ClassSchema>> versions) {
+  private TypeModel(TypeModel same, Supplier<List<ClassSchema>> versions, MethodList methods) {
     this.versions = versions;
+    this.methods = methods;
     name = same.name;
     doc = same.doc;
     python = same.python;
@@ -119,7 +120,12 @@ public final class TypeModel {
 
   /** Returns a model that also finds its operations by the names that later versions of the class have given them. */
   public TypeModel among(Supplier<List<ClassSchema>> known) {
-    return new TypeModel(this, known);
+    return new TypeModel(this, known, methods);
+  }
+
+  /** Returns a model with what a Java worker says about the methods of its class. */
+  public TypeModel with(MethodList known) {
+    return new TypeModel(this, versions, known);
   }
 
   /**
@@ -132,6 +138,39 @@ public final class TypeModel {
    *     message names the method and says what to change
    */
   public static TypeModel of(Class<?> declaration, Type... valueTypes) {
+    return ofFutures(declaration, false, valueTypes).withoutOverloads();
+  }
+
+  /** As {@link #of}, for a client's proxy. Its view of a plain class may have overloads and fluent methods. */
+  public static TypeModel ofProxy(Class<?> declaration, Type... valueTypes) {
+    return declaration.isAnnotationPresent(SharedType.class) ? of(declaration, valueTypes)
+        : ofFutures(declaration, true, valueTypes);
+  }
+
+  /** Reads any interface for a blocking proxy. Methods whose arguments or results cannot travel are left out. */
+  public static TypeModel ofBlockingProxy(Class<?> declaration, Type... valueTypes) {
+    InterfaceReader reader = new InterfaceReader(nameOf(declaration), bound(declaration, Object.class, valueTypes));
+    List<OperationModel> operations = new ArrayList<>();
+    SortedMap<String, String> reasons = new TreeMap<>();
+    for (Method method : declaration.getMethods()) {
+      try {
+        if (!Modifier.isStatic(method.getModifiers()) && !method.isBridge() && !PlainClass.isOfObject(method)) {
+          operations.add(reader.blocking(method));
+        }
+      } catch (IllegalArgumentException unfit) {
+        reasons.put(Signatures.of(method), unfit.getMessage());
+      }
+    }
+    return new TypeModel(nameOf(declaration), declaration, operations, new MethodList(reasons), false);
+  }
+
+  private static String nameOf(Class<?> declaration) {
+    SharedType declared = declaration.getAnnotation(SharedType.class);
+    return declared == null ? Names.snakeCase(declaration.getSimpleName()) : declared.value();
+  }
+
+  /** @param otherwise what a variable without a value type stands for */
+  private static JavaType bound(Class<?> declaration, Class<?> otherwise, Type... valueTypes) {
     if (!declaration.isInterface()) {
       throw new IllegalArgumentException(declaration.getName() + " is not an interface");
     }
@@ -142,9 +181,13 @@ public final class TypeModel {
     }
     JavaType[] bound = new JavaType[variables];
     for (int i = 0; i < variables; i++) {
-      bound[i] = TYPES.constructType(i < valueTypes.length ? valueTypes[i] : Value.class);
+      bound[i] = TYPES.constructType(i < valueTypes.length ? valueTypes[i] : otherwise);
     }
-    SharedType declared = declaration.getAnnotation(SharedType.class);
+    return variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound);
+  }
+
+  private static TypeModel ofFutures(Class<?> declaration, boolean isView, Type... valueTypes) {
+    JavaType type = bound(declaration, Value.class, valueTypes);
     List<Method> methods = methodsOf(declaration);
     for (Method method : methods) {
       requireFuture(declaration, method);
@@ -152,10 +195,27 @@ public final class TypeModel {
     // A container takes a user's values with their nulls, so StoredRecords must be able to read those back.
     Conversions arguments = new Conversions(isBuiltIn(declaration) && Arrays.stream(valueTypes)
         .anyMatch(each -> each != Value.class) ? Conversions.TypeUse.ANY : Conversions.TypeUse.DECLARED_PARAMETER);
-    return new TypeModel(declared == null ? Names.snakeCase(declaration.getSimpleName()) : declared.value(),
-        declared == null ? "" : declared.doc(), declared == null ? "" : declared.python(),
-        variables == 0 ? TYPES.constructType(declaration) : TYPES.constructParametricType(declaration, bound), methods,
-        arguments, new Conversions(Conversions.TypeUse.ANY), false);
+    if (isBuiltIn(declaration)) { // so that a refusal names the class, and not the first operation that uses it
+      type.getBindings().getTypeParameters().forEach(arguments::of);
+    }
+    Conversions results = new Conversions(Conversions.TypeUse.ANY);
+    // A container such as a dict may hold values that only another language reads.
+    boolean isTried = declaration.isAnnotationPresent(SharedType.class) && !type.hasGenericTypes();
+    InterfaceReader reader = new InterfaceReader(nameOf(declaration), type);
+    List<OperationModel> operations = methods.stream().map(each -> isView ? reader.ofView(each, arguments, results)
+        : reader.declared(each, arguments, results, isTried)).toList();
+    return new TypeModel(nameOf(declaration), declaration, operations, MethodList.NONE,
+        isBuiltIn(declaration) && !results.annotatedRecords().isEmpty());
+  }
+
+  private TypeModel withoutOverloads() {
+    byMethod.forEach((method, operation) -> {
+      if (findOwn(operation.name()) != operation) {
+        throw new IllegalArgumentException(declaration.getName() + " declares " + method.getName()
+            + " more than once; operations need different names, because clients call them by name alone");
+      }
+    });
+    return this;
   }
 
   private static boolean isBuiltIn(Class<?> declaration) {
@@ -164,7 +224,8 @@ public final class TypeModel {
 
   private static List<Method> methodsOf(Class<?> declaration) {
     return Arrays.stream(declaration.getMethods())
-        .filter(m -> m.isAnnotationPresent(Operation.class) || Modifier.isAbstract(m.getModifiers()) && !isOfObject(m))
+        .filter(m -> m.isAnnotationPresent(Operation.class)
+            || Modifier.isAbstract(m.getModifiers()) && !PlainClass.isOfObject(m))
         .sorted(Comparator.comparing(Method::getName)).toList();
   }
 
@@ -173,9 +234,12 @@ public final class TypeModel {
     if (!declaration.isInterface()) {
       throw new IllegalArgumentException(declaration.getName() + " is not an interface; declare its tasks in one");
     }
-    return new TypeModel(Names.snakeCase(declaration.getSimpleName()), "", "", TYPES.constructType(declaration),
-        methodsOf(declaration), new Conversions(Conversions.TypeUse.ANY), new Conversions(Conversions.TypeUse.ANY),
-        true).withoutInternal();
+    String name = Names.snakeCase(declaration.getSimpleName());
+    InterfaceReader reader = new InterfaceReader(name, TYPES.constructType(declaration));
+    Conversions both = new Conversions(Conversions.TypeUse.ANY);
+    return new TypeModel(name, declaration, methodsOf(declaration).stream()
+        .map(each -> reader.declared(each, both, both, true)).toList(), MethodList.NONE, false).withoutOverloads()
+        .withoutInternal();
   }
 
   /** Only actors refuse the calls of clients, so anywhere else the mark would protect nothing. */
@@ -231,36 +295,38 @@ public final class TypeModel {
   }
 
   /**
-   * Reads a plain class. Its public methods are operations, except those of {@link StateForm}.
+   * Reads a plain class. Its public methods are operations, except those of {@link StateForm} and those that cannot
+   * work.
    *
    * @param name the type's name
    * @param exposed the Java names of the methods to expose; empty for all public methods
-   * @throws IllegalArgumentException when the class has no such method, or a method takes or returns what can never be
-   *     a value; the message names the method and says what to change
+   * @throws IllegalArgumentException when no method with one of these names can be called; the message says why
    */
   public static TypeModel ofPlainClass(String name, Class<?> type, Set<String> exposed) {
-    List<Method> methods = Arrays.stream(type.getMethods())
-        .filter(m -> !isOfObject(m) && !Modifier.isStatic(m.getModifiers()) && !m.isBridge())
-        .filter(m -> !StateModel.isOfForm(type, m))
-        .filter(m -> exposed.isEmpty() || exposed.contains(m.getName()))
-        .sorted(Comparator.comparing(Method::getName)).toList();
-    for (String wanted : exposed) {
-      if (methods.stream().noneMatch(m -> m.getName().equals(wanted))) {
-        throw new IllegalArgumentException(type.getName() + " has no public method '" + wanted + "' to expose");
-      }
-    }
-    return new TypeModel(name, "", "", TYPES.constructType(type), methods, new Conversions(Conversions.TypeUse.ANY),
-        new Conversions(Conversions.TypeUse.PLAIN_RESULT), false).withoutInternal();
+    return ofPlainClass(name, type, new PlainClass(type, null, exposed));
   }
 
-  /** Also true if the class overrides the method: {@code toString} is never an operation. */
-  private static boolean isOfObject(Method method) {
-    try {
-      Object.class.getMethod(method.getName(), method.getParameterTypes());
-      return true;
-    } catch (NoSuchMethodException own) {
-      return false;
+  public static TypeModel ofPlainClass(String name, Class<?> type, PlainClass read) {
+    return new TypeModel(name, type, read.callable().stream()
+        .map(each -> new OperationModel(name, each, Strictness.of(type))).toList(), read.list(), false)
+        .withoutInternal();
+  }
+
+  /** The methods of a plain class, and why some cannot be called. */
+  public MethodList methods() {
+    return methods;
+  }
+
+  /** The method that these arguments are for. A typed caller never gets another in place of one that is left out. */
+  public OperationModel overloadOf(OperationModel operation, Arguments arguments) {
+    if (operation.method() == null && arguments.overload() != null) {
+      String named = Signatures.of(operation.name(), Signatures.parametersIn(arguments.overload()));
+      String reason = methods.reasons().getOrDefault(named, "");
+      if (!reason.isEmpty()) {
+        throw new NoSuchOperation(name + "." + named + " is not shared: " + reason);
+      }
     }
+    return operation.choose(arguments);
   }
 
   public boolean storesAnnotatedRecords() {
@@ -318,8 +384,9 @@ public final class TypeModel {
   public OperationModel operation(String operation) {
     OperationModel found = find(operation);
     if (found == null) {
+      String leftOut = methods.explain(operation);
       throw HoldfastException.about(name, false,
-          new NoSuchOperation(name + " has no operation '"
+          new NoSuchOperation(!leftOut.isEmpty() ? name + "." + leftOut : name + " has no operation '"
               + (operation.length() <= 60 ? operation : operation.substring(0, 60) + "…")
               + "'; it has " + String.join(", ", operations.keySet()) + ifIgnored(operation)));
     }

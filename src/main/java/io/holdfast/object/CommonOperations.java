@@ -3,8 +3,10 @@ package io.holdfast.object;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.journal.format.CommonFact.ExpiryCleared;
 import io.holdfast.journal.format.CommonFact.OptionsChanged;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.overview.Who;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -61,6 +63,8 @@ final class CommonOperations implements ObjectOperations {
     Waiter<?> waiter = known == null ? null : known.parked(number);
     if (waiter != null) {
       turn.parked().cancel(waiter);
+    } else {
+      CommonNames.requireMeantNoMethod(live.type.model(), turn.current().arguments());
     }
     return Future.succeededFuture(waiter != null);
   }
@@ -114,9 +118,19 @@ final class CommonOperations implements ObjectOperations {
     details.put(Value.of("options"), live.options.now());
     details.put(Value.of("operations"), new ListValue(live.type.model().operations().stream()
         .map(OperationModel::name).sorted().map(Value::of).toList()));
+    Map<String, String> leftOut = live.type.model().methods().leftOut();
+    if (!leftOut.isEmpty()) {
+      details.put(Value.of("left_out"), JavaValues.toValue(leftOut));
+    }
+    List<Value> overloads = live.type.model().operations().stream().flatMap(each -> each.overloads().stream())
+        .map(OperationModel::signature).<Value>map(Value::of).toList();
+    if (!overloads.isEmpty()) {
+      details.put(Value.of("overloads"), new ListValue(overloads));
+    }
     details.put(Value.of("durability"), Value.of(live.host.journal().durable() ? "journal" : "memory"));
     details.put(Value.of("facts"), Value.of(turn.shownNumber()));
-    details.put(Value.of("waiting"), Value.of(turn.parked().present() - turn.watching()));
+    details.put(Value.of("waiting"), Value.of(turn.parked().present() - turn.watching()
+        + (live.object.threads() == null ? 0 : live.object.threads().waiting())));
     details.put(Value.of("watching"), Value.of(turn.watching()));
     if (expiry.isSet()) {
       details.put(Value.of("expires_in_ms"), Value.of(expiry.leftMs()));

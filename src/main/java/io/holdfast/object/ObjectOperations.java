@@ -17,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The operations of every object, whatever its type. A type cannot declare operations with these names, except for
- * {@code change_options}: then callers get the type's own.
+ * {@code cancel}, {@code describe} and {@code change_options}: then callers get the type's own.
  */
 @SharedType(value = "object", doc = "The operations of every object, whatever its type.")
 public interface ObjectOperations {

@@ -21,6 +21,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.CallSpan;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.value.DictValue;
@@ -59,8 +60,6 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private static final String BATCH = "batch";
   private static final String DROP = "drop";
   private static final Set<String> LOOKS = Set.of("describe", "who", "facts");
-  /** Clients get that of every object, also if an actor has an internal operation of this name. */
-  public static final String CANCEL = "cancel";
   /** Says that the session has received the answers of the calls whose numbers are the arguments. For entrances. */
   public static final String RECEIVED = "$received";
 
@@ -149,6 +148,7 @@ public final class ObjectRuntime implements SessionLedger.Member {
 
   private boolean mayLookMeanwhile(Call call) {
     return LOOKS.contains(call.operation()) && call.guard() == null && !(call.sender() instanceof Sender.Outbox)
+        && CommonNames.ownOperation(live.type.model(), call.data()) == null
         && object instanceof UserObject<?> user && user.whoAwaits(1) != null;
   }
 
@@ -241,8 +241,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
         drop(call);
         return;
       }
-      if (!operation.name().equals(CANCEL) || operation.isInternal()) { // a repeat would find nothing to cancel
-        if (checks.answersRepeat(call, operation)
+      // A repeat would find nothing to cancel.
+      if (!operation.name().equals(CommonNames.CANCEL) || !isCommon(operation)) {
+        if (checks.answersRepeat(call, operation) || object.threads() != null && object.threads().joins(call)
             || call.idempotencyKey() != null && checks.answersByKey(call, operation)) {
           return;
         }
@@ -281,13 +282,14 @@ public final class ObjectRuntime implements SessionLedger.Member {
       expiry.used();
       return JoinCall.MODEL;
     }
-    OperationModel own = live.type.model().find(call.operation());
-    if (own != null && !(own.isInternal() && own.name().equals(CANCEL) && call.sender() instanceof Sender.Client)) {
+    OperationModel own = CommonNames.ownOperation(live.type.model(), call.data());
+    if (own != null) {
       expiry.used();
-      return own;
+      return live.type.model().overloadOf(own, call.arguments());
     } else if (call.operation().equals(BATCH)) {
       expiry.used();
     }
+    CommonNames.requireUnmistaken(live.type.model(), call.data());
     OperationModel common = ObjectOperations.MODEL.find(call.operation());
     common = common == null && object instanceof UserObject<?> user ? user.ofHost(call.operation()) : common;
     return common != null || call.operation().equals(RECEIVED) ? common
@@ -350,18 +352,30 @@ public final class ObjectRuntime implements SessionLedger.Member {
   private void await(Call call, OperationModel operation, Future<?> future) {
     turns.hold(call);
     Clock.Timer deadline = call.deadlineMs() == Call.NO_DEADLINE || object.keepsDeadlines() ? null
-        : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()),
-            () -> call.fail(new Unknown(call + " did not answer before its deadline; it may still take effect")));
+        : host.clock().after(Math.max(1, call.deadlineMs() - host.clock().nowMs()), () -> {
+          if (object.threads() != null) {
+            call.cancel(); // which interrupts a method that waits
+          }
+          call.fail(new Unknown(call + " did not answer before its deadline; it may still take effect"));
+        });
     future.onComplete(done -> host.resume(() -> {
       if (deadline != null) {
         deadline.stop();
       }
-      if (turns.pending() != call) {
-        return; // it has failed with the end of the object, and may be on its way to the next leader
-      }
-      completeHeld(call, () -> turn.inNameOf(call, () -> turn.ran(call, operation, future)));
-      turns.drain();
+      if (turns.pending() == call) {
+        completeHeld(call, () -> ran(call, operation, future));
+        turns.drain();
+      } else if (object.threads() != null) { // it has given up the turn while it waited
+        inTurn(() -> ran(call, operation, future));
+      } // else it has failed with the end of the object, and may be on its way to the next leader
     }));
+  }
+
+  private void ran(Call call, OperationModel operation, Future<?> outcome) {
+    if (object.threads() != null) {
+      object.threads().finish(call);
+    }
+    turn.inNameOf(call, () -> turn.ran(call, operation, outcome));
   }
 
   /** Holds the object back for a batch over several objects. */
@@ -410,10 +424,17 @@ public final class ObjectRuntime implements SessionLedger.Member {
     ObjectSession known = sessions.forget(session);
     if (known != null) {
       parked.sessionEnded(known);
+      interruptWaitsOf(session);
       known.sweep(floor);
       object.sessionEnded(session); // what it leased goes back for that reason, whether it was received or not
       putBackUnread(session, known, known.hasUnconfirmed() ? host.sessions().endEverywhere(session, floor)
           : Future.succeededFuture(floor));
+    }
+  }
+
+  private void interruptWaitsOf(String session) {
+    if (object.threads() != null) {
+      object.threads().callerLeft(session);
     }
   }
 
@@ -433,6 +454,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       ObjectSession known = sessions.find(session);
       if (known != null) {
         parked.presenceChanged(known, host.sessions().isAway(session));
+      }
+      if (host.sessions().isAway(session)) {
+        interruptWaitsOf(session);
       }
     }));
   }
@@ -639,6 +663,9 @@ public final class ObjectRuntime implements SessionLedger.Member {
       failRunning(pending);
       turns.release();
     }
+    if (object.threads() != null) {
+      object.threads().end().forEach(this::failRunning);
+    }
     parked.failAll(reason);
     turn.breakOff(reason);
     turns.end();
@@ -680,7 +707,8 @@ public final class ObjectRuntime implements SessionLedger.Member {
   }
 
   void dropIfIdle(long sinceMs) {
-    if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs) {
+    if (!closed && parked.count() == 0 && turns.pending() == null && lastCallMs < sinceMs
+        && (object.threads() == null || object.threads().waiting() == 0)) {
       keepEnd(null, null);
       host.drop();
       end(HoldfastException.about(live.name, false,

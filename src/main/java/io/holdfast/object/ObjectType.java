@@ -9,6 +9,8 @@ import io.holdfast.model.SharedType;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.value.DictValue;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -82,16 +84,19 @@ public final class ObjectType {
   }
 
   /**
-   * Makes a type of a plain class: its public methods become operations. Its objects live in memory, unless the class
-   * implements {@link StateForm}: then a journal can keep them.
+   * Makes a type of a plain class: those of its public methods that can work become operations. Its objects live in
+   * memory, unless the class implements {@link StateForm}: then a journal can keep them.
    *
    * @param name the type's name
    * @param exposed the Java names of the methods to expose; empty for all public methods
-   * @throws IllegalArgumentException when a method takes or returns what can never be a value, or the class breaks
+   * @throws IllegalArgumentException when a method in {@code exposed} cannot be called, or the class breaks
    *     another rule; the message says what to change
    */
   public static ObjectType ofPlainClass(String name, Class<?> type, Set<String> exposed) {
-    return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed), Options.of(name, type).named(), true);
+    Options options = Options.ofPlainClass(name, type);
+    // The journal has options by name, and arg0 would be gone if the class were compiled with its names later.
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed),
+        StateForm.class.isAssignableFrom(type) ? options.named() : options, true);
   }
 
   /**
@@ -100,6 +105,14 @@ public final class ObjectType {
    */
   public static ObjectType ofPlainInstance(String name, Class<?> type, Set<String> exposed) {
     return ofPlain(type, TypeModel.ofPlainClass(name, type, exposed), Options.none(name), false);
+  }
+
+  /** As {@link #ofPlainInstance}. The arguments of a collection get the classes of what it contains now. */
+  @ApiStatus.Internal
+  public static ObjectType ofInstance(String name, Object instance, Set<String> exposed) {
+    Class<?> type = instance.getClass();
+    return ofPlain(type, TypeModel.ofPlainClass(name, type, new PlainClass(type, instance, exposed)),
+        Options.none(name), false);
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {
@@ -137,7 +150,7 @@ public final class ObjectType {
     for (OperationModel operation : Stream.concat(model.operations().stream(), model.internal().stream()).toList()) {
       // classes that are older than change_options may have one of their own
       if (ObjectOperations.MODEL.find(operation.name()) != null && !operation.name().equals("change_options")
-          && !(operation.isInternal() && operation.name().equals(ObjectRuntime.CANCEL))) {
+          && !CommonNames.isShared(operation.name())) {
         String method = operation.method() == null ? model.name() + "." + operation.name()
             : model.declaration().getName() + "." + operation.method().getName();
         throw new IllegalArgumentException(method + " cannot be an operation: every object already has one called '"
@@ -200,6 +213,13 @@ public final class ObjectType {
     return options.models();
   }
 
+  /** Whether any constructor has an option of this name. */
+  @ApiStatus.Internal
+  public boolean hasOption(String name) {
+    return options.alternatives().stream().flatMap(each -> each.models().stream())
+        .anyMatch(option -> option.name().equals(name));
+  }
+
   /** Converts the type's facts to bytes and back. */
   @ApiStatus.Internal
   public FactCodec facts() {
@@ -218,7 +238,8 @@ public final class ObjectType {
   /** Returns true if an option that every new object needs is not among these. */
   @ApiStatus.Internal
   public boolean lacksOptions(DictValue given) {
-    return options().stream().anyMatch(option -> option.absent() == null && given.get(option.name()) == null);
+    return options.alternatives().stream().allMatch(each -> each.models().stream()
+        .anyMatch(option -> option.absent() == null && given.get(option.name()) == null));
   }
 
   /** Makes a new object, with the options that {@link #completeOptions} returned. */

@@ -2,9 +2,13 @@ package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Call;
 import io.holdfast.model.OnWorker;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.StateForm;
 import io.holdfast.model.StateModel;
+import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
@@ -21,6 +25,7 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   final Object instance;
   boolean onWorker; // its class or its deployment says so
+  private MethodThreads threads; // null until a method has needed one
 
   PlainObject(Object instance) {
     this.instance = instance;
@@ -34,21 +39,59 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   @Override
   protected Object perform(OperationModel operation, Arguments arguments) throws Throwable {
-    if (!onWorker) {
+    return perform(operation, arguments, running());
+  }
+
+  private Object perform(OperationModel operation, Arguments arguments, Call call) throws Throwable {
+    ObjectEnvironment host = turn().live().host;
+    PlainMethod method = operation.plain();
+    if (!onWorker && !method.blocking().isKnown() && host.codeContext() != null) {
+      return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks)
+          .compose(known -> performLater(operation, arguments, call));
+    }
+    boolean blocks = !onWorker && (method.blocking().blocks() || method.isInterruptible());
+    // A durable state is read after each call, which must not happen while another call is half done.
+    boolean hasThread = (blocks || onWorker && !method.isOfSimpleClass() && method.blocking().isSynchronizer())
+        && !(instance instanceof StateForm) && host.codeContext() != null;
+    onWorker |= blocks && !hasThread && !method.isOfSimpleClass();
+    if (!onWorker && !hasThread) {
       Object result = operation.run(instance, arguments);
       return result instanceof Future<?> later ? afterCallbacks(later) : result;
     }
     Callable<Object> step = step(operation, arguments);
     OperationContext context = operationContext();
-    return turn().live().host.runOnWorker(() -> {
+    Callable<Object> code = () -> {
       Runnable leave = context.enter();
       try {
         return step.call();
       } finally {
         leave.run();
       }
-    }).compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
-        : Future.succeededFuture(result));
+    };
+    if (hasThread && threads == null) {
+      threads = new MethodThreads(host, turn().turns());
+    }
+    return (hasThread ? threads.run(call, method, code) : host.runOnWorker(code))
+        .compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
+            : Future.succeededFuture(result));
+  }
+
+  private Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
+    Runnable leave = operationContext().enter();
+    try {
+      turn().live().requireAlive();
+      Object result = perform(operation, arguments, call);
+      return result instanceof Future<?> later ? later.map(value -> value) : Future.succeededFuture(result);
+    } catch (Throwable thrown) {
+      return Future.failedFuture(thrown);
+    } finally {
+      leave.run();
+    }
+  }
+
+  @Override
+  MethodThreads threads() {
+    return threads;
   }
 
   @Override

@@ -46,6 +46,11 @@ public abstract class SharedObject<F> {
   boolean serves; // false while facts are replayed, and in a copy
   List<KeptTimes> keptTimes = List.of(); // few objects have any
 
+  /** Null unless methods of the object have run on threads of their own. */
+  MethodThreads threads() {
+    return null;
+  }
+
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
   public static SharedObject<?> ofPlain(Object instance) {
     return PlainObject.of(instance, StateModel.of(instance.getClass()));

@@ -14,7 +14,9 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Bookkeeping;
+import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.overview.Loss;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -393,7 +395,8 @@ final class Turn {
     }
     Value value;
     try {
-      value = operation.resultValue(result);
+      value = result == PlainMethod.ITSELF ? new RefValue(live.name, live.type.name(), live.incarnation)
+          : operation.resultValue(result);
     } catch (RuntimeException e) {
       finishWithoutValue(call, operation, e.getMessage());
       return;

@@ -2,6 +2,7 @@ package io.holdfast.python;
 
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-
 
 /**
  * How the objects of one type look in Python: what their proxies are, which methods these call, and which operations
@@ -131,7 +131,8 @@ final class Adapter {
 
     /** An exposed method that passes its arguments to an operation; the operation's own name can be called too. */
     Builder unchecked(String name, String operation) {
-      BoundMethod bound = new BoundMethod(null, call -> call.operation(operation, call.given()).map(Reply::of));
+      BoundMethod bound = new BoundMethod(null,
+          call -> call.operation(operation, CommonNames.forClass(operation, call.given())).map(Reply::of));
       exposed.add(name);
       methods.put(name, bound);
       methods.putIfAbsent(operation, bound);

@@ -5,6 +5,7 @@ import static io.holdfast.types.pool.SharedPool.WORKERS;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
+import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.RefValue;
@@ -79,7 +80,7 @@ final class HostedObjects {
         Value.list(call.positional()), dict(call.named())).map(answer -> {
           DictValue result = (DictValue) answer;
           if (!(result.get("object") instanceof DictValue object)) {
-            return Reply.of(result.get("result"));
+            return Reply.of(PlainMethod.ITSELF.equals(result.get("result")) ? Value.none() : result.get("result"));
           }
           Referent shared = created(call.setup(), object);
           return Reply.proxy(shared.adapter().exposed(), shared.typeid(), shared.ident());

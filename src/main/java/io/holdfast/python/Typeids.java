@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
@@ -199,7 +200,7 @@ final class Typeids {
   }
 
   private Future<List<String>> operations(RefValue object) {
-    return objects.call(Caller.anonymous(), object.name(), "describe", Arguments.none()).map(described ->
+    return objects.call(Caller.anonymous(), object.name(), CommonNames.DESCRIPTION, Arguments.none()).map(described ->
         ((ListValue) ((DictValue) described).get("operations")).items().stream()
             .map(name -> ((StringValue) name).value()).toList());
   }

@@ -8,6 +8,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.ObjectType;
 import io.holdfast.server.settings.Declaration;
 import io.holdfast.server.settings.LogLevels;
@@ -103,8 +104,8 @@ final class DeclaredObjects {
     if (declaration.options().entries().isEmpty()) {
       return;
     }
-    PromisedCall describe = new PromisedCall(CallTarget.of(declaration.name()), "describe", Arguments.none(),
-        Caller.anonymous());
+    PromisedCall describe = new PromisedCall(CallTarget.of(declaration.name()), CommonNames.DESCRIPTION,
+        Arguments.none(), Caller.anonymous());
     host.router().call(describe);
     describe.answer().map(described -> (DictValue) ((DictValue) described).get("options")).onSuccess(present ->
         declaration.options().entries().forEach((option, declared) -> {

@@ -31,7 +31,8 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <pre>{"op": "put", "args": {"item": 1, "wait": 0}, "timeout": 5000,
  *  "session": "…", "holder": "…", "call": 7, "floor": 5, "open": [3], "incarnation": 3,
- *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…", "idempotency_key": "…"}</pre>
+ *  "guard": {"lock": "…", "token": 9}, "traceparent": "…", "tracestate": "…", "idempotency_key": "…",
+ *  "overload": "int,Object"}</pre>
  *
  * <p>Only {@code op} is required; null means left out, and unknown fields are ignored. {@code args} is an object by
  * name or an array by position; {@code timeout} is in milliseconds. To add a field, add it to {@link #SETTERS} and to
@@ -48,6 +49,7 @@ public final class CallFields {
   private static final Map<String, BiConsumer<CallFields, Value>> SETTERS = Map.ofEntries(
       Map.entry("op", (call, value) -> call.operation = text("op", value)),
       Map.entry("args", (call, value) -> call.arguments = arguments(value)),
+      Map.entry("overload", (call, value) -> call.overload = text("overload", value)),
       Map.entry("call", (call, value) -> call.callId = count("call", value, Call.NOT_REPEATED)),
       Map.entry("floor", (call, value) -> call.floor = count("floor", value, 0)),
       Map.entry("open", (call, value) -> call.open = open(value)),
@@ -62,6 +64,7 @@ public final class CallFields {
 
   private static final byte[] OPERATION = Json.ascii("{\"op\":");
   private static final byte[] ARGUMENTS = Json.ascii(",\"args\":");
+  private static final byte[] OVERLOAD = Json.ascii(",\"overload\":");
   private static final byte[] CALL = Json.ascii(",\"call\":");
   private static final byte[] FLOOR = Json.ascii(",\"floor\":");
   private static final byte[] OPEN = Json.ascii(",\"open\":");
@@ -74,6 +77,8 @@ public final class CallFields {
   /** Null when the body does not name one. */
   public String operation;
   public Arguments arguments;
+  /** Null when the body does not name one. */
+  public String overload;
   public long callId;
   public long floor;
   /** Null when there are none. */
@@ -103,6 +108,7 @@ public final class CallFields {
   public void clear() {
     operation = null;
     arguments = Arguments.none();
+    overload = null;
     callId = Call.NOT_REPEATED;
     floor = 0;
     open = null;
@@ -135,8 +141,8 @@ public final class CallFields {
     }
     long deadlineMs = timeoutMs == Call.NO_DEADLINE ? Call.NO_DEADLINE
         : nowMs + Math.min(timeoutMs, LONGEST_TIMEOUT_MS);
-    return new CallData(new CallTarget(object, incarnation), operation, arguments, caller, deadlineMs, guard, origin,
-        TraceContext.of(traceParent, traceState), idempotencyKey);
+    return new CallData(new CallTarget(object, incarnation), operation, arguments.forOverload(overload), caller,
+        deadlineMs, guard, origin, TraceContext.of(traceParent, traceState), idempotencyKey);
   }
 
   // ---------------------------------------------------------------- reading
@@ -263,6 +269,9 @@ public final class CallFields {
   public static void write(FrameOutput out, CallData call, long nowMs) {
     out.raw(OPERATION).text(call.operation());
     write(out, call.arguments());
+    if (call.arguments().overload() != null) {
+      out.raw(OVERLOAD).text(call.arguments().overload());
+    }
     Caller caller = call.caller();
     if (caller.callId() != Call.NOT_REPEATED) {
       out.raw(CALL).number(caller.callId()).raw(FLOOR).number(caller.floor());

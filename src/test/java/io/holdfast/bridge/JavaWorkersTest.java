@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -225,7 +226,8 @@ class JavaWorkersTest extends BridgeHost {
     Workers workers = workers(false);
     assertThatThrownBy(() -> await(workers.offer("run", (Thread thread) -> 1))).isInstanceOf(BadArguments.class)
         .hasMessageContaining("'run' cannot be offered").hasMessageContaining("Thread");
-    assertThatThrownBy(() -> await(workers.offer("Thread", Thread.class))).isInstanceOf(BadArguments.class);
+    assertThatThrownBy(() -> await(workers.offer("Task", FutureTask.class))).isInstanceOf(BadArguments.class)
+        .hasMessageContaining("no public constructor that takes only values");
     assertThatThrownBy(() -> Workers.attach(caller, 257)).hasMessage("'parallel' is 1 to 256, not 257");
   }
 

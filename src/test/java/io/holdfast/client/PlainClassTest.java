@@ -113,11 +113,9 @@ class PlainClassTest {
   }
 
   @Test
-  void aMethodThatIsNamedLikeAnOperationOfEveryObjectIsRefused() throws Exception {
+  void aClassWithCancelAndAnAnonymousClassAreDeployed() throws Exception {
     Host host = await(Host.start(vertx, new HostOptions()));
-    assertThatThrownBy(() -> host.deployPlain("ticket", new Ticket())).isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("cancel").hasMessageContaining("expose");
-    await(host.deployPlain("ticket", new Ticket(), "number"));
+    assertThat(await(host.deployPlain("ticket", new Ticket())).type()).isEqualTo("ticket");
     await(host.deployPlain("nameless", new Object() {
       @SuppressWarnings("unused") // called by name
       public int one() {

@@ -215,13 +215,13 @@ class PlainObjectTest {
   }
 
   @Test
-  void aMethodThatCanNeverAnswerOrBeCalledIsRefusedWhenTheClassIsDeployed() {
-    assertThatThrownBy(() -> ObjectType.ofPlainClass("photo", Photo.class, Set.of()))
+  void aMethodThatCanNeverAnswerOrBeCalledIsRefusedIfItIsAskedForByName() {
+    assertThatThrownBy(() -> ObjectType.ofPlainClass("photo", Photo.class, Set.of("open")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(Photo.class.getName() + ".open cannot be an operation: java.io.InputStream can never be a value; "
             + "use byte[] or Buffer; or leave the method out of those to expose");
     assertThat(ObjectType.ofPlainClass("photo", Photo.class, Set.of("size")).model().operations()).hasSize(1);
-    assertThatThrownBy(() -> ObjectType.ofPlainClass("runner", Runner.class, Set.of()))
+    assertThatThrownBy(() -> ObjectType.ofPlainClass("runner", Runner.class, Set.of("run")))
         .hasMessageContaining(".run cannot be an operation: parameter 'thread': java.lang.Thread can never be a value");
   }
 

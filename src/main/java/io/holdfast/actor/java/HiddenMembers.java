@@ -1,6 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.system.UsedMembers;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;

@@ -23,6 +23,7 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.JointTurn;
@@ -33,7 +34,6 @@ import io.holdfast.object.OperationContext;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.types.pool.WorkerReports;
-import io.holdfast.value.IntValue;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -214,7 +214,7 @@ public final class ActorShard {
 
   private void requireAllowed(Call call, LoadedActor actor) {
     boolean isOfActor = ActorObject.causeOf(call).isTriedAgain();
-    OperationModel common = isOfActor && call.operation().equals(ObjectRuntime.CANCEL) ? null
+    OperationModel common = isOfActor && call.operation().equals(CommonNames.CANCEL) || meansMethod(call, actor) ? null
         : ObjectOperations.MODEL.find(call.operation());
     Caller caller = call.caller();
     if (call.operation().equals(JointTurn.OPERATION)) {
@@ -225,7 +225,7 @@ public final class ActorShard {
     } else if (common == null && actor.code() == null && !call.operation().equals(ObjectRuntime.RECEIVED)
         && StateEdit.operation(call.operation()) == null) {
       throw new Unavailable(call + " did not run: " + table.classes.missing(actor.cell.counts.type));
-    } else if (!isOfActor && isInternal(call, actor) && !(common != null && cancelsCall(call))) {
+    } else if (!isOfActor && isInternal(call, actor) && common == null) {
       throw new Denied(call + " is internal: only the messages, requests and reminders of actors can call it; call "
           + "another operation");
     } else if (common != null && !common.reads() && call instanceof AskCall) {
@@ -252,9 +252,12 @@ public final class ActorShard {
   }
 
   /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
-  private static boolean cancelsCall(Call call) {
-    return call.sender() instanceof Sender.Client && call.arguments().size() == 1
-        && call.arguments().value(0) instanceof IntValue;
+  /** Without its class, an actor may still have a method that the caller means. Then the call must not succeed. */
+  private static boolean meansMethod(Call call, LoadedActor actor) {
+    return CommonNames.isShared(call.operation()) && (actor.code() != null
+        ? CommonNames.ownOperation(actor.runtime.type().model(), call.data()) != null
+        : CommonNames.mayMeanMethod(call.data())
+            && actor.knownSchemas().stream().anyMatch(each -> each.operations().containsKey(call.operation())));
   }
 
   private static boolean isInternal(Call call, LoadedActor actor) {

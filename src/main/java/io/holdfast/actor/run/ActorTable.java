@@ -28,6 +28,7 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.Loop;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.object.UnfitStates;
@@ -169,8 +170,7 @@ public final class ActorTable {
   /** Runs a call of a name that this table {@link #covers}. Calls of one thread run in their order. */
   public void call(Call call) {
     ActorShard shard = shardOf(call.target().name());
-    RunningOperation blocked = call.operation().equals("who") || call.operation().equals("describe")
-        ? blocked(call.target().name()) : null;
+    RunningOperation blocked = onlyLooks(call) ? blocked(call.target().name()) : null;
     if (blocked != null && call.guard() == null && isOpen()) {
       blocked.answerBlocked(call);
     } else if (call instanceof AskCall) {
@@ -178,6 +178,15 @@ public final class ActorTable {
     } else {
       shard.loop.run(() -> shard.call(call));
     }
+  }
+
+  /** Whether the call asks the host about an actor, and so need not wait for the actor's code. */
+  boolean onlyLooks(Call call) {
+    if (!call.operation().equals(CommonNames.DESCRIBE)) {
+      return call.operation().equals("who");
+    }
+    ActorClass deployed = classes.find(ActorNames.type(call.target().name()));
+    return deployed == null || CommonNames.ownOperation(deployed.type().model(), call.data()) == null;
   }
 
   /** The operation of this actor, if its loop is blocked; else null. */

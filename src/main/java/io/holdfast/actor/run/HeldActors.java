@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Lets the calls of some actors wait for a moment, so that a revert can read their last changes and get in before the
@@ -23,7 +22,6 @@ final class HeldActors {
   /** Of one shard. More end the hold of their actor. */
   static final int MOST_CALLS = 10_000;
   static final int MOST_ACTORS = 10_000;
-  private static final Set<String> PASSING = Set.of(StateCalls.UNDO, "who", "describe");
 
   private record HeldActor(List<Call> calls, Clock.Timer end) {
   }
@@ -42,7 +40,8 @@ final class HeldActors {
       return !begin(call);
     }
     HeldActor actor = held.isEmpty() ? null : held.get(call.target().name());
-    if (actor == null || call instanceof AskCall || PASSING.contains(call.operation())) {
+    if (actor == null || call instanceof AskCall || call.operation().equals(StateCalls.UNDO)
+        || shard.table.onlyLooks(call)) {
       return false;
     } else if (waiting == MOST_CALLS || shard.table.refusalOfGrowth() != null) {
       release(call.target().name());

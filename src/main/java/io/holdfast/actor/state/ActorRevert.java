@@ -23,6 +23,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.overview.ActorUndo;
@@ -152,7 +153,7 @@ public final class ActorRevert {
   /** The permission to revert must not reach the operations that the host gives every actor. */
   private ObjectCall ownCall(String operation, Value arguments) {
     if (operation.startsWith("$")
-        || ObjectOperations.MODEL.find(operation) != null && !operation.equals(ObjectRuntime.CANCEL)) {
+        || ObjectOperations.MODEL.find(operation) != null && !CommonNames.isShared(operation)) {
       throw new BadArguments(refused("'" + HoldfastException.shortened(operation) + "' is no operation of its class; "
           + "pass reminders and outcomes as actor_turns gave them"));
     }

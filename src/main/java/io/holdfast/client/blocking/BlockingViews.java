@@ -1,9 +1,15 @@
 package io.holdfast.client.blocking;
 
 import io.holdfast.client.BlockingClient;
+import io.holdfast.model.TypeModel;
 import io.holdfast.types.QueueOptions;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -27,6 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 public final class BlockingViews {
   private final BlockingClient client;
+  private final Map<List<?>, TypeModel> models = new ConcurrentHashMap<>();
   private final ThreadHolds lockHolds = new ThreadHolds();
   private final ThreadHolds readHolds = new ThreadHolds();
   private final ThreadHolds writeHolds = new ThreadHolds();
@@ -68,6 +75,22 @@ public final class BlockingViews {
    */
   public <K, V> ConcurrentMap<K, V> map(String name, Class<K> keyType, Class<V> valueType) {
     return new MapView<>(client.objects(), name, boxed(keyType), boxed(valueType));
+  }
+
+  /**
+   * An object of a plain class, through an interface that the class implements: {@code List<String> names =
+   * objects.blocking().existing(List.class, "names", String.class)}. Arguments and results are copies. The JDK's common
+   * exceptions, and those that a method declares, are thrown as themselves, and others as {@code Failed}. A method that
+   * cannot be shared throws {@code NoSuchOperation} with the reason.
+   *
+   * @param valueTypes for the type variables of the interface, in their order
+   */
+  @SuppressWarnings("unchecked") // T is the interface, with its type arguments
+  public <T> T existing(Class<? super T> view, String name, Type... valueTypes) {
+    TypeModel model = models.computeIfAbsent(List.of(view, List.of(valueTypes)),
+        key -> TypeModel.ofBlockingProxy(view, valueTypes));
+    return (T) Proxy.newProxyInstance(view.getClassLoader(), new Class<?>[] {view},
+        new InterfaceView(model, name, client.operationsOf(model, name)));
   }
 
   @SuppressWarnings("unchecked") // int.class is a Class<Integer>

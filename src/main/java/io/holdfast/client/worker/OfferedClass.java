@@ -2,9 +2,11 @@ package io.holdfast.client.worker;
 
 import io.holdfast.client.worker.CodeThreads.Lane;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Options;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.plain.PlainClass;
 import io.holdfast.types.pool.HostedClass;
 import io.holdfast.types.pool.HostedClass.HostedMethod;
 import io.holdfast.types.pool.HostedObject;
@@ -47,10 +49,10 @@ final class OfferedClass implements Offer {
   }
 
   /** @throws IllegalArgumentException when the class cannot be offered; the message says what to change */
-  OfferedClass(String name, Class<?> type) {
+  OfferedClass(String name, Class<?> type, String... exposed) {
     this.name = name;
-    model = TypeModel.ofPlainClass(name, type, Set.of());
-    constructor = Options.of(name, type);
+    model = TypeModel.ofPlainClass(name, type, new PlainClass(type, null, Set.of(exposed)).withoutWaitsForCallers());
+    constructor = Options.ofPlainClass(name, type);
     threads = new CodeThreads("holdfast-" + name);
   }
 
@@ -63,6 +65,10 @@ final class OfferedClass implements Offer {
   public Map<String, HostedClass> classes() {
     Map<String, HostedMethod> methods = new LinkedHashMap<>();
     model.operations().forEach(each -> methods.put(each.name(), new HostedMethod(each.doc(), each.reads())));
+    if (model.operations().stream().anyMatch(each -> each.plain() == null || !each.plain().isOfSimpleClass()
+        || each.plain().shape().takesProxy())) {
+      model.methods().reasons().forEach((signature, why) -> methods.put(signature, new HostedMethod(why, false)));
+    }
     return Map.of(name, new HostedClass("", methods));
   }
 
@@ -110,10 +116,14 @@ final class OfferedClass implements Offer {
   }
 
   private TaskAnswer<Value> operate(Object instance, CallMethod<Value> task) {
-    OperationModel operation = model.find(task.method());
-    return Answers.of(task.id(),
-        () -> model.operation(task.method()).run(instance, Answers.arguments(task.args(), task.named())),
-        result -> operation.resultValue(result));
+    String[] asked = task.method().split("[()]", 3); // the name, and perhaps an overload
+    Arguments given = Answers.arguments(task.args(), task.named()).forOverload(asked.length > 1 ? asked[1] : null);
+    try {
+      OperationModel operation = model.overloadOf(model.operation(asked[0]), given);
+      return Answers.of(task.id(), () -> operation.run(instance, given), operation::resultValue);
+    } catch (RuntimeException | Error refused) {
+      return Answers.failed(task.id(), refused);
+    }
   }
 
   @Override

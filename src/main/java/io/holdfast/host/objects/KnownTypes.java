@@ -55,8 +55,8 @@ public final class KnownTypes {
 
   /** Notes the operations of a type that take a call to make later. */
   public void notePlanning(TypeModel model) {
-    model.operations().stream().filter(operation -> operation.parameters().stream()
-        .anyMatch(parameter -> isOfCalls(parameter.type())))
+    model.operations().stream().flatMap(each -> Stream.concat(Stream.of(each), each.overloads().stream()))
+        .filter(operation -> operation.parameters().stream().anyMatch(parameter -> isOfCalls(parameter.type())))
         .forEach(operation -> planning.computeIfAbsent(operation.name(), first -> ConcurrentHashMap.newKeySet())
             .add(operation));
   }

@@ -22,6 +22,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.plain.MethodList;
 import io.holdfast.object.Clock;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
@@ -40,9 +41,11 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -153,7 +156,8 @@ public final class StandIns {
     return this.<OfferedCode>ask(Call.NO_DEADLINE, "offered").map(offered -> offered.classes().entrySet().stream()
         .map(each -> new TypeInfo(each.getKey(), each.getValue().doc(), StandIn.options(each.getKey()).models().stream()
             .map(option -> new TypeOption(option.name(), option.expects(), false)).toList(),
-            each.getValue().methods().keySet().stream().sorted().toList())).toList())
+            each.getValue().methods().keySet().stream().filter(name -> !MethodList.isSignature(name)).sorted()
+                .toList())).toList())
         .recover(e -> e instanceof NoSuchObject || e instanceof ObjectGone ? Future.succeededFuture(List.of())
             : Future.failedFuture(e));
   }
@@ -168,6 +172,11 @@ public final class StandIns {
     Map<String, HostedMethod> methods = new TreeMap<>();
     all.forEach(method -> methods.put(Names.requireValid(method),
         described.methods().getOrDefault(method, new HostedMethod("", false))));
+    described.methods().forEach((method, note) -> {
+      if (MethodList.isSignature(method)) {
+        methods.put(method, note);
+      }
+    });
     HostedClass own = new HostedClass(described.doc(), methods);
     KnownClass known = classes.get(name);
     if (known == null && classes.size() >= MOST_TYPES) {
@@ -181,9 +190,18 @@ public final class StandIns {
   }
 
   private static ObjectType type(String name, HostedClass described) {
+    SortedMap<String, String> reasons = new TreeMap<>();
+    List<OperationModel> operations = new ArrayList<>();
+    described.methods().forEach((method, its) -> {
+      if (MethodList.isSignature(method)) {
+        reasons.put(method, its.doc());
+      } else {
+        operations.add(OperationModel.passedOn(name, method, its.doc(), its.reads()));
+      }
+    });
     try {
-      return ObjectType.ofStandIns(name, described.doc(), described.methods().entrySet().stream().map(each ->
-          OperationModel.passedOn(name, each.getKey(), each.getValue().doc(), each.getValue().reads())).toList());
+      ObjectType type = ObjectType.ofStandIns(name, described.doc(), operations);
+      return type.withModel(type.model().with(new MethodList(reasons)));
     } catch (IllegalArgumentException e) {
       throw new BadArguments(e.getMessage());
     }

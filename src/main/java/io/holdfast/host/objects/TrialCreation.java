@@ -2,7 +2,6 @@ package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
-import io.holdfast.model.ParameterModel;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
@@ -35,8 +34,7 @@ public final class TrialCreation {
    * @throws HoldfastException if an option of every type has a wrong value
    */
   public static List<String> unknownOptions(ObjectType type, DictValue given) {
-    List<String> known = type.options().stream().map(ParameterModel::name).toList();
     return CreateOptions.of(type.name(), given).own().entries().keySet().stream()
-        .map(name -> ((StringValue) name).value()).filter(name -> !known.contains(name)).toList();
+        .map(name -> ((StringValue) name).value()).filter(name -> !type.hasOption(name)).toList();
   }
 }

@@ -7,6 +7,8 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.PromisedCall;
+import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.model.plain.Signatures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.StandIn;
 import io.holdfast.types.pool.HostedObject;
@@ -67,7 +69,8 @@ public final class WorkerObject implements StandIn.Elsewhere {
     return invoke.answer().onComplete(done -> running = null).compose(answer -> {
       DictValue result = (DictValue) answer;
       return result.get("object") instanceof DictValue ? standIns.share(result)
-          : Future.succeededFuture(result.get("result"));
+          : Future.succeededFuture(PlainMethod.ITSELF.equals(result.get("result")) ? PlainMethod.ITSELF
+              : result.get("result"));
     });
   }
 
@@ -81,7 +84,10 @@ public final class WorkerObject implements StandIn.Elsewhere {
         named.put(Value.of(given.name(i)), given.value(i));
       }
     }
-    return Arguments.positional(Value.of(object.id()), Value.of(method), Value.list(args), new DictValue(named));
+    // Only a worker that has listed signatures understands one.
+    String asked = given.overload() == null || type.model().methods().reasons().isEmpty() ? method
+        : Signatures.of(method, given.overload());
+    return Arguments.positional(Value.of(object.id()), Value.of(asked), Value.list(args), new DictValue(named));
   }
 
   @Override

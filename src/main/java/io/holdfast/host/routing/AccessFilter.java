@@ -17,6 +17,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectVerticle;
@@ -178,18 +179,24 @@ final class AccessFilter {
   private void passIfAllowed(Call call, Principal user, Set<String> operations, String type, TypeModel model,
       long incarnation, Consumer<Call> next) {
     for (String operation : operations) {
-      OperationModel declared = declared(model, operation);
+      OperationModel declared = declared(CommonNames.mayMeanMethod(call.data()) ? model : null, operation);
       boolean reads = call.guard() == null && declared != null && declared.reads(); // a guard changes the object
       // those of a batch have arguments of their own; a permission with an argument does not reach them
       String asked = declared == null || !operation.equals(call.operation()) ? operation
           : withFirstArgument(declared, call.arguments());
       if (!user.may(call.target().name(), type, asked, reads)
-          && !OwnOperations.allow(user, call.target().name(), type, operation)) {
+          && !OwnOperations.allow(user, call.target().name(), type, operation)
+          && !OwnOperations.allowMethod(user, type, model, call.data())) {
         call.fail(user.denied(call.target().name(), operation));
         return;
       }
     }
-    next.accept(call.target().incarnation() == CallTarget.ANY ? pinned(call, incarnation) : call);
+    Call allowed = call;
+    if (model == null && call.operation().equals(CommonNames.DESCRIBE)
+        && !user.may(call.target().name(), type, call.operation(), false)) { // a method of that name might write
+      allowed = Router.inPlaceOf(call, call.data().asking(call.target(), CommonNames.DESCRIPTION, call.arguments()));
+    }
+    next.accept(call.target().incarnation() == CallTarget.ANY ? pinned(allowed, incarnation) : allowed);
   }
 
   /** Null when this node does not know the operation. */

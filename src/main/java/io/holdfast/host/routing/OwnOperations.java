@@ -3,6 +3,9 @@ package io.holdfast.host.routing;
 import io.holdfast.access.Decision;
 import io.holdfast.access.Permission;
 import io.holdfast.access.Principal;
+import io.holdfast.model.CallData;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.ObjectOperations;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
@@ -33,9 +36,18 @@ public final class OwnOperations {
     return include(operation) && user.may(object, type, Permission.OWN, false);
   }
 
+  /** The same for {@code describe}, which the permission covers only if it is a method of the class. */
+  static boolean allowMethod(Principal user, String type, TypeModel model, CallData call) {
+    return call.operation().equals(CommonNames.DESCRIBE) && model != null
+        && CommonNames.ownOperation(model, call) != null && user.may(call.target().name(), type, Permission.OWN, false);
+  }
+
   /** Decides by all permissions of the user, including this one. */
   static Decision decide(Principal user, String object, String operation) {
     Decision byName = user.decide(object, operation);
+    if (byName == Decision.DENIED && operation.equals(CommonNames.DESCRIBE) && user.hasOwnOperations(object)) {
+      return Decision.DEPENDS_ON_CALL;
+    }
     Decision asOwn = byName != Decision.ALLOWED && include(operation) ? user.decide(object, Permission.OWN)
         : Decision.DENIED;
     return asOwn == Decision.DENIED ? byName : asOwn;

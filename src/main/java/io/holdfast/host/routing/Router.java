@@ -30,6 +30,7 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Author;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.JointTurn;
@@ -339,7 +340,8 @@ public final class Router implements Routes {
     return host.find(question.target().name()).compose(found -> {
       ObjectVerticle running = objects.running(found.name());
       TypeModel model = running != null ? running.runtime().type().model() : host.model(found);
-      OperationModel operation = ObjectOperations.MODEL.find(question.operation());
+      OperationModel operation = model == null ? null : CommonNames.ownOperation(model, question);
+      operation = operation != null ? operation : ObjectOperations.MODEL.find(question.operation());
       operation = operation != null || model == null ? operation : model.operation(question.operation());
       if (operation == null || !operation.reads()) {
         throw AskCall.changes(question);

@@ -17,8 +17,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -33,6 +35,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class DeployedClasses {
   private final ClassLoader loader;
   private final String where;
+  private final Map<Class<?>, Set<String>> exposedBy = new HashMap<>();
 
   /** @throws UsageException if an element of the path does not exist */
   public DeployedClasses(List<String> classpath, String source, Terminal terminal, ClassLoader parent) {
@@ -54,9 +57,19 @@ public final class DeployedClasses {
         + String.join(File.pathSeparator, classpath);
   }
 
-  /** The type of the class: as declared for a {@link SharedObject}; else its public methods are the operations. */
+  /**
+   * The type of the class: as declared for a {@link SharedObject}; else its public methods are the operations, or those
+   * that {@code CLASS:METHOD+METHOD} names.
+   */
   public ObjectType type(Declaration declaration) {
-    Class<?> found = load(declaration.kind(), declaration::refused);
+    String[] parts = declaration.kind().split(":", 2);
+    Class<?> found = load(parts[0], declaration::refused);
+    Set<String> exposed = parts.length == 1 ? Set.of() : Set.copyOf(List.of(parts[1].split("\\+", -1)));
+    if (!exposed.isEmpty() && SharedObject.class.isAssignableFrom(found)) {
+      throw declaration.refused("the interface of a declared type lists its operations; remove the methods");
+    } else if (!exposedBy.computeIfAbsent(found, first -> exposed).equals(exposed)) {
+      throw declaration.refused("the class is also deployed with other methods; name the same ones for each object");
+    }
     if (Actor.class.isAssignableFrom(found)) {
       throw declaration.refused("the class is an actor; give it with --actors");
     }
@@ -68,7 +81,7 @@ public final class DeployedClasses {
       if (SharedObject.class.isAssignableFrom(found)) {
         return ObjectType.of(sharedObject(found));
       }
-      return ObjectType.ofPlainClass(typeName(found), found, Set.of());
+      return ObjectType.ofPlainClass(typeName(found), found, exposed);
     } catch (IllegalArgumentException | LinkageError e) {
       throw declaration.refused("the class cannot be shared: " + e.getMessage());
     }

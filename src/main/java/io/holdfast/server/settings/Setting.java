@@ -60,7 +60,7 @@ public enum Setting {
           + "typeids with arguments: get_queue({0})=TYPE for one object per argument, AioQueue()=TYPE for a new "
           + "object on each call."),
   DEPLOY("deploy", SettingKind.texts(), List.of(),
-      "Objects of your own classes to create at the start: NAME=CLASS[,option=value…]."),
+      "Objects of your own classes to create at the start: NAME=CLASS[:METHOD+METHOD…][,option=value…]."),
   ACTORS("actors", SettingKind.texts(), List.of(),
       "Your classes of actors, by their full names. Each needs a constructor without parameters."),
   TASKS("tasks", SettingKind.texts(), List.of(),

@@ -3,8 +3,8 @@ package io.holdfast.types.pool;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.ObjectOperations;
-import io.holdfast.object.ObjectRuntime;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +14,8 @@ import org.jetbrains.annotations.ApiStatus;
  * A class that a worker offers.
  *
  * @param doc what it is; may be empty
- * @param methods what can be called, by name; empty if that is known only when an object is made
+ * @param methods what can be called, by name; empty if that is known only when an object is made. A Java worker adds
+ *     the signatures of its methods, each with the reason why it was left out, if it was, as its doc
  */
 public record HostedClass(String doc, Map<String, HostedMethod> methods) {
   /** @throws BadArguments if actors cannot have this type or these methods */
@@ -30,13 +31,14 @@ public record HostedClass(String doc, Map<String, HostedMethod> methods) {
   /** @throws BadArguments if actors cannot have internal methods with these names */
   @ApiStatus.Internal
   public static void requireFitAsInternal(String type, Collection<String> methods) {
-    requireFitForActors(type, methods.stream().filter(name -> !name.equals(ObjectRuntime.CANCEL)).toList());
+    requireFitForActors(type, methods);
   }
 
   private static void requireFitForActors(String type, Collection<String> methods) {
     for (String method : methods) {
       // Standard-library clients put these names into source code, and run that.
-      if (!method.matches("\\p{L}[\\p{L}\\p{Nd}_]{0,199}") || ObjectOperations.MODEL.find(method) != null) {
+      if (!method.matches("\\p{L}[\\p{L}\\p{Nd}_]{0,199}")
+          || ObjectOperations.MODEL.find(method) != null && !CommonNames.isShared(method)) {
         throw new BadArguments(type + " cannot have the method '" + HoldfastException.shortened(method) + "'; use up "
             + "to 200 letters, digits and underscores, and no name of an operation that every object has");
       }

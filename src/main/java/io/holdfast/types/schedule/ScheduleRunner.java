@@ -7,6 +7,7 @@ import io.holdfast.model.Arguments;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.Clock;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.types.SharedSchedule;
@@ -259,7 +260,8 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   /** @param retryUntilMs until then it is worth trying again */
   private void send(Running call, long deadlineMs, long retryUntilMs) {
     long[] open = state.running.headMap(call.number()).keySet().stream().mapToLong(number -> number).toArray();
-    call(new CallData(CallTarget.of(call.call().object()), call.call().op(), Arguments.of(call.call().args()),
+    call(new CallData(CallTarget.of(call.call().object()), call.call().op(),
+        CommonNames.forClass(call.call().op(), Arguments.of(call.call().args())),
         new Caller(state.session(), "", call.number(), call.number(), open), deadlineMs, null, null), answer -> {
           if (!state.running.containsKey(call.number())) {
             return;

@@ -1,4 +1,4 @@
-package io.holdfast.actor.java;
+package io.holdfast.system;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
-/** Reads from a class file which of its own or inherited fields and methods a class uses. Reflection cannot tell. */
-final class UsedMembers {
+/** Reads from a class file which fields and methods a class uses. Reflection cannot tell. */
+@ApiStatus.Internal
+public final class UsedMembers {
   // The tags of the constant pool, from section 4.4 of the specification of the JVM.
   private static final int TEXT = 1;
   private static final int LONG = 5;
@@ -19,6 +21,7 @@ final class UsedMembers {
   private static final int STRING = 8;
   private static final int FIELD = 9;
   private static final int METHOD = 10;
+  private static final int INTERFACE_METHOD = 11;
   private static final int METHOD_HANDLE = 15;
   private static final int METHOD_TYPE = 16;
   private static final int HEADER_BYTES = 8;
@@ -26,8 +29,15 @@ final class UsedMembers {
   private UsedMembers() {
   }
 
-  /** Returns the name and the descriptor of each, joined. The set is empty for a class without a readable file. */
-  static Set<String> of(Class<?> type) {
+  /** Returns the name and the descriptor, joined, of each own or inherited member that the class uses. */
+  public static Set<String> of(Class<?> type) {
+    String own = type.getName().replace('.', '/') + ".";
+    return ofAllClasses(type).stream().filter(member -> member.startsWith(own))
+        .map(member -> member.substring(own.length())).collect(Collectors.toSet());
+  }
+
+  /** Returns texts such as {@code java/lang/String.charAt(I)C}; none for a class without a readable file. */
+  public static Set<String> ofAllClasses(Class<?> type) {
     try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
       return file == null ? Set.of() : read(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
     } catch (IOException | IndexOutOfBoundsException unknownFormat) {
@@ -46,7 +56,8 @@ final class UsedMembers {
       int tag = in.readUnsignedByte();
       switch (tag) {
         case TEXT -> texts[i] = in.readUTF();
-        case CLASS, STRING, METHOD_TYPE -> in.skipNBytes(2);
+        case CLASS -> first[i] = in.readUnsignedShort();
+        case STRING, METHOD_TYPE -> in.skipNBytes(2);
         case METHOD_HANDLE -> in.skipNBytes(3);
         case LONG, DOUBLE -> {
           in.skipNBytes(Long.BYTES);
@@ -57,13 +68,11 @@ final class UsedMembers {
           second[i] = in.readUnsignedShort();
         }
       }
-      if (tag == FIELD || tag == METHOD) {
+      if (tag == FIELD || tag == METHOD || tag == INTERFACE_METHOD) {
         members.add(i);
       }
     }
-    in.skipNBytes(2); // the modifiers
-    int ownClass = in.readUnsignedShort();
-    return members.stream().filter(member -> first[member] == ownClass).map(member -> second[member])
-        .map(nameAndType -> texts[first[nameAndType]] + texts[second[nameAndType]]).collect(Collectors.toSet());
+    return members.stream().map(member -> texts[first[first[member]]] + "." + texts[first[second[member]]]
+        + texts[second[second[member]]]).collect(Collectors.toSet());
   }
 }

@@ -1,0 +1,121 @@
+package io.holdfast.client.blocking;
+
+import io.holdfast.client.BlockingClient;
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
+import io.holdfast.model.Names;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
+import io.holdfast.model.Wait;
+import io.holdfast.model.plain.BlockingCode;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
+
+/** Implements an interface of a plain class by calling its shared object, and waiting for the answer. */
+record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations) implements InvocationHandler {
+  /** These only read a collection, but take a function or an array of the caller. So they run on a copy. */
+  private static final Set<String> ON_COPY = Set.of("forEach", "spliterator", "toArray", "listIterator");
+
+  @Override
+  public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    if (method.getDeclaringClass() == Object.class) {
+      return switch (method.getName()) {
+        case "equals" -> proxy == arguments[0];
+        case "hashCode" -> System.identityHashCode(proxy);
+        default -> model.name() + " '" + name + "'";
+      };
+    }
+    boolean isOfJdk = method.getDeclaringClass().getName().startsWith("java.");
+    if (isOfJdk && proxy instanceof Iterable<?> items && ON_COPY.contains(method.getName())) {
+      return onCopy(items, method, arguments);
+    }
+    OperationModel operation = model.operation(method);
+    if (operation != null) {
+      Object result = call(proxy, operation, arguments);
+      return isOfJdk && result != proxy ? readOnly(result, method.getReturnType()) : result;
+    } else if (method.isBridge() || method.isDefault() && (method.getDeclaringClass() == ConcurrentMap.class
+        || isOfJdk && method.getName().equals("forEach"))) { // ConcurrentMap's are atomic, by compare-and-set
+      return InvocationHandler.invokeDefault(proxy, method, arguments);
+    }
+    throw new NoSuchOperation(model.name() + "." + model.methods().explain(Names.snakeCase(method.getName())));
+  }
+
+  private Object call(Object proxy, OperationModel operation, Object[] arguments) throws Throwable {
+    Method method = operation.method();
+    if (method.getReturnType() == Future.class || method.getReturnType() == CompletionStage.class
+        || method.getReturnType() == CompletableFuture.class) {
+      return later(operations.call(proxy, operation, arguments, null), method);
+    }
+    Answer.requireBlockingThread();
+    Answer<?> answer = BlockingCode.isInterruptible(method) ? interruptibly(proxy, operation, arguments)
+        : new Answer<>(operations.call(proxy, operation, arguments, null));
+    try {
+      return answer.result();
+    } catch (Failed failed) {
+      throw OwnExceptions.of(failed, method);
+    }
+  }
+
+  private static Object later(Future<?> answer, Method method) {
+    CompletionStage<?> stage = answer.recover(failure -> Future.failedFuture(
+        failure instanceof Failed failed ? OwnExceptions.of(failed, method) : failure)).toCompletionStage();
+    Context caller = Vertx.currentContext();
+    return method.getReturnType() != Future.class ? stage.toCompletableFuture()
+        : caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
+  }
+
+  /** An interrupt goes on to the method. If that has returned meanwhile, its result counts, so no item is lost. */
+  private Answer<?> interruptibly(Object proxy, OperationModel operation, Object[] arguments)
+      throws InterruptedException {
+    Answer.requireUninterrupted();
+    Promise<Void> cancel = Promise.promise();
+    Answer<?> answer = new Answer<>(operations.call(proxy, operation, arguments, cancel.future()));
+    try {
+      answer.arrivesAfter(Wait.forever());
+    } catch (InterruptedException interrupt) {
+      cancel.complete();
+      Throwable failure = answer.failure();
+      if (failure instanceof Cancelled
+          || failure instanceof Failed failed && failed.type().equals(InterruptedException.class.getName())) {
+        throw interrupt;
+      }
+      Thread.currentThread().interrupt();
+    }
+    return answer;
+  }
+
+  private static Object onCopy(Iterable<?> items, Method method, Object[] arguments) throws Throwable {
+    List<Object> copy = new ArrayList<>();
+    items.iterator().forEachRemaining(copy::add);
+    try {
+      return List.class.getMethod(method.getName(), method.getParameterTypes())
+          .invoke(Collections.unmodifiableList(copy), arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** The JDK's {@code keySet} and {@code subList} promise views. A change of a copy must fail, and not vanish. */
+  private static Object readOnly(Object result, Class<?> declared) {
+    Object view = result instanceof NavigableMap<?, ?> map ? Collections.unmodifiableNavigableMap(map)
+        : result instanceof NavigableSet<?> set ? Collections.unmodifiableNavigableSet(set)
+        : result instanceof Set<?> set ? Collections.unmodifiableSet(set)
+        : result instanceof List<?> list ? Collections.unmodifiableList(list) : result;
+    return declared != Object.class && declared.isInstance(view) ? view : result;
+  }
+}

@@ -1,0 +1,89 @@
+package io.holdfast.model;
+
+import com.fasterxml.jackson.databind.JavaType;
+import io.holdfast.model.binding.Conversion;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.marks.FormerArguments;
+import io.holdfast.model.plain.ResultShape;
+import io.holdfast.model.plain.Signatures;
+import io.holdfast.schema.Strictness;
+import io.vertx.core.Future;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Makes operations of the methods of one interface. Each method throws an IllegalArgumentException if it cannot. */
+record InterfaceReader(String typeName, JavaType type) {
+  /** A method that caller and object have both declared. */
+  OperationModel declared(Method method, Conversions arguments, Conversions results, boolean isTried) {
+    MethodForm form = formOf(method, arguments, returned -> results.of(MethodForm.awaited(returned)));
+    OperationModel former = method.isAnnotationPresent(FormerArguments.class) ? null
+        : Stream.of(method.getDeclaringClass().getMethods())
+            .filter(other -> other.getName().equals(method.getName()))
+            .filter(other -> other.isAnnotationPresent(FormerArguments.class))
+            .findFirst().map(other -> declared(other, arguments, results, isTried)).orElse(null);
+    return new OperationModel(typeName, form, handleOf(method), isTried, Strictness.of(type.getRawClass()), former,
+        isCommon(method) ? commonOverload(form) : form.name().equals(CommonNames.CANCEL) ? Arguments.BEST_FIT : null);
+  }
+
+  /** A method with a Future, of a caller's own view of a plain class. */
+  OperationModel ofView(Method method, Conversions arguments, Conversions results) {
+    return ofCaller(formOf(method, arguments, returned -> shapeOf(method).reader(results)));
+  }
+
+  /** A method of an interface that the plain class implements. */
+  OperationModel blocking(Method method) {
+    ResultShape shape = shapeOf(method);
+    if (shape.future() != null && shape.future() != Future.class
+        && !shape.future().isAssignableFrom(CompletableFuture.class)) {
+      throw new IllegalArgumentException("a proxy cannot make a " + shape.future().getName()
+          + "; declare a CompletionStage");
+    }
+    MethodForm form = MethodForm.of(type, method, new Conversions(Conversions.TypeUse.ANY),
+        returned -> shape.reader(new Conversions(Conversions.TypeUse.ANY)));
+    return ofCaller(form.named(CommonNames.unreserved(form.name())));
+  }
+
+  private OperationModel ofCaller(MethodForm form) {
+    Method method = form.method();
+    String named = Signatures.parametersOf(method) + (shapeOf(method).takesProxy() ? Signatures.FLUENT : "");
+    return new OperationModel(typeName, form, null, false, Strictness.of(type.getRawClass()), null,
+        isCommon(method) ? commonOverload(form)
+            : named.isEmpty() && !CommonNames.RESERVED.contains(form.name()) ? null : named);
+  }
+
+  /** That interface is in a package above this one. */
+  private static boolean isCommon(Method method) {
+    return method.getDeclaringClass().getName().equals("io.holdfast.object.ObjectOperations");
+  }
+
+  private static String commonOverload(MethodForm form) {
+    return form.name().equals(CommonNames.DESCRIBE) ? CommonNames.OF_HOST : null;
+  }
+
+  private ResultShape shapeOf(Method method) {
+    return ResultShape.of(type.getRawClass(), MethodForm.resolve(type, method, method.getGenericReturnType()));
+  }
+
+  private MethodForm formOf(Method method, Conversions arguments, Function<JavaType, Conversion> results) {
+    try {
+      return MethodForm.of(type, method, arguments, results);
+    } catch (IllegalArgumentException e) {
+      throw MethodForm.refusal(method, e.getMessage());
+    }
+  }
+
+  private MethodHandle handleOf(Method method) {
+    try {
+      return MethodHandles.privateLookupIn(type.getRawClass(), MethodHandles.lookup()).unreflect(method).asFixedArity();
+    } catch (IllegalAccessException e) {
+      throw new IllegalArgumentException("the methods of " + type.getRawClass().getName() + " cannot be reached: "
+          + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.holdfast.model.binding;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeBindings;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.Names;
+import io.vertx.core.Future;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * How the arguments and the result of one method become values.
+ *
+ * @param name of its operation
+ * @param variables what the type variables of the method's class stand for
+ */
+@ApiStatus.Internal
+public record MethodForm(Method method, String name, TypeBindings variables, List<Conversion> parameters,
+    Conversion result) {
+  /**
+   * Reads a method of this class or interface.
+   *
+   * @param results finds the conversion for the method's return type
+   * @throws IllegalArgumentException if a parameter or the result can never be a value
+   */
+  public static MethodForm of(JavaType owner, Method method, Conversions arguments,
+      Function<JavaType, Conversion> results) {
+    TypeBindings variables = owner.findSuperType(method.getDeclaringClass()).getBindings();
+    return new MethodForm(method, Names.snakeCase(method.getName()), variables,
+        Stream.of(method.getParameters()).map(each -> conversionOf(each, arguments, variables)).toList(),
+        results.apply(resolve(owner, method, method.getGenericReturnType())));
+  }
+
+  /** A type in the declaration of a method, as this class sees it. */
+  public static JavaType resolve(JavaType owner, Method method, Type declared) {
+    return TypeFactory.defaultInstance().resolveMemberType(declared,
+        owner.findSuperType(method.getDeclaringClass()).getBindings());
+  }
+
+  /** What a Future of this type completes with; any other type is returned as it is. */
+  public static JavaType awaited(JavaType returned) {
+    return returned.hasRawClass(Future.class) ? returned.containedTypeOrUnknown(0) : returned;
+  }
+
+  /** Throws an {@link IllegalArgumentException} that names the parameter if it can never be a value. */
+  public static Conversion conversionOf(Parameter parameter, Conversions conversions, TypeBindings variables) {
+    try {
+      return conversions.of(parameter.getParameterizedType(), variables);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("parameter '" + parameter.getName() + "': " + e.getMessage(), e);
+    }
+  }
+
+  /** The error for a method that has to be an operation. */
+  public static IllegalArgumentException refusal(Method method, String why) {
+    return new IllegalArgumentException(method.getDeclaringClass().getName() + "." + method.getName()
+        + " cannot be an operation: " + why);
+  }
+
+  public MethodForm named(String other) {
+    return new MethodForm(method, other, variables, parameters, result);
+  }
+
+  public MethodForm taking(List<Conversion> others) {
+    return new MethodForm(method, name, variables, others, result);
+  }
+}

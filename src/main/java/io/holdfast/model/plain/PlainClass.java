@@ -1,0 +1,240 @@
+package io.holdfast.model.plain;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.holdfast.model.Names;
+import io.holdfast.model.StateModel;
+import io.holdfast.model.binding.Conversions;
+import io.holdfast.model.binding.MethodForm;
+import io.holdfast.model.call.CommonNames;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Decides which public methods of a class can be called from another process, and why the others cannot. */
+@ApiStatus.Internal
+public final class PlainClass {
+  /** Python's proxies put the names into source code. */
+  private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
+  /** The JDK's names for methods that answer in an array of the caller. */
+  private static final Pattern FILLS = Pattern.compile("(read|get|next|copy|fill|digest|[di][en]flate).*");
+
+  private final Class<?> type;
+  private final JavaType generic;
+  private final boolean isSimple;
+  private final BlockingCode blocking;
+  private final ItemTypes items;
+  private final Conversions arguments = new Conversions(Conversions.TypeUse.ANY);
+  private final List<PlainMethod> callable = new ArrayList<>();
+  private final SortedMap<String, String> reasons = new TreeMap<>();
+
+  /**
+   * Reads a class.
+   *
+   * @param instance null if its objects are made later
+   * @param exposed the Java names of the methods to expose; empty for all
+   * @throws IllegalArgumentException if no method with one of these names can be called
+   */
+  public PlainClass(Class<?> type, Object instance, Set<String> exposed) {
+    this.type = type;
+    generic = TypeFactory.defaultInstance().constructType(type);
+    List<Method> all = Stream.of(type.getMethods())
+        .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
+        .filter(each -> !StateModel.isOfForm(type, each) && (exposed.isEmpty() || exposed.contains(each.getName())))
+        .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
+    List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
+    isSimple = isSimple(declared, exposed);
+    blocking = new BlockingCode(type, isSimple);
+    items = isSimple ? null : new ItemTypes(generic, instance);
+    (isSimple ? declared : withoutOverridden(all)).forEach(this::read);
+    new TreeSet<>(exposed).forEach(name -> requireCallable(name, all));
+  }
+
+  /** By name, and overloads in an order that does not depend on the JVM. */
+  public List<PlainMethod> callable() {
+    return callable;
+  }
+
+  /** For a worker, which gets one call of an object at a time: nobody could end the wait of a {@code take}. */
+  public PlainClass withoutWaitsForCallers() {
+    List<PlainMethod> waiting = callable.stream().filter(each -> !isSimple && blocking.isSynchronizer()
+        && each.isInterruptible() && !List.of(each.form().method().getParameterTypes()).contains(TimeUnit.class))
+        .toList();
+    callable.removeAll(waiting);
+    waiting.forEach(each -> reasons.put(Signatures.of(each.form().method()), "it waits for another call, but a worker "
+        + "runs one at a time; share the object in a host, or call a method with a timeout"));
+    return this;
+  }
+
+  public MethodList list() {
+    return new MethodList(Collections.unmodifiableSortedMap(reasons));
+  }
+
+  /** Also true if the class overrides the method: {@code toString} is never an operation. */
+  public static boolean isOfObject(Method method) {
+    return Stream.of(Object.class.getMethods()).anyMatch(each -> haveSameSignature(each, method));
+  }
+
+  private static boolean haveSameSignature(Method one, Method other) {
+    return one.getName().equals(other.getName()) && Arrays.equals(one.getParameterTypes(), other.getParameterTypes());
+  }
+
+  private boolean isOpen(Class<?> owner) {
+    return owner.getModule().isOpen(owner.getPackageName(), getClass().getModule());
+  }
+
+  private boolean isSimple(List<Method> methods, Set<String> exposed) {
+    Set<String> names = new HashSet<>();
+    return isOpen(type) && methods.stream().map(Method::getName).toList().containsAll(exposed)
+        && methods.stream().map(each -> Names.snakeCase(each.getName()))
+            .allMatch(name -> names.add(name) && !CommonNames.isShared(name) && !CommonNames.RESERVED.contains(name))
+        && methods.stream().allMatch(this::hasOnlyValues);
+  }
+
+  private boolean hasOnlyValues(Method method) {
+    try {
+      MethodForm.of(generic, method, arguments,
+          returned -> new Conversions(Conversions.TypeUse.PLAIN_RESULT).of(MethodForm.awaited(returned)));
+      return true;
+    } catch (IllegalArgumentException | LinkageError | TypeNotPresentException noValue) {
+      return false;
+    }
+  }
+
+  // ---------------------------------------------------------------- inheritance
+
+  /**
+   * Keeps one method for each overload. Most bridge methods repeat another, but some are the only way to a method of a
+   * superclass that is not public, such as the {@code length} of a StringBuilder.
+   */
+  private List<Method> withoutOverridden(List<Method> all) {
+    Map<List<Object>, Method> distinct = new LinkedHashMap<>();
+    Stream.concat(all.stream().filter(each -> !each.isSynthetic()), all.stream().filter(Method::isBridge)
+        .flatMap(bridge -> namesakes(bridge).filter(each -> haveSameSignature(each, bridge)).limit(1))
+        .filter(each -> !Modifier.isAbstract(each.getModifiers())
+            && !Modifier.isPublic(each.getDeclaringClass().getModifiers())))
+        .filter(each -> each.getParameterCount() > 0 || !Set.of("clone", "finalize").contains(each.getName()))
+        .forEach(each -> distinct.putIfAbsent(List.of(each.getName(), parameterClasses(each)), each));
+    return distinct.values().stream().sorted(Comparator.comparing(Signatures::of)).toList();
+  }
+
+  /** The declarations with the method's name, those of subclasses first. */
+  private Stream<Method> namesakes(Method method) {
+    return supertypes(type).distinct().flatMap(each -> Stream.of(each.getMethods()))
+        .filter(each -> !each.isBridge() && each.getName().equals(method.getName()));
+  }
+
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
+        Stream.of(type.getInterfaces())).flatMap(PlainClass::supertypes));
+  }
+
+  private List<Class<?>> parameterClasses(Method method) {
+    return Stream.of(method.getGenericParameterTypes())
+        .<Class<?>>map(each -> MethodForm.resolve(generic, method, each).getRawClass()).toList();
+  }
+
+  /** A class of another module is called through a public type that has the method, as compiled code would. */
+  private MethodHandle handleOf(Method method, List<Method> overridden) {
+    for (Class<?> owner : supertypes(type).distinct().toList()) {
+      for (Method each : overridden) {
+        try {
+          return (isOpen(owner) ? MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+              : MethodHandles.publicLookup()).findVirtual(owner, method.getName(),
+                  MethodType.methodType(each.getReturnType(), each.getParameterTypes())).asFixedArity();
+        } catch (ReflectiveOperationException closed) {
+          // The next type may be public.
+        }
+      }
+    }
+    throw new IllegalArgumentException("its module does not export it; open the package with --add-opens");
+  }
+
+  // ---------------------------------------------------------------- one method
+
+  private void read(Method method) {
+    try {
+      if (!isSimple) {
+        requireWorksRemotely(method);
+      }
+      ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
+      MethodForm form = MethodForm.of(generic, method, arguments, any -> shape.writer());
+      List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
+          .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
+      callable.add(new PlainMethod(isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name())),
+          handleOf(method, overridden), shape,
+          overridden.stream().map(Signatures::parametersOf).collect(Collectors.toSet()), blocking,
+          BlockingCode.isInterruptible(method), !isSimple && mayFillArray(method, shape), isSimple));
+      reasons.put(Signatures.of(method), "");
+    } catch (IllegalArgumentException unfit) {
+      reasons.putIfAbsent(Signatures.of(method), unfit.getMessage());
+    } catch (LinkageError | TypeNotPresentException missing) {
+      reasons.putIfAbsent(Signatures.of(method), "it needs a class that is missing (" + missing.getMessage()
+          + "); add that to the class path");
+    }
+  }
+
+  private void requireWorksRemotely(Method method) {
+    if (!NAME.matcher(method.getName()).matches()) {
+      throw new IllegalArgumentException("other languages cannot spell its name; call it from another method");
+    } else if (Stream.of(method.getGenericParameterTypes()).anyMatch(PlainClass::isFilled)) {
+      throw new IllegalArgumentException("it would move items into a copy of the caller's collection; call a method "
+          + "that returns them");
+    } else if (Lock.class.isAssignableFrom(type)
+        && Stream.of(Lock.class.getMethods()).anyMatch(each -> haveSameSignature(each, method))) {
+      throw new IllegalArgumentException("this lock would belong to a thread of the host, not to the caller; use "
+          + "Holdfast's type rlock");
+    } else if (ListIterator.class.isAssignableFrom(method.getReturnType())) {
+      throw new IllegalArgumentException("a cursor cannot be copied; call iterator, or get with an index");
+    }
+  }
+
+  /** Only a method that adds to a collection declares it with {@code ? super}. */
+  private static boolean isFilled(Type parameter) {
+    return parameter instanceof ParameterizedType generic
+        && Collection.class.isAssignableFrom((Class<?>) generic.getRawType())
+        && Stream.of(generic.getActualTypeArguments())
+            .anyMatch(each -> each instanceof WildcardType item && item.getLowerBounds().length > 0);
+  }
+
+  private static boolean mayFillArray(Method method, ResultShape shape) {
+    return FILLS.matcher(method.getName()).matches() && !method.isVarArgs()
+        && (method.getReturnType() == void.class || method.getReturnType() == int.class || shape.takesProxy())
+        && Stream.of(method.getParameterTypes()).anyMatch(Class::isArray);
+  }
+
+  private void requireCallable(String name, List<Method> all) {
+    if (callable.stream().noneMatch(each -> each.form().method().getName().equals(name))) {
+      throw all.stream().filter(each -> each.getName().equals(name) && reasons.containsKey(Signatures.of(each)))
+          .findFirst().map(each -> MethodForm.refusal(each, reasons.get(Signatures.of(each))
+              + "; or leave the method out of those to expose"))
+          .orElseGet(() -> new IllegalArgumentException(type.getName() + " has no public method '" + name
+              + "' to expose"));
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.holdfast.model.plain;
+
+import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.MethodForm;
+import io.holdfast.value.RefValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import java.lang.invoke.MethodHandle;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * A method of a plain class that can be called.
+ *
+ * @param overloads the parameter types by which callers name it: its own, and those of the methods that it overrides
+ * @param isOfSimpleClass see the rules of this package
+ */
+@ApiStatus.Internal
+public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shape, Set<String> overloads,
+    BlockingCode blocking, boolean isInterruptible, boolean mayFillArray, boolean isOfSimpleClass) {
+  /** The result of a fluent method. The host replaces it with a reference to the object. */
+  public static final RefValue ITSELF = new RefValue("$this", "", 0);
+
+  /** Runs the method, and returns its result or a Future of it. Streams are read on the method's own thread. */
+  public Object run(MethodHandle spread, Object target, Object[] arguments, String overload) throws Throwable {
+    Value before = mayFillArray ? arraysIn(arguments) : null;
+    Object result = (Object) spread.invokeExact(target, arguments);
+    if (before != null && !before.equals(arraysIn(arguments))) {
+      throw new Failed("TypeError", form.name() + " has run, but it has filled an array, which is a copy of the "
+          + "caller's. The data is in the arguments of this exception. Call a method that returns its data",
+          List.of(arraysIn(arguments)), "");
+    }
+    if (shape.future() == null) {
+      return unwrap(target, result, overload);
+    }
+    Future<?> later = result instanceof CompletionStage<?> stage ? Future.fromCompletionStage(stage)
+        : (Future<?>) result;
+    // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
+    return later == null || shape.item() == null && !shape.takesProxy() ? later
+        : later.map(awaited -> unwrap(target, awaited, overload));
+  }
+
+  private static Value arraysIn(Object[] arguments) {
+    return Value.list(Stream.of(arguments).filter(each -> each != null && each.getClass().isArray())
+        .map(JavaValues::toValue).toList());
+  }
+
+  private Object unwrap(Object target, Object result, String overload) {
+    if (result != null && shape.item() != null) {
+      return ResultShape.collect(form.name(), result, form.result());
+    } else if (result != target || isImmutable(target)) {
+      return result;
+    } else if (!isOfSimpleClass || overload != null && overload.endsWith(Signatures.FLUENT)) {
+      return ITSELF;
+    }
+    try {
+      return form.result().toValue(result);
+    } catch (IllegalArgumentException noCopy) {
+      return ITSELF;
+    }
+  }
+
+  /** Such an object returns itself only by chance, as the absolute value of a positive number does. */
+  private static boolean isImmutable(Object target) {
+    return target instanceof String || target instanceof BigInteger || target instanceof BigDecimal
+        || target.getClass().getPackageName().equals("java.time");
+  }
+}

@@ -1,0 +1,168 @@
+package io.holdfast.object;
+
+import io.holdfast.model.Call;
+import io.holdfast.model.Caller;
+import io.holdfast.model.plain.PlainMethod;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Runs the blocking methods of one plain object, each call on a thread of its own. The worker pool of Vert.x would not
+ * do: twenty callers of {@code take} would leave no thread for {@code put}.
+ *
+ * <p>A method keeps the object's turn until it returns, or until it waits for another caller. Then it gives up the
+ * turn, as a thread gives up a monitor while it waits. Every method of this class runs on the object's context.
+ */
+final class MethodThreads {
+  /** How many calls of one object may wait without the turn. */
+  static final int MOST_WAITING = 1_000;
+  /** The JVM tells nobody when a thread begins to wait, so its state is polled: often at first, and then rarely. */
+  private static final int QUICK_POLLS = 50;
+  private static final int SLOW_POLL_MS = 50;
+  private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
+    Thread thread = new Thread(task, "holdfast-method");
+    thread.setDaemon(true);
+    return thread;
+  });
+
+  private final ObjectEnvironment host;
+  private final TurnQueue turns;
+  private final Map<Call, MethodRun> running = new LinkedHashMap<>();
+
+  MethodThreads(ObjectEnvironment host, TurnQueue turns) {
+    this.host = host;
+    this.turns = turns;
+  }
+
+  /** Runs the code of the call that has the turn. The call counts as running until {@link #finish}. */
+  Future<Object> run(Call call, PlainMethod method, Callable<Object> code) {
+    MethodRun run = new MethodRun(call, method);
+    Promise<Object> result = Promise.promise();
+    THREADS.execute(() -> {
+      Future<Object> outcome = run.call(code);
+      host.resume(() -> {
+        run.poll.stop();
+        result.handle(outcome);
+      });
+    });
+    running.put(call, run);
+    call.onCancel(() -> run.interrupt(null));
+    watch(run, 0);
+    return result.future();
+  }
+
+  private void watch(MethodRun run, int polls) {
+    run.poll = host.clock().after(polls < QUICK_POLLS ? 1 : SLOW_POLL_MS, () -> {
+      if (turns.pending() != run.call) {
+        return;
+      } else if (!run.waitsForCaller()) {
+        watch(run, Math.min(polls + 1, QUICK_POLLS));
+      } else if (running.size() > MOST_WAITING) {
+        run.interrupt(MOST_WAITING + " other calls wait at its object, the limit; try again later");
+      } else {
+        run.hasTurn = false;
+        if (run.session() != null && host.sessions().isAway(run.session())) {
+          callerLeft(run.session());
+        }
+        turns.release();
+        turns.begin();
+        turns.drain();
+      }
+    });
+  }
+
+  /** Whether the call repeats one that still runs. It then gets the same answer. */
+  boolean joins(Call repeat) {
+    Caller caller = repeat.caller();
+    Optional<Call> original = running.keySet().stream().filter(each -> caller.repeatable()
+        && each.caller().callId() == caller.callId() && caller.session().equals(each.caller().session())).findAny();
+    original.ifPresent(first -> first.joinedBy(repeat));
+    return original.isPresent();
+  }
+
+  void finish(Call call) {
+    running.remove(call);
+  }
+
+  int waiting() {
+    return (int) running.values().stream().filter(run -> !run.hasTurn).count();
+  }
+
+  /** Interrupts the session's waiting calls, so that they take nothing that nobody would receive. */
+  void callerLeft(String session) {
+    running.values().stream().filter(run -> session.equals(run.session()) && !run.hasTurn)
+        .forEach(run -> run.interrupt("its caller had lost its connection; call it again"));
+  }
+
+  /** The object has ended. Returns the calls that were waiting. */
+  List<Call> end() {
+    List<Call> waiting = running.values().stream().filter(run -> !run.hasTurn).map(run -> run.call).toList();
+    running.values().forEach(run -> run.interrupt(null));
+    running.clear();
+    return waiting;
+  }
+
+  /** One call on its thread. */
+  private static final class MethodRun {
+    private final Call call;
+    private final PlainMethod method;
+    private boolean hasTurn = true;
+    private Clock.Timer poll;
+    // guarded by this, so that no interrupt reaches the thread's next call
+    private Thread thread;
+    private boolean isInterrupted;
+    private String reason;
+
+    MethodRun(Call call, PlainMethod method) {
+      this.call = call;
+      this.method = method;
+    }
+
+    String session() {
+      return call.caller().session();
+    }
+
+    Future<Object> call(Callable<Object> code) {
+      runsOn(Thread.currentThread());
+      try {
+        return Future.succeededFuture(code.call());
+      } catch (InterruptedException e) {
+        return Future.failedFuture(explained(e));
+      } catch (Exception | Error e) {
+        return Future.failedFuture(e);
+      } finally {
+        runsOn(null);
+      }
+    }
+
+    private synchronized void runsOn(Thread own) {
+      thread = own;
+      if (own != null && isInterrupted) {
+        own.interrupt();
+      }
+    }
+
+    private synchronized InterruptedException explained(InterruptedException thrown) {
+      return reason == null ? thrown : new InterruptedException(call + " was interrupted, because " + reason);
+    }
+
+    /** Other methods do not expect an interrupt, which would close their files. The reason may be null. */
+    synchronized void interrupt(String why) {
+      isInterrupted = method.isInterruptible();
+      reason = why;
+      runsOn(thread);
+    }
+
+    synchronized boolean waitsForCaller() {
+      return thread != null && thread.getState() != Thread.State.RUNNABLE
+          && method.blocking().waitsForCaller(thread.getStackTrace());
+    }
+  }
+}
