@@ -5,7 +5,7 @@ import java.util.function.Function;
 
 /** Makes the Futures that programs get: a {@link CallFuture} where Vert.x allows it, and otherwise a plain one. */
 final class CallFutures {
-  private static final boolean EXTENSIBLE = isExtensible();
+  static final boolean EXTENSIBLE = isExtensible();
 
   private CallFutures() {
   }

@@ -10,6 +10,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.CallSpan;
@@ -26,6 +27,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.util.Locale;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -40,6 +43,7 @@ final class CallMaker {
   private final CallNumbers numbers = new CallNumbers();
   private final CallWindow window; // null if nothing keeps answers, or if the path has its own
   private final LostHolds lostHolds;
+  private final GivenUpCalls givenUp = new GivenUpCalls();
 
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
@@ -102,12 +106,36 @@ final class CallMaker {
 
   /** Completes on the caller's context, or, if the caller has none, on the thread that brings the answer. */
   <T> Promise<T> promise() {
+    ContextInternal context = callersContext();
+    return context != null ? context.promise() : Promise.promise();
+  }
+
+  /** Null if the calling code runs on no context of this client's Vert.x. */
+  ContextInternal callersContext() {
     ContextInternal context = (ContextInternal) Vertx.currentContext();
-    return context != null && context.owner() == vertx ? context.promise() : Promise.promise();
+    return context != null && context.owner() == vertx ? context : null;
+  }
+
+  ContextInternal streamContext() {
+    return (ContextInternal) vertx.getOrCreateContext();
+  }
+
+  /**
+   * Whether the call has to be a {@link TakingCall}: it takes something, and may wait for that or for the network. The
+   * blocking views, whose calls are off the context, give up by themselves.
+   */
+  boolean canBeGivenUp(OperationModel operation, Object[] arguments, CallTerms terms) {
+    int wait = operation.waitParameter();
+    return Takings.of(operation) != null && CallFutures.EXTENSIBLE && terms.onContext()
+        && (wait >= 0 && !((Wait) arguments[wait]).isNone() || path.repeats());
   }
 
   void send(CallTarget target, CallRequest request) {
-    send(target, request, request.deadlineMs());
+    if (givenUp.mayDelay(request)) {
+      givenUp.sendInTurn(request, () -> send(target, request, request.deadlineMs()));
+    } else {
+      send(target, request, request.deadlineMs());
+    }
   }
 
   private void send(CallTarget target, CallRequest request, long deadline) {
@@ -136,6 +164,9 @@ final class CallMaker {
     if (terms.cancel() != null) {
       terms.cancel().add(call);
     }
+    if (terms.taker() != null) {
+      terms.taker().sends(call);
+    }
     lostHolds.tellOverdue();
     path.call(call);
   }
@@ -148,7 +179,7 @@ final class CallMaker {
     if (unsent.request().terms().cancel() != null) {
       unsent.request().terms().cancel().remove(unsent);
     }
-    send(unsent.target(), unsent.request());
+    send(unsent.target(), unsent.request(), unsent.request().deadlineMs());
   }
 
   /**
@@ -188,13 +219,26 @@ final class CallMaker {
     return false;
   }
 
-  private boolean isSessionOf(ClientCall call) {
+  boolean isSessionOf(ClientCall call) {
     String session = call.caller().session();
     return !isClosed() && session.equals(path.session()) && !path.mayHaveEnded(session);
   }
 
   LostHolds lostHolds() {
     return lostHolds;
+  }
+
+  GivenUpCalls givenUp() {
+    return givenUp;
+  }
+
+  long nowMs() {
+    return path.nowMs();
+  }
+
+  /** Ends the session. */
+  Future<Void> close() {
+    return givenUp.settleBefore(path::close, promise());
   }
 
   CallNumbers numbers() {
@@ -211,10 +255,23 @@ final class CallMaker {
 
   /** Tells the object that the result of a call cannot be used. @return whether it has back what the call removed */
   Future<Boolean> putBack(ClientCall unused) {
+    Arguments number = Arguments.positional(Value.of(unused.caller().callId()));
+    if (unused.removals() == null) {
+      return followUp(unused, "put_back", number).map(BoolValue.TRUE::equals);
+    }
     Promise<Object> promise = Promise.promise();
-    send(unused.target(), CallRequest.plain("put_back", Arguments.positional(Value.of(unused.caller().callId())),
-        true, unused.caller(), Call.NO_DEADLINE, null, null, promise));
+    ClientCall call = newCall(unused.target(), "put_back", number, promise);
+    call.carry(unused.removals());
+    send(call);
     return promise.future().map(BoolValue.TRUE::equals);
+  }
+
+  /** Calls the same object as the same holder, until the host has the call or the session has ended. */
+  Future<Object> followUp(ClientCall earlier, String operation, Arguments arguments) {
+    Promise<Object> promise = Promise.promise();
+    send(earlier.target(), CallRequest.plain(operation, arguments, true, earlier.caller(), Call.NO_DEADLINE, null, null,
+        promise));
+    return promise.future();
   }
 
   private long deadline(CallTerms terms, Wait wait) {
@@ -228,6 +285,16 @@ final class CallMaker {
   private Clock.Timer after(long delayMs, Runnable action) {
     long timer = vertx.setTimer(Math.max(1, delayMs), fired -> action.run());
     return () -> vertx.cancelTimer(timer);
+  }
+
+  /** Sets a timer that does not end with the calling verticle. Returns false if Vert.x is closed. */
+  boolean schedule(long delayMs, Runnable action) {
+    try {
+      ((VertxInternal) vertx).nettyEventLoopGroup().schedule(action, delayMs, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (RejectedExecutionException closed) {
+      return false;
+    }
   }
 
   /** A call that is not numbered: when it is lost with its connection its maker makes another. */

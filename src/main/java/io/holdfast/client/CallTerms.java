@@ -14,30 +14,36 @@ import java.util.function.BooleanSupplier;
  * @param onContext whether the Future completes on the caller's context
  * @param wanted whether the caller still takes a result; null if it always does
  * @param key the idempotency key of the calls; null for none
+ * @param taker decides whether the program gets the result of one call; null in the terms of a proxy
  */
 record CallTerms(long timeoutMs, CancelSignal cancel, Guard guard, HoldWatch guardHold, boolean onContext,
-    BooleanSupplier wanted, IdempotencyKey key) {
+    BooleanSupplier wanted, IdempotencyKey key, TakingCall taker) {
   static final long DEFAULT_TIMEOUT = -1;
-  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null, null);
-  static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null, null);
+  static final CallTerms NONE = new CallTerms(DEFAULT_TIMEOUT, null, null, null, true, null, null, null);
+  static final CallTerms OFF_CONTEXT = new CallTerms(DEFAULT_TIMEOUT, null, null, null, false, null, null, null);
 
   CallTerms withTimeout(long ms) {
-    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted, key);
+    return new CallTerms(Math.max(0, ms), cancel, guard, guardHold, onContext, wanted, key, taker);
   }
 
   CallTerms withCancel(CancelSignal signal) {
-    return new CallTerms(timeoutMs, signal, guard, guardHold, onContext, wanted, key);
+    return new CallTerms(timeoutMs, signal, guard, guardHold, onContext, wanted, key, taker);
   }
 
   CallTerms withGuard(Guard other, HoldWatch itsHold) {
-    return new CallTerms(timeoutMs, cancel, other, itsHold, onContext, wanted, key);
+    return new CallTerms(timeoutMs, cancel, other, itsHold, onContext, wanted, key, taker);
   }
 
   CallTerms withWanted(BooleanSupplier other) {
-    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other, key);
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, other, key, taker);
+  }
+
+  /** The taker itself brings the answer to the caller's context. */
+  CallTerms of(TakingCall call) {
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, false, wanted, key, call);
   }
 
   CallTerms withKey(IdempotencyKey other) {
-    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, wanted, other);
+    return new CallTerms(timeoutMs, cancel, guard, guardHold, onContext, wanted, other, taker);
   }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -8,6 +9,8 @@ import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.value.Value;
 import io.holdfast.wire.OlderHost;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,6 +29,7 @@ final class ClientCall extends Call {
   private Object converted;
   private Consumer<Runnable> confirmation; // null if the host does not wait for one
   private boolean repeated;
+  private List<BooleanSupplier> removals;
 
   /** @param knowsOfLoss whether the program could know, when it made the call, that its session was lost */
   ClientCall(CallData data, CallMaker calls, CallRequest request, boolean knowsOfLoss) {
@@ -62,6 +66,16 @@ final class ClientCall extends Call {
     confirmation = received;
   }
 
+  /** Must be called before the call is sent. */
+  void carry(List<BooleanSupplier> removed) {
+    removals = removed;
+  }
+
+  @Override
+  public List<BooleanSupplier> removals() {
+    return removals;
+  }
+
   /** It was sent to its object before, and the answer was lost. */
   void repeated() {
     repeated = true;
@@ -83,6 +97,10 @@ final class ClientCall extends Call {
 
   @Override
   public HoldfastException refusalOf(Value result) {
+    TakingCall taker = request.terms().taker();
+    if (taker != null && taker.isCancelled()) {
+      return givenUp();
+    }
     String misfit = misfit(result);
     return misfit == null ? null : hadNoEffect(misfit);
   }
@@ -101,6 +119,10 @@ final class ClientCall extends Call {
       }
     }
     return null;
+  }
+
+  Cancelled givenUp() {
+    return new Cancelled(this + " had no effect: " + NOBODY_WAITS);
   }
 
   private Failed hadNoEffect(String misfit) {
@@ -127,15 +149,15 @@ final class ClientCall extends Call {
     }
     if (misfit != null && caller().repeatable()) {
       String why = misfit;
-      calls.putBack(this).onComplete(done -> {
-        boolean endsWithSession = done.failed() && !(done.cause() instanceof ObjectGone);
-        boolean isBack = endsWithSession ? confirmation != null : done.succeeded() && done.result();
+      putBack().onSuccess(isBack -> {
         if (isBack) {
           complete(result, hadNoEffect(why));
         } else {
           give(result);
         }
       });
+    } else if (failure == null && request.terms().taker() != null && !request.promise().future().isComplete()) {
+      request.terms().taker().answered(this, result);
     } else if (failure == null) {
       give(result);
     } else {
@@ -143,11 +165,30 @@ final class ClientCall extends Call {
     }
   }
 
-  private void give(Value result) {
+  /** Completes with true if the object has again what the call removed, or gets it with the end of the session. */
+  Future<Boolean> putBack() {
+    if (confirmation != null && !calls.isSessionOf(this)) {
+      return Future.succeededFuture(true);
+    }
+    return calls.putBack(this).otherwise(why -> !(why instanceof ObjectGone) && confirmation != null);
+  }
+
+  /** Tells the host that the program has the result, if the host still waits for that. */
+  void confirm(Runnable then) {
+    Consumer<Runnable> receipt = confirmation;
+    confirmation = null;
+    if (receipt == null) {
+      then.run();
+    } else {
+      receipt.accept(then);
+    }
+  }
+
+  void give(Value result) {
     if (confirmation == null) {
       complete(result, null);
     } else {
-      confirmation.accept(() -> complete(result, null));
+      confirm(() -> complete(result, null));
     }
   }
 
@@ -158,7 +199,7 @@ final class ClientCall extends Call {
   }
 
   /** With a result that does not fit, whoever converts it fails with an exception that holds it. */
-  private void complete(Value result, HoldfastException failure) {
+  void complete(Value result, HoldfastException failure) {
     if (caller().repeatable()) {
       calls.answered(this); // not earlier: the object still knows what it removed
     }

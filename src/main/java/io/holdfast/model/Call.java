@@ -14,6 +14,8 @@ import io.holdfast.model.call.RequestResults;
 import io.holdfast.model.call.Sender;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.value.Value;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
@@ -122,6 +124,14 @@ public abstract class Call {
    */
   public boolean confirms() {
     return false;
+  }
+
+  /**
+   * Where the object notes how to put back what this call removes; null for most calls. An object keeps that only for
+   * calls with a request id, so a caller in this JVM keeps it itself, and passes it with its {@code put_back}.
+   */
+  public List<BooleanSupplier> removals() {
+    return null;
   }
 
   /** What kind of caller has made it. */

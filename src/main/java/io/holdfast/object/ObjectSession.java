@@ -48,21 +48,12 @@ final class ObjectSession {
       return removed == null ? List.of() : removed;
     }
 
-    /**
-     * Puts back what the call removed, the latest first. What has no place any more does not keep the rest away.
-     *
-     * @return whether the object has everything again
-     */
+    /** Puts back what the call removed. @return whether the object has everything again */
     boolean putBack() {
-      List<BooleanSupplier> latestFirst = new ArrayList<>(removed());
-      Collections.reverse(latestFirst);
+      List<BooleanSupplier> removals = removed();
       removed = null; // only once
       toConfirm = false;
-      boolean isWhole = !latestFirst.isEmpty();
-      for (BooleanSupplier one : latestFirst) {
-        isWhole &= one.getAsBoolean();
-      }
-      return isWhole;
+      return ObjectSession.putBack(removals);
     }
   }
 
@@ -74,6 +65,21 @@ final class ObjectSession {
   private boolean repeatsNoMore; // a replay has passed its end
   private boolean isAway; // has no connection, as far as the object has heard
   private Waiter<?> latestParked; // from which the others are chained; null for none
+
+  /**
+   * Puts back what a call removed, the latest first. What has no place any more does not keep the rest away.
+   *
+   * @return whether the object has everything again
+   */
+  static boolean putBack(List<BooleanSupplier> removals) {
+    List<BooleanSupplier> latestFirst = new ArrayList<>(removals);
+    Collections.reverse(latestFirst);
+    boolean isWhole = !latestFirst.isEmpty();
+    for (BooleanSupplier one : latestFirst) {
+      isWhole &= one.getAsBoolean();
+    }
+    return isWhole;
+  }
 
   long floor() {
     return floor;

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * What the holder of a lock, of permits or of a read-write lock does with its hold. A hold belongs to one holder of one
- * session; each Java proxy is a holder of its own, however many threads share it. A call whose {@code await} timed out
- * or was interrupted still acquires. The locks of {@code objects.blocking()} belong to threads, and can be given up.
+ * session; each Java proxy is a holder of its own, however many threads share it. The locks of
+ * {@code objects.blocking()} belong to threads.
  *
  * <p>A hold without a lease lasts until it is released or its session ends. A hold with a lease also ends when the
  * lease runs out; it can be renewed any number of times. Acquiring again and renewing never shorten a hold: the lease

@@ -1,0 +1,323 @@
+package io.holdfast.client;
+
+import io.holdfast.error.HoldfastException.Cancelled;
+import io.holdfast.model.Caller;
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.Origin;
+import io.holdfast.model.Wait;
+import io.holdfast.value.Value;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.function.BiFunction;
+
+/**
+ * A request for an item or a lock, which takes it only while the program has an {@link Interest} in it.
+ *
+ * <p>When the program gives up, the call is <em>withdrawn</em>: it is cancelled, and what it has taken goes back. Its
+ * Future stays open, and if the program returns to it, the call is made again.
+ *
+ * <p>A program that has returned once probably waits in a loop. It would starve if each round lost its place in the
+ * line, or if each answer came between two rounds. So from then on the call <em>lingers</em> before it is withdrawn,
+ * for twice the program's longest absence, and keeps an answer for that time.
+ *
+ * <p>Thread-safe. {@link #nextAction} decides under the lock, and the action runs outside it.
+ */
+final class TakingCall implements Closeable {
+  private static final long LEAST_LINGER_MS = 50;
+  private static final Runnable NOTHING = () -> { };
+  /** Marks the context of a verticle whose waits have failed because it was undeployed. */
+  private static final Object UNDEPLOYED = new Object();
+
+  private enum TakingPhase {
+    /** No call is under way. */
+    IDLE,
+    SENT,
+    CANCELLED,
+    /** The answer is on its way to the caller's context. */
+    ARRIVING,
+    /** The answer is here, and can still go back. */
+    ANSWERED,
+    GIVING_BACK,
+    OVER
+  }
+
+  private final CallMaker calls;
+  private final Takings takings;
+  private final Object[] arguments;
+  private final int waitParameter;
+  private final Caller holder;
+  private final CallTerms terms;
+  private final BiFunction<Object[], CallTerms, Future<Object>> send;
+  private final ContextInternal context; // null for none
+  private final boolean endsWithVerticle;
+  private final Interest interest;
+  private final CallFuture<Object> future;
+  private final Future<Void> endOfStep = Interest.endOfUnwantedStep();
+  private final long beganMs;
+
+  // guarded by this
+  private TakingPhase phase = TakingPhase.SENT;
+  private ClientCall call; // null until it is sent
+  private Value answer;
+  private boolean isAway; // the program has given up, and not returned
+  private long leftMs;
+  private long lingerMs;
+  private boolean mayLinger;
+  private boolean hasTimer;
+  private boolean undeployed;
+
+  /** @param send makes one call with these arguments and terms */
+  TakingCall(CallMaker calls, OperationModel operation, Object[] arguments, Caller holder, CallTerms terms,
+      BiFunction<Object[], CallTerms, Future<Object>> send) {
+    this.calls = calls;
+    this.arguments = arguments;
+    this.holder = holder;
+    this.terms = terms.of(this);
+    this.send = send;
+    takings = Takings.of(operation);
+    waitParameter = operation.waitParameter();
+    context = calls.callersContext();
+    endsWithVerticle = context != null && context.isDeployment() && Origin.current() == null;
+    interest = new Interest(context, this::advance);
+    future = new CallFuture<>(context, interest);
+    beganMs = hasTimedWait() ? calls.nowMs() : 0;
+  }
+
+  Future<Object> begin() {
+    if (endsWithVerticle && !context.closeFuture().add(this) && context.get(UNDEPLOYED) != null) {
+      return future; // a loop that retries after a failure ends here, as it would at a timer of its verticle
+    }
+    attempt(arguments);
+    return future;
+  }
+
+  private void attempt(Object[] given) {
+    send.apply(given, terms).onComplete(this::attemptEnded);
+  }
+
+  private boolean hasTimedWait() {
+    return waitParameter >= 0 && !((Wait) arguments[waitParameter]).isForever();
+  }
+
+  private Object[] withRemainingWait() {
+    if (!hasTimedWait()) {
+      return arguments;
+    }
+    Object[] later = arguments.clone();
+    long passedMs = calls.nowMs() - beganMs;
+    later[waitParameter] = Wait.ofMillis(Math.max(0, ((Wait) arguments[waitParameter]).millis() - passedMs));
+    return later;
+  }
+
+  boolean acquiresFor(Caller other) {
+    return takings.isHold() && holder.holder().equals(other.holder());
+  }
+
+  synchronized boolean isCancelled() {
+    return phase == TakingPhase.CANCELLED;
+  }
+
+  // ---------------------------------------------------------------- events
+
+  /** Must be called before the call is sent. */
+  synchronized void sends(ClientCall next) {
+    call = next;
+    if (takings == Takings.ITEMS && !next.caller().repeatable()) {
+      next.carry(new ArrayList<>(1));
+    }
+    if (isCancelled()) {
+      next.cancel();
+    }
+  }
+
+  /** The call has succeeded, and stays open until its result is delivered or has gone back. */
+  void answered(ClientCall answered, Value result) {
+    boolean isWanted;
+    synchronized (this) {
+      answer = result;
+      isWanted = isWanted();
+      phase = isWanted ? TakingPhase.ARRIVING : TakingPhase.ANSWERED;
+    }
+    if (!isWanted) {
+      advance();
+    } else if (endOfStep == null) {
+      bring(answered);
+    } else {
+      endOfStep.onComplete(ended -> bring(answered));
+    }
+  }
+
+  /** The decision is made on the caller's context, where no timeout can come between it and the listeners. */
+  private void bring(ClientCall answered) {
+    answered.confirm(() -> {
+      if (context == null || context.isRunningOnContext()) {
+        arrived(answered);
+      } else {
+        context.succeededFuture().onComplete(there -> arrived(answered));
+      }
+    });
+  }
+
+  private void arrived(ClientCall answered) {
+    Runnable action;
+    synchronized (this) {
+      if (phase != TakingPhase.ARRIVING || call != answered) {
+        return;
+      }
+      phase = TakingPhase.ANSWERED;
+      action = nextAction();
+    }
+    action.run();
+  }
+
+  private void attemptEnded(Object result, Throwable failure) {
+    boolean wasWithdrawn;
+    synchronized (this) {
+      wasWithdrawn = failure instanceof Cancelled && (isCancelled() || phase == TakingPhase.GIVING_BACK);
+      phase = wasWithdrawn ? TakingPhase.IDLE : TakingPhase.OVER;
+      call = null;
+      answer = null;
+      if (endsWithVerticle) {
+        context.closeFuture().remove(this);
+      }
+    }
+    calls.givenUp().remove(this);
+    if (wasWithdrawn) {
+      advance();
+    } else {
+      future.settle(result, failure);
+    }
+  }
+
+  /** Withdraws the call now if it only lingers. Returns whether its attempt is about to end. */
+  boolean stopLingering() {
+    Runnable action;
+    boolean ends;
+    synchronized (this) {
+      mayLinger &= !isAway;
+      action = phase == TakingPhase.IDLE ? NOTHING : nextAction();
+      ends = isCancelled() || phase == TakingPhase.GIVING_BACK;
+    }
+    action.run();
+    return ends;
+  }
+
+  /** The verticle that has made the call is undeployed. */
+  @Override
+  public void close(Completable<Void> closed) {
+    boolean ends;
+    synchronized (this) {
+      ends = phase != TakingPhase.OVER && !interest.isShared();
+      undeployed = ends;
+    }
+    if (ends) {
+      context.put(UNDEPLOYED, true);
+      advance();
+      future.settle(null, new Cancelled("the wait has ended without taking anything, because its verticle was "
+          + "undeployed; to keep waiting, make the call outside the verticle"));
+    }
+    closed.succeed();
+  }
+
+  private void lingered() {
+    synchronized (this) {
+      hasTimer = false;
+    }
+    advance();
+  }
+
+  // ---------------------------------------------------------------- decisions
+
+  private void advance() {
+    nextAction().run();
+  }
+
+  private boolean isWanted() {
+    return interest.isWanted() && !undeployed;
+  }
+
+  private synchronized Runnable nextAction() {
+    if (phase == TakingPhase.OVER) {
+      return NOTHING;
+    }
+    interest.completing(true);
+    boolean isWanted = isWanted();
+    boolean isStale = phase == TakingPhase.ANSWERED && isAway && !calls.isSessionOf(call);
+    if (phase == TakingPhase.ANSWERED && isWanted && !isStale) {
+      phase = TakingPhase.OVER;
+      return delivery(call, answer);
+    }
+    interest.completing(false);
+    notePresence(isWanted);
+    Runnable action = !isStale && (isWanted || lingers()) ? continuation() : withdrawal();
+    if (isAway && phase != TakingPhase.IDLE) {
+      calls.givenUp().add(this);
+    }
+    return action;
+  }
+
+  private void notePresence(boolean isWanted) {
+    if (isWanted && isAway) {
+      lingerMs = Math.max(lingerMs, LEAST_LINGER_MS + 2 * (calls.nowMs() - leftMs));
+      mayLinger = true;
+    } else if (!isWanted && !isAway) {
+      leftMs = calls.nowMs();
+    }
+    isAway = !isWanted;
+  }
+
+  private boolean lingers() {
+    long remainingMs = mayLinger && !undeployed ? leftMs + lingerMs - calls.nowMs() : 0;
+    if (remainingMs > 0 && !hasTimer) {
+      hasTimer = calls.schedule(remainingMs, this::lingered);
+    }
+    return remainingMs > 0 && hasTimer;
+  }
+
+  private Runnable continuation() {
+    if (phase != TakingPhase.IDLE) {
+      return NOTHING;
+    }
+    phase = TakingPhase.SENT;
+    if (endsWithVerticle) {
+      context.closeFuture().add(this);
+    }
+    return () -> attempt(withRemainingWait());
+  }
+
+  private Runnable withdrawal() {
+    ClientCall withdrawn = call;
+    Value result = answer;
+    if (phase == TakingPhase.SENT) {
+      phase = TakingPhase.CANCELLED;
+      return withdrawn == null ? NOTHING : withdrawn::cancel;
+    } else if (phase == TakingPhase.ARRIVING || phase == TakingPhase.ANSWERED) {
+      phase = TakingPhase.GIVING_BACK;
+      return () -> takings.giveBack(calls, withdrawn, result).onSuccess(isBack -> {
+        if (isBack) {
+          withdrawn.complete(null, withdrawn.givenUp());
+        } else { // the Future keeps it, in case the program returns
+          withdrawn.give(result);
+        }
+      });
+    }
+    return NOTHING;
+  }
+
+  private Runnable delivery(ClientCall answered, Value result) {
+    if (takings.areIn(result)) {
+      interest.markTaken();
+    }
+    return () -> {
+      try {
+        answered.confirm(NOTHING); // an answer that has lingered cannot wait for its receipt: a poll would miss it
+        answered.complete(result, null);
+      } finally {
+        interest.completing(false);
+      }
+    };
+  }
+}
