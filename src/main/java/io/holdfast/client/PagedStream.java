@@ -17,13 +17,14 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.streams.ReadStream;
+import java.util.Iterator;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
 /**
- * States, entries or answers of actors, as they are read from the host. The stream asks for more only when its handler
+ * States, entries or answers of actors, or results of a pool. The stream asks the host for more only when its handler
  * has taken the earlier ones, so one that is paused costs nothing.
  *
  * <p>It goes on through lost connections and changes of the leader. After any other failure it calls the exception
@@ -73,6 +74,12 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     }
   }
 
+  /** Gives the items one by one, with calls of its own. Used on the context. */
+  interface ItemFeed<T> extends Iterator<Future<T>> {
+    /** The stream has ended. */
+    void close();
+  }
+
   /** What the streams of one client share. @param open those that wait for an answer or a retry */
   record Shared(CallMaker calls, Set<PagedStream<?, ?>> open, RunningClasses classes) {
   }
@@ -80,6 +87,7 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
   final Shared client;
   final ContextInternal context;
   private final PageSource<T> source;
+  private final ItemFeed<T> feed; // a stream has either this, or a client and a source
   final CancelSignal cancel; // null for none
 
   // on the context
@@ -101,6 +109,15 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     this.context = context;
     this.source = source;
     this.cancel = cancel;
+    feed = null;
+  }
+
+  PagedStream(ContextInternal context, ItemFeed<T> feed) {
+    this.context = context;
+    this.feed = feed;
+    client = null;
+    source = null;
+    cancel = null;
   }
 
   /** Ends the stream. The end handler is called, then no handler again. */
@@ -190,12 +207,37 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     }
     isBusy = false;
     if (handler != null && !hasEnded && items.isEmpty() && asking == null) {
-      Value next = source.next();
-      if (next == null) {
-        end(null);
-      } else if (demand > 0) {
-        ask(next);
+      if (feed == null) {
+        askSource();
+      } else {
+        askFeed();
       }
+    }
+  }
+
+  private void askFeed() {
+    if (!feed.hasNext()) {
+      end(null);
+    } else if (demand > 0) {
+      isBusy = true;
+      feed.next().onComplete(item -> context.runOnContext(later -> { // many items may be ready at once
+        isBusy = false;
+        if (item.failed()) {
+          end(item.cause());
+        } else if (!hasEnded) {
+          items.add(item.result());
+          tell();
+        }
+      }));
+    }
+  }
+
+  private void askSource() {
+    Value next = source.next();
+    if (next == null) {
+      end(null);
+    } else if (demand > 0) {
+      ask(next);
     }
   }
 
@@ -272,9 +314,13 @@ public abstract class PagedStream<T, S extends PagedStream<T, S>> implements Rea
     hasEnded = true;
     failure = why;
     items.clear();
-    stopWaiting();
-    context.owner().cancelTimer(retry);
-    source.close();
+    if (feed == null) {
+      stopWaiting();
+      context.owner().cancelTimer(retry);
+      source.close();
+    } else {
+      feed.close();
+    }
     if (asking != null) {
       asking.cancel();
     }

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Attaches one offer to the host's pool, takes its calls and hands in the answers. When the host has forgotten the
+ * Attaches one offer to a pool, takes its calls and hands in the answers. When the host has forgotten the
  * worker, it attaches again under a new id.
  *
  * <p>One request for calls waits in the host, as long as fewer than {@link Offer#most} calls run. Another one waits for
@@ -41,6 +41,7 @@ final class Attachment {
   private static final Backoff BACKOFF = new Backoff(100, 5_000);
 
   private final SharedObjects client;
+  private final String poolName;
   private final String name;
   private final Offer offer;
   private final ScheduledExecutorService desk;
@@ -57,8 +58,10 @@ final class Attachment {
   private record Stay(String id, SharedPool<Value> pool, SharedPool<Value> idle) {
   }
 
-  Attachment(SharedObjects client, String name, Offer offer, ScheduledExecutorService desk, SecureRandom random) {
+  Attachment(SharedObjects client, String poolName, String name, Offer offer, ScheduledExecutorService desk,
+      SecureRandom random) {
     this.client = client;
+    this.poolName = poolName;
     this.name = name;
     this.offer = offer;
     this.desk = desk;
@@ -80,11 +83,11 @@ final class Attachment {
     return attached.future();
   }
 
-  /** Hosts that run in a program of their own have the pool from the start, others when it is first used. */
+  /** Hosts that run in a program of their own have the pool 'workers' from the start. Others are made on use. */
   @SuppressWarnings("unchecked") // the proxy's values are Value, because no other class is given for them
   private Future<SharedPool<Value>> pool() {
-    return client.host().find(SharedPool.WORKERS).recover(e -> e instanceof NoSuchObject
-        ? client.host().create("pool", Optional.of(SharedPool.WORKERS), DictValue.of()) : Future.failedFuture(e))
+    return client.host().find(poolName).recover(e -> e instanceof NoSuchObject
+        ? client.host().create("pool", Optional.of(poolName), DictValue.of()) : Future.failedFuture(e))
         .map(pool -> client.at(SharedPool.class, new RefValue(pool.name(), pool.type(), pool.incarnation())));
   }
 

@@ -4,12 +4,14 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.FunctionModel;
+import io.holdfast.types.pool.SharedPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.Serializable;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
@@ -72,6 +74,7 @@ public final class Workers {
   }
 
   private final Future<SharedObjects> client;
+  private final String pool;
   private final int parallel;
   /** Where the worker takes calls and hands in answers. A thread of its own keeps the calls in order. */
   private final ScheduledExecutorService desk = CodeThreads.desk();
@@ -80,8 +83,9 @@ public final class Workers {
   private final List<Attachment> attachments = new ArrayList<>();
   private Future<Void> closed; // null until somebody closes it
 
-  private Workers(Future<SharedObjects> client, int parallel) {
+  private Workers(Future<SharedObjects> client, String pool, int parallel) {
     this.client = client;
+    this.pool = pool;
     this.parallel = parallel;
   }
 
@@ -92,10 +96,25 @@ public final class Workers {
 
   /** As above. @param parallel how often one function may run at the same time, 1 to 256 */
   public static Workers attach(SharedObjects objects, int parallel) {
+    return attach(objects, SharedPool.WORKERS, parallel);
+  }
+
+  /** Joins the pool with this name, which is created on first use. Callers reach it with {@code objects.pool(name)}. */
+  public static Workers attach(SharedObjects objects, String pool) {
+    return attach(objects, pool, Runtime.getRuntime().availableProcessors());
+  }
+
+  /**
+   * As above.
+   *
+   * @param parallel how often one function may run at the same time, 1 to 256
+   */
+  public static Workers attach(SharedObjects objects, String pool, int parallel) {
+    Objects.requireNonNull(pool, "'pool' is null; for the host's own pool, leave it out");
     if (parallel < 1 || parallel > CodeThreads.MOST) {
       throw new IllegalArgumentException("'parallel' is 1 to " + CodeThreads.MOST + ", not " + parallel);
     }
-    return new Workers(objects.openAnother(LEASE_MS), parallel);
+    return new Workers(objects.openAnother(LEASE_MS), pool, parallel);
   }
 
   // ---------------------------------------------------------------- offers
@@ -157,8 +176,8 @@ public final class Workers {
     }
     Promise<Void> offered = Promise.promise();
     client.onFailure(offered::fail).onSuccess(objects -> {
-      Attachment attachment = new Attachment(objects, name + "@java-" + ProcessHandle.current().pid(), offer, desk,
-          RANDOM);
+      Attachment attachment = new Attachment(objects, pool, name + "@java-" + ProcessHandle.current().pid(), offer,
+          desk, RANDOM);
       synchronized (this) {
         if (closed != null) {
           offered.fail(new Unavailable("these workers are closed; attach others"));
