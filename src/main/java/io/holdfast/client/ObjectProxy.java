@@ -150,14 +150,18 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
-    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent));
+    if (calls.canBeGivenUp(operation, arguments, terms)) {
+      return new TakingCall(calls, operation, arguments, holder, terms, (given, itsTerms) ->
+          send(operation, given, given == arguments ? values : stored.arguments(operation, given), itsTerms)).begin();
+    }
+    return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, terms));
   }
 
-  private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values) {
+  private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values, CallTerms itsTerms) {
     int wait = operation.waitParameter();
     boolean releases = hold != null && operation.name().startsWith("release");
     Supplier<Future<Object>> call = () -> CallFutures.map(calls.call(reference, model.name(), operation.name(), values,
-        holder, terms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
+        holder, itsTerms, wait < 0 ? Wait.none() : (Wait) arguments[wait], releases,
         operation.answersWithData() ? stored.converting(operation.converter()) : null),
         stored.converting(operation.resultReader()));
     if (hold == null) {

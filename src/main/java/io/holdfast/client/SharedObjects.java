@@ -26,6 +26,7 @@ import io.holdfast.types.HoldOperations;
 import io.holdfast.types.ProxiesWithOptions;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.TypeOptions;
+import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -548,6 +549,18 @@ public final class SharedObjects implements ProxiesWithOptions {
     return call(object, "change_options", options).map(DictValue.class::cast);
   }
 
+  // ---------------------------------------------------------------- functions of workers
+
+  /** Runs the functions of the workers in the host's own pool, {@code workers}. */
+  public FunctionPool pool() {
+    return pool(SharedPool.WORKERS);
+  }
+
+  /** Runs the functions of the workers that have joined the pool with this name. */
+  public FunctionPool pool(String name) {
+    return FunctionPool.named(this, calls, name);
+  }
+
   // ---------------------------------------------------------------- worker loops
 
   /**
@@ -684,7 +697,7 @@ public final class SharedObjects implements ProxiesWithOptions {
    */
   public Future<Void> close() {
     Future<Void> unwatched = new StopSteps().runEach(List.copyOf(watches), Watch::close).run(states::close).done();
-    return path.close().compose(closed -> unwatched); // the future of the path, because it has the caller's context
+    return calls.close().compose(closed -> unwatched); // that future first, because it has the caller's context
   }
 
   /**

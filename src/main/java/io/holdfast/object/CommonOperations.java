@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Runs the operations that objects of every type have. Made for one call. */
 final class CommonOperations implements ObjectOperations {
@@ -71,7 +72,9 @@ final class CommonOperations implements ObjectOperations {
 
   @Override
   public Future<Boolean> putBack(long number) {
-    return Future.succeededFuture(sessions.putBack(turn.caller().session(), number));
+    List<BooleanSupplier> carried = turn.current().removals();
+    return Future.succeededFuture(carried != null ? ObjectSession.putBack(carried)
+        : sessions.putBack(turn.caller().session(), number));
   }
 
   @Override

@@ -316,7 +316,8 @@ final class Turn {
 
   /** Notes how to put back, in a later turn, what the next fact removes for the caller. */
   private void addRemoval(Object fact) {
-    BooleanSupplier putBack = undoable.caller().repeatable() ? live.object.putBackOf(fact) : null;
+    boolean mayComeBack = undoable.caller().repeatable() || undoable.removals() != null;
+    BooleanSupplier putBack = mayComeBack ? live.object.putBackOf(fact) : null;
     if (putBack != null) {
       removed = removed == null ? new ArrayList<>(1) : removed;
       removed.add(putBack);
@@ -438,6 +439,9 @@ final class Turn {
   /** Answers the call with the result, or with the failure unless that is null. A repeat gets the same answer. */
   void finish(Call call, Value result, HoldfastException failure) {
     boolean toConfirm = removed != null && failure == null && call.confirms();
+    if (removed != null && call.removals() != null) {
+      call.removals().addAll(removed);
+    }
     if (passed != null) {
       passed.answered(call);
     }
