@@ -108,3 +108,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: never}
             exp_annotations: {summary: "No backup has succeeded: start 'holdfast backup run', or read its log"}
+
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_tls_expiry_seconds{instance="yearly"}', values: '1728000x10'}
+      - {series: 'holdfast_tls_expiring_certificates{instance="yearly"}', values: '1x10'}
+      - {series: 'holdfast_tls_failed_renewals{instance="yearly"}', values: '1x10'}
+      - {series: 'holdfast_tls_expiry_seconds{instance="daily"}', values: '50000x10'}
+      - {series: 'holdfast_tls_expiring_certificates{instance="daily"}', values: '0x10'}
+      - {series: 'holdfast_tls_failed_renewals{instance="daily"}', values: '0x9 1'}
+    alert_rule_test:
+      - alertname: HoldfastCertificateExpires
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: yearly}
+            exp_annotations: {summary: "A certificate of yearly has 20d 0h 0m 0s left: 'holdfast top' names the file"}
+      - alertname: HoldfastCertificateUnusable
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: yearly}
+            exp_annotations: {summary: "yearly cannot use its changed TLS files: 'holdfast top' says why"}

@@ -85,6 +85,20 @@ groups:
         annotations:
           summary: "No backup has succeeded: start 'holdfast backup run', or read its log"
 
+      - alert: HoldfastCertificateExpires
+        expr: holdfast_tls_expiry_seconds and holdfast_tls_expiring_certificates > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left: 'holdfast top' names the file"
+
+      - alert: HoldfastCertificateUnusable
+        expr: holdfast_tls_failed_renewals > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its changed TLS files: 'holdfast top' says why"
+
       - alert: HoldfastVoterLost
         expr: max by (job) (holdfast_cluster_voters{state="missing"}) > 0
         for: 2m

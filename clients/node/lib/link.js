@@ -3,6 +3,7 @@ const { createHmac, randomBytes, timingSafeEqual } = require('node:crypto');
 const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
+const { withFiles } = require('./tls-files.js');
 const { decode } = require('./values.js');
 const { explained } = require('./versions.js');
 
@@ -97,7 +98,7 @@ class Link {
       host, port, autoSelectFamily: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: SILENCE_MS,
     };
     const servername = net.isIP(host) ? undefined : host;
-    const socket = options.tls ? tls.connect({ servername, ...options.tls, ...to }) : net.connect(to);
+    const socket = options.tls ? tls.connect({ servername, ...withFiles(options.tls), ...to }) : net.connect(to);
     return new Link(socket, at, owner);
   }
 

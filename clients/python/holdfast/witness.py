@@ -33,21 +33,10 @@ class Route(NamedTuple):
     certificate_key: Optional[str] = None
 
     def settings(self) -> Settings:
-        """Reads the files again, which may have been renewed."""
         if self.trust is None:
             return self.plain
-        import ssl  # a Python may lack it
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        tls.verify_flags |= getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0x80000)  # as Java, which needs no root
-        option = "--trust " + self.trust
-        try:
-            tls.load_verify_locations(self.trust)
-            if self.certificate is not None:
-                option = "--certificate %s with --certificate-key %s" % (self.certificate, self.certificate_key)
-                tls.load_cert_chain(self.certificate, self.certificate_key, password="")
-        except OSError as error:
-            raise OSError("cannot use %s (%s); give a PEM file without a password" % (option, error)) from None
-        return self.plain._replace(tls=tls)
+        from .tls import TlsFiles  # a Python may lack ssl
+        return self.plain._replace(tls=TlsFiles(self.trust, self.certificate, self.certificate_key))
 
 
 def line_of_worker(settings: Settings, opener: Opener) -> Connection:

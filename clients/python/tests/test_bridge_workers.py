@@ -308,8 +308,8 @@ class BridgeWorkersTest(unittest.TestCase):
                 self.assertEqual(4, self.m.find("workers").call(slow, [2]))
 
     def test_what_cannot_work_ends_the_command_with_its_cause(self) -> None:
-        for options, cause in ((["--trust", "shop.py"], "cannot use --trust"), (["--idle", "0"], "from 1 to"),
-                               (["--certificate-key", "shop.py"], "cannot use --certificate"),
+        for options, cause in ((["--trust", "shop.py"], "cannot use the trusted"), (["--idle", "0"], "from 1 to"),
+                               (["--certificate-key", "shop.py"], "cannot use the certificate"),
                                (["--authkey-file", "../authkey"], "no user with this name")):
             worker = self.command(*options)
             worker.until(cause)

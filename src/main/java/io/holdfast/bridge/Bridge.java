@@ -2,6 +2,7 @@ package io.holdfast.bridge;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
+import io.holdfast.host.monitor.ListenerTls;
 import io.holdfast.object.Clock;
 import io.holdfast.system.StopSteps;
 import io.holdfast.wire.AuthProof;
@@ -11,6 +12,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetServerOptions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,12 +40,16 @@ public final class Bridge {
   private final List<BridgeListener> listeners;
   private final String deployment;
   private final Runnable leaveMetrics;
+  private final ListenerTls tls; // null without TLS
 
   private Bridge(BridgeSetup setup, List<BridgeListener> listeners, String deployment) {
     this.setup = setup;
     this.listeners = listeners;
     this.deployment = deployment;
     leaveMetrics = setup.host().metrics().add(this::stats);
+    NetServerOptions net = setup.options().net();
+    tls = !net.isSsl() ? null : new ListenerTls(setup.host().vertx(), setup.host().clock(), "bridge",
+        net.getSslOptions(), next -> Future.join(listeners.stream().map(each -> each.useTls(next)).toList()));
   }
 
   private EntranceStats stats() {
@@ -74,9 +80,10 @@ public final class Bridge {
       BridgeListener listener = new BridgeListener(setup, port);
       listeners.add(listener);
       return listener;
-    }, new DeploymentOptions().setInstances(setup.loops().size())).map(id -> {
+    }, new DeploymentOptions().setInstances(setup.loops().size())).compose(id -> {
       host.ports().put("bridge", listeners.get(0).port());
-      return new Bridge(setup, listeners, id);
+      Bridge bridge = new Bridge(setup, listeners, id);
+      return bridge.tls == null ? Future.succeededFuture(bridge) : host.certificates().add(bridge.tls).map(bridge);
     });
   }
 
@@ -93,13 +100,13 @@ public final class Bridge {
   }
 
   /**
-   * Uses the certificates of these options for new connections. Has no effect without TLS.
+   * Uses the certificates of these options for new connections. Has no effect without TLS. Files that are replaced at
+   * the same path take effect without this call.
    *
    * @return fails if they cannot be read; then the bridge goes on with those that it has
    */
   public Future<Void> renewTls(BridgeOptions options) {
-    return !options.net().isSsl() || !setup.options().net().isSsl() ? Future.succeededFuture()
-        : Future.join(listeners.stream().map(listener -> listener.renewTls(options)).toList()).mapEmpty();
+    return tls == null || !options.net().isSsl() ? Future.succeededFuture() : tls.renew(options.net().getSslOptions());
   }
 
   /** The port the bridge listens on. */
@@ -123,6 +130,7 @@ public final class Bridge {
    */
   public Future<Void> stop() {
     return new StopSteps().run(leaveMetrics).run(() -> setup.host().ports().remove("bridge", port()))
+        .run(() -> setup.host().certificates().remove(tls))
         .awaitAll(listeners, listener -> listener.stop().otherwiseEmpty()) // the next step closes it by force
         .await(() -> setup.host().vertx().undeploy(deployment)).done();
   }

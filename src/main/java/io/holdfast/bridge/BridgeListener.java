@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.ServerSSLOptions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,9 +40,8 @@ final class BridgeListener implements HostPart {
     return server.listen();
   }
 
-  /** Reads the certificates again. Connections that are open keep theirs. */
-  Future<Boolean> renewTls(BridgeOptions options) {
-    return server.updateSSLOptions(options.net().getSslOptions(), true);
+  Future<Boolean> useTls(ServerSSLOptions tls) {
+    return server.updateSSLOptions(tls, true);
   }
 
   private void connected(NetSocket socket) {

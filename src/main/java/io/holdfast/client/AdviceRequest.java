@@ -12,7 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 
 /** Asks one host whether this client should move there, on a connection of its own. It has no effect at the host. */
@@ -39,9 +38,9 @@ final class AdviceRequest implements FrameDecoder.Sink {
   }
 
   /** @return true only if the host has the key and says so; never fails */
-  Future<Boolean> send(ContextInternal context, NetClient client) {
+  Future<Boolean> send(ContextInternal context, BridgeDialer dialer) {
     long deadline = context.setTimer(LONGEST_MS, late -> cancel());
-    client.connect(address.port(), address.host()).onFailure(unreachable -> cancel()).onSuccess(connected -> {
+    dialer.connect(address).onFailure(unreachable -> cancel()).onSuccess(connected -> {
       socket = connected.handler(this::received).closeHandler(gone -> cancel()).exceptionHandler(broken -> cancel());
       write(DictValue.of("op", "hello"));
       advice.future().onComplete(done -> connected.close());

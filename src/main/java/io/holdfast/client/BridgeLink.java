@@ -29,7 +29,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
-import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.util.Base64;
@@ -104,9 +103,9 @@ final class BridgeLink implements FrameDecoder.Sink {
    * @param before the session to resume, if it still lives
    * @return fails with {@link Denied} for a wrong key, with {@link Unavailable} if no host answers there
    */
-  static Future<BridgeLink> open(ContextInternal context, NetClient client, BridgeAddress address, BridgePath path,
+  static Future<BridgeLink> open(ContextInternal context, BridgeDialer dialer, BridgeAddress address, BridgePath path,
       Supplier<byte[]> nonces, Optional<Credentials> before) {
-    return client.connect(address.port(), address.host())
+    return dialer.connect(address)
         .recover(e -> Future.failedFuture(new Unavailable("no connection to " + address + ": " + e.getMessage()
             + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()))))
         .compose(socket -> new BridgeLink(context, socket, address, path, nonces.get(), before).start());

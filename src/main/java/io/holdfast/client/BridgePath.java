@@ -23,10 +23,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -93,7 +89,7 @@ public final class BridgePath implements CallPath {
   private final ContextInternal context;
   private final CloseFuture owner;
   private final Closeable closeHook = done -> close().onComplete(done);
-  private final NetClient client;
+  private final BridgeDialer dialer;
   private final Promise<BridgePath> connected;
   private final ConcurrentLinkedQueue<Call> arriving = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean arrivalWaits = new AtomicBoolean();
@@ -138,13 +134,7 @@ public final class BridgePath implements CallPath {
     this.owner = owner;
     this.address = address;
     this.connected = connected;
-    NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true)
-        .setConnectTimeout(5_000);
-    address.trustPath().ifPresent(path -> options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS")
-        .setTrustOptions(new PemTrustOptions().addCertPath(path)));
-    address.certificate().ifPresent(files -> options.setKeyCertOptions(new PemKeyCertOptions()
-        .setCertPath(files.certificatePath()).setKeyPath(files.keyPath())));
-    client = context.owner().createNetClient(options);
+    dialer = new BridgeDialer(context, address);
   }
 
   /**
@@ -207,7 +197,7 @@ public final class BridgePath implements CallPath {
   }
 
   private Future<BridgeLink> open(Optional<BridgeLink.Credentials> before) {
-    return BridgeLink.open(context, client, address, this, BridgePath::randomNonce, before);
+    return BridgeLink.open(context, dialer, address, this, BridgePath::randomNonce, before);
   }
 
   private static byte[] randomNonce() {
@@ -222,7 +212,7 @@ public final class BridgePath implements CallPath {
     session = credentials.session();
     life = new SessionLife(credentials.leaseMs(), opened.provedMs());
     lookout = opened.node().filter(node -> !address.others().isEmpty() && credentials.leaseMs() > 0)
-        .map(node -> new Lookout(context, client, BridgePath::randomNonce, address, node, this::moveTo)).orElse(null);
+        .map(node -> new Lookout(context, dialer, BridgePath::randomNonce, address, node, this::moveTo)).orElse(null);
     inDoubt = false;
     holds &= opened.isResumed();
     pings.clear();
@@ -744,7 +734,7 @@ public final class BridgePath implements CallPath {
     boolean isOver = dismissed || credentials == null || life.mayHaveEnded(nowMs()) || credentials.leaseMs() == 0;
     if (isOver || closed && context.owner().closeFuture().isClosed()) {
       finish();
-      client.close();
+      dialer.close();
       owner.remove(closeHook);
     } else {
       context.setTimer(retries.failed(credentials.leaseMs()), again -> reconnect());

@@ -2,7 +2,6 @@ package io.holdfast.client;
 
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.NetClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,7 +22,7 @@ final class Lookout {
   private enum Trouble { NONE, SILENT, NO_LEADER }
 
   private final ContextInternal context;
-  private final NetClient client;
+  private final BridgeDialer dialer;
   private final Supplier<byte[]> nonces;
   private final BridgeAddress own;
   private final String node;
@@ -46,10 +45,10 @@ final class Lookout {
    * @param node what the host at {@code own} is called in its cluster
    * @param move gets the same addresses, with the better host first
    */
-  Lookout(ContextInternal context, NetClient client, Supplier<byte[]> nonces, BridgeAddress own, String node,
+  Lookout(ContextInternal context, BridgeDialer dialer, Supplier<byte[]> nonces, BridgeAddress own, String node,
       Consumer<BridgeAddress> move) {
     this.context = context;
-    this.client = client;
+    this.dialer = dialer;
     this.nonces = nonces;
     this.own = own;
     this.node = node;
@@ -83,7 +82,7 @@ final class Lookout {
 
   private void ask(Other other) {
     other.request = new AdviceRequest(other.address, nonces.get(), node, trouble == Trouble.NO_LEADER);
-    Future<Boolean> advice = other.request.send(context, client);
+    Future<Boolean> advice = other.request.send(context, dialer);
     advice.onSuccess(shouldMove -> {
       other.request = null;
       if (shouldMove && others.contains(other)) {

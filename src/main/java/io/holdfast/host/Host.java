@@ -13,6 +13,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.monitor.CallRates;
 import io.holdfast.host.monitor.FrameMemory;
 import io.holdfast.host.monitor.HeapGuard;
+import io.holdfast.host.monitor.HostCertificates;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.monitor.JournalMeter;
 import io.holdfast.host.monitor.LargestObjects;
@@ -131,6 +132,7 @@ public final class Host implements Shareable {
   private final Connections sessions;
   private final Metrics metrics;
   private final HostOverview overview;
+  private final HostCertificates certificates;
   private final Router router;
   private final Scheduler clock;
   private final HeapGuard heap;
@@ -167,6 +169,8 @@ public final class Host implements Shareable {
     metrics = new Metrics(clock);
     metrics.gauge("holdfast.sessions", "Open sessions of clients", sessions::size);
     metrics.gauge("holdfast.heap.limit.bytes", "Heap in use above which objects may not grow", heap::limitBytes);
+    certificates = new HostCertificates(vertx, clock);
+    metrics.certificates(certificates);
     this.types = types;
     ObjectsInUse inUse = new ObjectsInUse(clock::nowMs);
     AuditLog audit = new AuditLog(clock, sessions::find, this::typeOf);
@@ -196,7 +200,7 @@ public final class Host implements Shareable {
     CallRates rates = new CallRates(metrics::calls, metrics::failures);
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
-        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses);
+        new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
     service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
         () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock,
         new Erasures(directory, partitions, overview::cluster, clock, platform::newId), archives);
@@ -280,6 +284,7 @@ public final class Host implements Shareable {
     actors.offered().look();
     actors.schemas().look();
     actors.migrations().look();
+    certificates.poll();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
       reliefs.relieve(true);
@@ -450,6 +455,12 @@ public final class Host implements Shareable {
   @ApiStatus.Internal
   public FrameMemory frameMemory() {
     return frameMemory;
+  }
+
+  /** The certificates of the listeners. */
+  @ApiStatus.Internal
+  public HostCertificates certificates() {
+    return certificates;
   }
 
   /** The clock that the deadlines of calls use. */

@@ -3,6 +3,7 @@ package io.holdfast.host;
 import io.holdfast.host.HostOperations.EntranceStats;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
+import io.holdfast.host.monitor.HostCertificates;
 import io.holdfast.host.monitor.TypeMeter;
 import io.holdfast.journal.DiskHealth;
 import io.holdfast.journal.JournalLoad;
@@ -106,6 +107,14 @@ public final class Metrics {
         () -> archives.get().stream().filter(archive -> archive.lateMs() > 0).count());
     gauge("holdfast.backup.expiry.problems", "Archives whose old backups cannot be deleted, or soon expire earlier",
         () -> archives.get().stream().filter(BackupStatus::hasExpiryProblem).count());
+  }
+
+  void certificates(HostCertificates certificates) {
+    gauge("holdfast.tls.expiry.seconds", "Time until the first certificate in use expires", certificates::secondsLeft);
+    gauge("holdfast.tls.expiring.certificates", "Certificates in use that expire soon or have expired",
+        () -> certificates.expiring().count());
+    gauge("holdfast.tls.failed.renewals", "Sets of changed TLS files that cannot be used",
+        () -> certificates.failedRenewals().count());
   }
 
   private void count(String meter, String description, String entrance, ToLongFunction<EntranceStats> count) {

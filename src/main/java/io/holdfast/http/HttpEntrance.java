@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.EntranceStats;
+import io.holdfast.host.monitor.ListenerTls;
 import io.holdfast.model.Arguments;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
@@ -71,6 +72,7 @@ public final class HttpEntrance {
   private final long sweep;
   private final Runnable leaveMetrics;
   private HttpServer server; // null when it is mounted
+  private volatile ListenerTls tls; // likewise, or without TLS
   private MetricsPage metrics; // guarded by this; null until somebody asks
 
   /** @param onlyHere whether nobody beyond this machine reaches it */
@@ -142,7 +144,14 @@ public final class HttpEntrance {
 
   private Future<HttpEntrance> listen() {
     server = host.vertx().createHttpServer(options.server());
-    return server.connectionHandler(this::connected).requestHandler(router).listen().map(this);
+    return server.connectionHandler(this::connected).requestHandler(router).listen()
+        .compose(open -> options.isTls() ? watchTls() : Future.succeededFuture()).map(this);
+  }
+
+  private Future<Void> watchTls() {
+    tls = new ListenerTls(host.vertx(), host.clock(), "HTTP", options.server().getSslOptions(),
+        next -> server.updateSSLOptions(next, true));
+    return host.certificates().add(tls);
   }
 
   private void connected(HttpConnection connection) {
@@ -332,13 +341,13 @@ public final class HttpEntrance {
   }
 
   /**
-   * Uses the certificates of these options for new connections. Has no effect without TLS.
+   * Uses the certificates of these options for new connections. Has no effect without TLS. Files that are replaced at
+   * the same path take effect without this call.
    *
    * @return fails if they cannot be read; then the entrance goes on with those that it has
    */
   public Future<Void> renewTls(HttpOptions with) {
-    return !with.isTls() || !options.isTls() ? Future.succeededFuture()
-        : server.updateSSLOptions(with.server().getSslOptions(), true).mapEmpty();
+    return tls == null || !with.isTls() ? Future.succeededFuture() : tls.renew(with.server().getSslOptions());
   }
 
   /** The port that it listens at. */
@@ -379,7 +388,7 @@ public final class HttpEntrance {
   /** Stops accepting connections, cancels waiting calls and signs everybody out. The host keeps running. */
   public Future<Void> stop() {
     return new StopSteps().run(this::beginStop).run(() -> host.vertx().cancelTimer(sweep)).run(leaveMetrics)
-        .run(signIns::close).run(this::closeMetrics)
+        .run(signIns::close).run(this::closeMetrics).run(() -> host.certificates().remove(tls))
         .await(() -> server == null ? Future.succeededFuture() : server.shutdown(CLOSE_MS, TimeUnit.MILLISECONDS))
         .done();
   }

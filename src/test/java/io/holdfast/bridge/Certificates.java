@@ -41,6 +41,14 @@ public final class Certificates {
     return this;
   }
 
+  /** As above. It is valid for a year, which began so many days ago. */
+  public Certificates ofAge(String name, int days) {
+    keytool("-genkeypair", "-alias", name, "-dname", "CN=" + name, "-ext", "SAN=" + THIS_MACHINE, "-keyalg", "EC",
+        "-startdate", "%+dd".formatted(-days), "-validity", "365");
+    write(name);
+    return this;
+  }
+
   /** A certificate of that subject. */
   public Certificates issued(String name, String subject, String issuer) {
     keytool("-genkeypair", "-alias", name, "-dname", subject, "-ext", "SAN=" + THIS_MACHINE, "-keyalg", "EC",

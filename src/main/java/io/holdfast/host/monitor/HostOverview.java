@@ -97,6 +97,7 @@ public final class HostOverview {
   private final Supplier<DiskHealth> disk;
   private final LargestObjects largest;
   private final Supplier<List<BackupStatus>> backups;
+  private final HostCertificates certificates;
   private final History history = new History();
   private final LocalPrograms programs = new LocalPrograms(Path.of("/proc"));
   private final Set<String> unnamed = new HashSet<>(); // sessions whose programs were looked for; guarded by this
@@ -119,7 +120,8 @@ public final class HostOverview {
   public HostOverview(Vertx vertx, Clock clock, HostOptions options, Directory directory, ObjectsInUse inUse,
       LocalObjects objects, HostedActors actors, Connections sessions, SessionLedger ledger, CallRates rates,
       Supplier<String> refusal, Supplier<DiskHealth> disk, LargestObjects largest,
-      Supplier<List<BackupStatus>> backups) {
+      Supplier<List<BackupStatus>> backups, HostCertificates certificates) {
+    this.certificates = certificates;
     this.backups = backups;
     this.ledger = ledger;
     this.largest = largest;
@@ -185,7 +187,7 @@ public final class HostOverview {
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
-            withoutUsers(itself)).flatMap(some -> some).toList(),
+            withoutUsers(itself), certificates.findings(itself)).flatMap(some -> some).toList(),
         actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.server.settings;
 
+import io.holdfast.system.PemFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.file.FileSystemOptions;
@@ -8,18 +9,11 @@ import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import javax.net.ssl.X509KeyManager;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Reads the PEM files of a host as its entrances will, before one of them starts or changes its certificate. */
 @ApiStatus.Internal
 public final class TlsFiles implements AutoCloseable {
-  private static final int MAX_BYTES = 16 << 20;
-
   private final Settings settings;
   private final Terminal terminal;
   private Vertx own; // null unless one had to be made
@@ -44,41 +38,17 @@ public final class TlsFiles implements AutoCloseable {
   public void requireKeyOfCertificate() {
     PemKeyCertOptions pair = new PemKeyCertOptions().setCertValue(content(Setting.TLS_CERTIFICATE))
         .setKeyValue(content(Setting.TLS_KEY));
-    PrivateKey key;
-    PublicKey certified;
+    boolean fits;
     try {
-      String alias = pair.loadKeyStore(vertx()).aliases().nextElement();
-      X509KeyManager keys = (X509KeyManager) pair.getKeyManagerFactory(vertx()).getKeyManagers()[0];
-      key = keys.getPrivateKey(alias);
-      certified = keys.getCertificateChain(alias)[0].getPublicKey();
+      fits = PemFiles.certificateOfKey(vertx(), pair).isPresent();
     } catch (Exception e) {
       throw refused(Setting.TLS_KEY, "it has no usable key for " + Setting.TLS_CERTIFICATE.key() + " (" + e.getMessage()
           + "); give a PEM file with the private key in PKCS #8, without a password");
     }
-    if (!belongTogether(key, certified)) {
+    if (!fits) {
       throw refused(Setting.TLS_KEY, "it is not the key of the first certificate in "
           + UsageException.shown(settings.text(Setting.TLS_CERTIFICATE)) + "; give the key that this certificate was "
           + "issued for, and put the host's own certificate first");
-    }
-  }
-
-  private static boolean belongTogether(PrivateKey key, PublicKey certified) {
-    String algorithm = switch (key.getAlgorithm()) {
-      case "RSA" -> "SHA256withRSA";
-      case "EC" -> "SHA256withECDSA";
-      default -> null;
-    };
-    if (algorithm == null) {
-      return true; // it cannot be told here
-    }
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(key);
-      byte[] signed = signature.sign();
-      signature.initVerify(certified);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException ofAnotherKind) {
-      return false;
     }
   }
 
@@ -102,7 +72,7 @@ public final class TlsFiles implements AutoCloseable {
 
   private Buffer content(Setting setting) {
     try (InputStream in = Files.newInputStream(terminal.resolve(settings.text(setting)))) {
-      return Buffer.buffer(in.readNBytes(MAX_BYTES));
+      return Buffer.buffer(in.readNBytes(PemFiles.MAX_BYTES));
     } catch (IOException e) {
       throw refused(setting, AuthKey.reason(e) + "; give a PEM file");
     }

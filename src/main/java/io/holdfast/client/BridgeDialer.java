@@ -1,0 +1,56 @@
+package io.holdfast.client;
+
+import io.holdfast.system.OwnThreads;
+import io.holdfast.system.PemFiles;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the sockets of a client. It reads the TLS files for each, because they may have been renewed. */
+final class BridgeDialer {
+  private static final Logger log = LoggerFactory.getLogger(BridgeDialer.class);
+
+  private final Context context;
+  private final NetClientOptions options = new NetClientOptions().setTcpNoDelay(true).setTcpKeepAlive(true)
+      .setConnectTimeout(5_000);
+  private final NetClient client;
+  private boolean shouldWarn; // the files were usable the last time
+
+  /** Call this and all methods on the context. */
+  BridgeDialer(Context context, BridgeAddress address) {
+    this.context = context;
+    address.trustPath().ifPresent(path -> options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS")
+        .setTrustOptions(new PemTrustOptions().addCertPath(path)));
+    address.certificate().ifPresent(files -> options.setKeyCertOptions(new PemKeyCertOptions()
+        .setCertPath(files.certificatePath()).setKeyPath(files.keyPath())));
+    client = context.owner().createNetClient(options);
+  }
+
+  Future<NetSocket> connect(BridgeAddress to) {
+    return (options.isSsl() ? renew() : Future.succeededFuture())
+        .transform(renewedOrNot -> client.connect(to.port(), to.host()));
+  }
+
+  private Future<?> renew() {
+    return OwnThreads.HOST.run(context, () -> {
+      PemFiles files = PemFiles.read(context.owner(), options.getSslOptions());
+      files.check(context.owner());
+      return files.into(options.getSslOptions().copy());
+    }).compose(client::updateSSLOptions).andThen(renewed -> {
+      if (renewed.failed() && shouldWarn) {
+        log.warn("{}; this client keeps its previous TLS files until you repair that", renewed.cause().getMessage());
+      }
+      shouldWarn = renewed.succeeded();
+    });
+  }
+
+  void close() {
+    client.close();
+  }
+}
