@@ -4,7 +4,7 @@ const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
 const { withFiles } = require('./tls-files.js');
-const { decode } = require('./values.js');
+const { parseFrame } = require('./opaque.js');
 const { explained } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
@@ -232,7 +232,7 @@ class Link {
 
   #hear(text) {
     try {
-      this.#take(JSON.parse(text));
+      this.#take(parseFrame(text));
     } catch (unreadable) {
       this.close(`${this.#at} does not speak the protocol of a bridge: ${unreadable.message}`);
     }

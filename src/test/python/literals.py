@@ -6,6 +6,7 @@ import http
 import ipaddress
 import pathlib
 import sys
+import types
 import uuid
 
 import holdfast
@@ -23,8 +24,9 @@ LITERALS = [
 INSTANCES = [
     each
     for n in (1, 2)
-    for each in (pathlib.PurePosixPath(str(n)), fractions.Fraction(n, 3), ipaddress.ip_address(n),
-                 http.HTTPStatus(200 + n), datetime.time(n, tzinfo=datetime.timezone.utc))
+    for each in (pathlib.PurePosixPath(str(n)), fractions.Fraction(n, 3), complex(n, 1), ipaddress.ip_address(n),
+                 http.HTTPStatus(200 + n), datetime.time(n, tzinfo=datetime.timezone.utc),
+                 types.SimpleNamespace(note='"}\\', big=n * 1e16), types.SimpleNamespace(order={"2": n, "1": n}))
 ]
 
 with holdfast.Manager(sys.argv[1], authkey=sys.argv[2].encode()) as m:
