@@ -744,7 +744,7 @@ public final class Host implements Shareable {
       Supplier<SharedObject<?>> factory) {
     String simpleName = instance.getClass().getSimpleName(); // an anonymous class has none
     String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
-    ObjectType type = ObjectType.ofPlainInstance(typeName, instance.getClass(), Set.of(exposed));
+    ObjectType type = ObjectType.ofInstance(typeName, instance, Set.of(exposed));
     return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory));
   }
 
