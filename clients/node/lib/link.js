@@ -3,8 +3,9 @@ const { createHmac, randomBytes, timingSafeEqual } = require('node:crypto');
 const net = require('node:net');
 const tls = require('node:tls');
 const { HoldfastError, errors } = require('./errors.js');
-const { withFiles } = require('./tls-files.js');
 const { parseFrame } = require('./opaque.js');
+const { withFiles } = require('./tls-files.js');
+const { decode } = require('./values.js');
 const { explained } = require('./versions.js');
 
 const LONGEST_FRAME = 16 << 20; // until the host says its own limit
