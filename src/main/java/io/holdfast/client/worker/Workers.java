@@ -155,16 +155,24 @@ public final class Workers {
   }
 
   /**
-   * Offers a class: clients make objects of it, which live here. The class needs one constructor, and its public
-   * methods become operations, as with {@code Host.deployPlain}. An object that is {@code AutoCloseable} is closed when
-   * no client needs it any more.
+   * Offers a class: clients make objects of it, which live here. Its public methods become operations, as with {@code
+   * Host.deployPlain}, and those that cannot work are left out. The arguments choose among overloads and among public
+   * constructors. An object that is {@code AutoCloseable} is closed when no client needs it any more.
    *
    * @param name for callers
-   * @return completes when clients can make objects; fails with {@code BadArguments} if a method takes or returns what
-   *     can never be a value
+   * @return completes when clients can make objects; fails with {@code BadArguments} if the class cannot be offered
    */
   public Future<Void> offer(String name, Class<?> type) {
     return offer(name, () -> new OfferedClass(name, type));
+  }
+
+  /**
+   * As {@link #offer(String, Class)}, but offers only some methods.
+   *
+   * @param exposed their Java names
+   */
+  public Future<Void> offer(String name, Class<?> type, String... exposed) {
+    return offer(name, () -> new OfferedClass(name, type, exposed.clone()));
   }
 
   private Future<Void> offer(String name, Supplier<Offer> reader) {
