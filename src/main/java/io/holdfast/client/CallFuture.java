@@ -72,7 +72,7 @@ class CallFuture<T> extends FutureImpl<T> {
       tryFail(failure);
     }
     if (interest != null) {
-      interest.forgetSource();
+      interest.end();
     }
   }
 

@@ -30,7 +30,7 @@ final class CallStage<T> extends CompletableFuture<T> {
     } else {
       super.completeExceptionally(failure);
     }
-    interest.forgetSource();
+    interest.end();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -30,6 +31,11 @@ final class Interest {
   /** The same while a step of the program runs, which may block for any time. */
   private static final int STEP_GRACE_MS = 20;
   private static final ThreadLocal<Promise<Void>> UNWANTED_STEP = new ThreadLocal<>();
+  // Each compose has an interest, so writes that need no fence have none.
+  private static final AtomicReferenceFieldUpdater<Interest, Interest> SOURCE =
+      AtomicReferenceFieldUpdater.newUpdater(Interest.class, Interest.class, "source");
+  private static final AtomicReferenceFieldUpdater<Interest, Thread> COMPLETER =
+      AtomicReferenceFieldUpdater.newUpdater(Interest.class, Thread.class, "completer");
 
   private final String deployment; // of the Future's context; null outside a verticle
   private final Runnable changed; // null unless this is the head of a chain
@@ -37,9 +43,10 @@ final class Interest {
   private volatile boolean unwanted;
   private volatile boolean shared;
   private volatile boolean taken;
+  private volatile Interest source; // null if the Future waits for nothing that can be withdrawn
+  private boolean isOver; // only saves work, so a thread may see it late
 
   // guarded by this
-  private Interest source; // null if the Future waits for nothing that can be withdrawn
   private int ownCode;
   private int downstream; // what the listeners that left have reported
   private int listeners;
@@ -54,7 +61,7 @@ final class Interest {
   /** A link of a chain. The caller must have it counted as a listener of {@code source}, unless that is null. */
   Interest(Context context, Interest source, int code) {
     this(context, null);
-    this.source = source;
+    SOURCE.lazySet(this, source);
     ownCode = code;
   }
 
@@ -74,8 +81,10 @@ final class Interest {
   // ---------------------------------------------------------------- listeners
 
   void listenerCame() {
-    noteOutsider();
-    change(1, NO_CODE);
+    if (!isOver) {
+      noteOutsider();
+      change(1, NO_CODE);
+    }
   }
 
   void listenerLeft(int code) {
@@ -139,13 +148,9 @@ final class Interest {
   }
 
   private void share() {
-    for (Interest link = this; link != null && !link.shared; link = link.source()) {
+    for (Interest link = this; link != null && !link.shared; link = link.source) {
       link.shared = true;
     }
-  }
-
-  private synchronized Interest source() {
-    return source;
   }
 
   // ---------------------------------------------------------------- results
@@ -155,15 +160,16 @@ final class Interest {
   }
 
   void sourceCompleted() {
-    Interest completed = source();
+    Interest completed = source;
     if (completed != null && completed.taken) {
       taken = true;
     }
   }
 
   /** The listeners have the outcome. A Future that the program keeps must not keep its whole chain. */
-  synchronized void forgetSource() {
-    source = null;
+  void end() {
+    isOver = true;
+    SOURCE.lazySet(this, null);
   }
 
   /** The program's step of a {@code compose} is about to run. Pass the result to {@link #endStep}. */
@@ -213,12 +219,16 @@ final class Interest {
    * one of the two threads sees the other.
    */
   void completing(boolean now) {
-    completer = now ? Thread.currentThread() : null;
+    if (now) {
+      completer = Thread.currentThread();
+    } else {
+      COMPLETER.lazySet(this, null);
+    }
   }
 
   /** How long a listener that has left should still accept the result; 0 unless another thread is bringing it. */
   int graceMs() {
-    for (Interest link = this; link != null; link = link.source()) {
+    for (Interest link = this; link != null; link = link.source) {
       Thread thread = link.completer;
       if (thread != null && thread != Thread.currentThread()) {
         return link.changed != null ? RESULT_GRACE_MS : STEP_GRACE_MS;

@@ -67,6 +67,7 @@ final class TakingCall implements Closeable {
   private long lingerMs;
   private boolean mayLinger;
   private boolean hasTimer;
+  private boolean hasCloseHook;
   private boolean undeployed;
 
   /** @param send makes one call with these arguments and terms */
@@ -87,11 +88,18 @@ final class TakingCall implements Closeable {
   }
 
   Future<Object> begin() {
-    if (endsWithVerticle && !context.closeFuture().add(this) && context.get(UNDEPLOYED) != null) {
+    if (endsWithVerticle && context.get(UNDEPLOYED) != null) {
       return future; // a loop that retries after a failure ends here, as it would at a timer of its verticle
     }
     attempt(arguments);
+    if (endsWithVerticle) {
+      watchVerticle();
+    }
     return future;
+  }
+
+  private synchronized void watchVerticle() {
+    hasCloseHook = phase != TakingPhase.OVER && context.closeFuture().add(this);
   }
 
   private void attempt(Object[] given) {
@@ -180,7 +188,8 @@ final class TakingCall implements Closeable {
       phase = wasWithdrawn ? TakingPhase.IDLE : TakingPhase.OVER;
       call = null;
       answer = null;
-      if (endsWithVerticle) {
+      if (hasCloseHook) {
+        hasCloseHook = false;
         context.closeFuture().remove(this);
       }
     }
@@ -283,7 +292,7 @@ final class TakingCall implements Closeable {
     }
     phase = TakingPhase.SENT;
     if (endsWithVerticle) {
-      context.closeFuture().add(this);
+      watchVerticle();
     }
     return () -> attempt(withRemainingWait());
   }
