@@ -1,5 +1,8 @@
 package io.holdfast.api;
 
+import io.holdfast.model.OperationModel;
+import io.holdfast.model.ParameterModel;
+import io.holdfast.model.plain.Signatures;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
@@ -14,7 +17,9 @@ import io.holdfast.schema.Union;
 import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.json.Json;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +30,9 @@ import org.jetbrains.annotations.ApiStatus;
 public final class ParameterHints {
   private static final int DEEPEST = 2;
   private static final int MOST_PARTS = 12;
+  /** For these, 19.90 must not be sent as a number. */
+  private static final List<Class<?>> TEXTS = List.of(String.class, CharSequence.class, char.class, Character.class,
+      BigDecimal.class);
 
   private ParameterHints() {
   }
@@ -45,6 +53,27 @@ public final class ParameterHints {
             : json(parameter.absent(), parameter.type()),
         "choices", types.stream().flatMap(ParameterHints::choices).toList(),
         "text", !types.isEmpty() && parameter.type().isText());
+  }
+
+  /**
+   * Describes each overload of an operation that has no schema, by its {@code parameters} and their Java {@code types}.
+   * Empty if the method is in another process.
+   */
+  public static List<DictValue> signatures(OperationModel operation) {
+    return Stream.concat(Stream.of(operation).filter(each -> each.overloads().isEmpty() && each.method() != null),
+        operation.overloads().stream()).map(ParameterHints::signature).toList();
+  }
+
+  private static DictValue signature(OperationModel overload) {
+    return DictValue.of("types", Signatures.parametersOf(overload.method()), "parameters", overload.parameters()
+        .stream().map(parameter -> ofJava(parameter, overload.resolve(parameter.type()).getRawClass())).toList());
+  }
+
+  private static Value ofJava(ParameterModel parameter, Class<?> type) {
+    return DictValue.of("name", parameter.name(), "expects", parameter.expects(),
+        "required", parameter.absent() == null,
+        "default", parameter.absent() == null ? Value.none() : ValueJson.toText(parameter.absent()),
+        "choices", type == boolean.class ? List.of("true", "false") : List.of(), "text", TEXTS.contains(type));
   }
 
   private static String json(Value value, Type type) {

@@ -15,11 +15,14 @@ import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.schema.ValueParts;
+import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -42,6 +46,7 @@ final class Calls {
   static final String FLOOR = "Holdfast-Floor";
   private static final String IGNORED = "299 holdfast \"a part of the query was ignored; send arguments as the body\"";
   private static final String TIMEOUT = "timeout";
+  private static final String OVERLOAD = "overload";
 
   private final Host host;
   private final HttpOptions options;
@@ -136,13 +141,13 @@ final class Calls {
       typed.mend(request, operation);
     } else if (object == null || !typed.call(request, object, operation)) {
       HttpAnswers.answer(request, call(request, object == null ? "" : object, operation,
-          arguments(Requests.body(request))));
+          arguments(Requests.body(request)).forOverload(request.queryParams().get(OVERLOAD))));
     }
   }
 
   /** A call takes no arguments from the query. Proxies add parameters of their own, so it is not refused. */
   private void warnOfQuery(RoutingContext request, String object, String operation) {
-    if (!Set.of(TIMEOUT, TypedBodies.CONVERT).containsAll(request.queryParams().names())) {
+    if (!Set.of(TIMEOUT, OVERLOAD, TypedBodies.CONVERT).containsAll(request.queryParams().names())) {
       request.addHeadersEndHandler(ended -> {
         request.response().headers().add("Warning", IGNORED);
         if (object != null && request.response().getStatusCode() == 200) {
@@ -192,18 +197,26 @@ final class Calls {
     call(request, "", "find", Arguments.positional(Value.of(name))).answer().onSuccess(found -> {
       String type = Handshake.text((DictValue) found, "type");
       ClassApi api = type.equals(ActorNames.type(name)) ? apis.here(name) : ClassApi.UNKNOWN;
-      List<Value> operations = Stream.concat(host.operationsOf(name, type).stream(), Stream.of(ObjectOperations.MODEL))
-          .flatMap(model -> model.operations().stream()).map(operation -> describe(operation, api,
-              known.mayCall(name, type, operation.name(), operation.reads()))).toList();
-      HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type,
-          "incarnation", ((DictValue) found).get("incarnation"), "operations", Value.list(operations)));
+      Optional<TypeModel> own = host.operationsOf(name, type);
+      Value incarnation = ((DictValue) found).get("incarnation");
+      boolean isActor = incarnation.equals(Value.of(0));
+      Map<String, Value> operations = new LinkedHashMap<>(); // a class's own operation hides a common one
+      Stream.concat(own.stream(), Stream.of(ObjectOperations.MODEL)).forEach(model -> model.operations()
+          .forEach(operation -> operations.putIfAbsent(operation.name(), describe(operation, api,
+              known.mayCall(name, type, operation.name(), operation.reads()),
+              !isActor && model != ObjectOperations.MODEL))));
+      HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type, "incarnation", incarnation,
+          "built_in", BuiltInTypes.all().stream().anyMatch(each -> each.model() == own.orElse(null)),
+          "may_describe", known.mayCall(name, type, CommonNames.DESCRIBE, true),
+          "operations", List.copyOf(operations.values())));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));
   }
 
   /** Only a user who may call an operation of an actor gets what its schema says. */
-  private static Value describe(OperationModel operation, ClassApi api, boolean may) {
+  private static Value describe(OperationModel operation, ClassApi api, boolean may, boolean hasSignatures) {
     boolean isTyped = may && api.describes(operation.name());
     return DictValue.of("name", operation.name(), "doc", operation.doc(), "reads", operation.reads(), "may", may,
+        "signatures", may && hasSignatures ? ParameterHints.signatures(operation) : List.of(),
         "typed", isTyped, "parameters", isTyped ? ParameterHints.of(api.operation(operation.name()).parameters())
             : Value.list(operation.parameters().stream().map(parameter -> DictValue.of("name", parameter.name(),
                 "expects", parameter.expects(), "required", parameter.absent() == null)).toList()));

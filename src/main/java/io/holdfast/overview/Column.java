@@ -9,14 +9,14 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public enum Column {
-  OBJECT, WHAT, COUNT, ACTOR_TYPE, ACTORS, LOADED, ON_DISK, WAITING, LONGEST_WAIT, FAILED;
+  OBJECT, WHAT, COUNT, ACTOR_TYPE, ACTORS, LOADED, PAGED_OUT, WAITING, LONGEST_WAIT, FAILED;
 
-  /** As the dashboard shows it: {@code On disk}. */
+  /** As the dashboard shows it: {@code Paged out}. */
   String title() {
     return name().charAt(0) + toString().substring(1).toLowerCase(Locale.ROOT);
   }
 
-  /** As a terminal shows it: {@code ON DISK}. */
+  /** As a terminal shows it: {@code PAGED OUT}. */
   @Override
   public String toString() {
     return name().replace('_', ' ');

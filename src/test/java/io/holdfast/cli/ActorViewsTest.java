@@ -88,7 +88,7 @@ class ActorViewsTest {
     makeStock(500);
     List<String> shown = topWith("ACTOR TYPE");
     assertThat(shown).hasSize(7).contains("Nothing is stuck.");
-    assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  ON DISK  WAITING  LONGEST WAIT  FAILED");
+    assertThat(shown.get(4)).isEqualTo("ACTOR TYPE  ACTORS  LOADED  PAGED OUT  WAITING  LONGEST WAIT  FAILED");
     assertThat(shown.get(5)).matches("stock +500 +\\d+ +0 +0 +- +0");
     assertThat(shown.get(6)).matches("cart +0 +0 +0 +0 +- +0");
   }

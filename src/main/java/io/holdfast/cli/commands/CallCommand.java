@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.call.ActorNames;
+import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ParameterNames;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ClassSchema.CallSchema;
@@ -84,7 +85,7 @@ public final class CallCommand implements CliCommand {
   private String name;
 
   @Parameters(index = "1", paramLabel = "OP", description = "The operation. Every object has 'describe', which lists "
-      + "the others.")
+      + "the others. If its class has such a method, write '$describe'.")
   private String operation;
 
   @Parameters(index = "2..*", arity = "0..*", paramLabel = "ARG", description = "Its arguments.")
@@ -106,7 +107,7 @@ public final class CallCommand implements CliCommand {
         : ArgumentText.arguments(texts, noOptions);
     Optional<Declaration> declared = create == null ? Optional.empty()
         : Optional.of(Declaration.ofObject(name, create, "--create"));
-    if (operation.equals("describe")) {
+    if (operation.equals(CommonNames.DESCRIBE) || operation.equals(CommonNames.DESCRIPTION)) {
       client.diagnosing();
     }
     return client.converse(terminal, objects -> made(objects, declared)
@@ -141,7 +142,8 @@ public final class CallCommand implements CliCommand {
     return timeout == null ? null : Duration.ofMillis((long) Math.ceil(timeout * 1000));
   }
 
-  private Future<Value> call(SharedObjects objects, Arguments arguments) {
+  private Future<Value> call(SharedObjects objects, Arguments given) {
+    Arguments arguments = CommonNames.forClass(operation, given);
     if (idempotencyKey != null) {
       return objects.idempotentCall(idempotencyKey, name, operation, arguments, timeout());
     }

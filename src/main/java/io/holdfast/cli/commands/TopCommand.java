@@ -154,7 +154,7 @@ public final class TopCommand implements CliCommand {
   }
 
   private static void printActors(PrintStream out, Overview overview) {
-    TextTable types = new TextTable(Column.ACTOR_TYPE, Column.ACTORS, Column.LOADED, Column.ON_DISK, Column.WAITING,
+    TextTable types = new TextTable(Column.ACTOR_TYPE, Column.ACTORS, Column.LOADED, Column.PAGED_OUT, Column.WAITING,
         Column.LONGEST_WAIT, Column.FAILED);
     overview.actors().forEach(use -> types.add(use.type(), use.actors(), use.loaded(), use.onDisk(), use.waiting(),
         use.delay().map(delay -> Ages.text(delay.agoMs())).orElse("-"), failed(use)));

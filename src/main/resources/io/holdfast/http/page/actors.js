@@ -60,8 +60,8 @@ export function Actors({ overview: { actors } }) {
     <section class="actors">
       <header><h2>Actors</h2><span class="soft">by type, with their messages and tasks</span></header>
       <table>
-        <thead><tr><th>${COLUMNS.actor_type}</th>${[COLUMNS.actors, COLUMNS.loaded, COLUMNS.on_disk, COLUMNS.waiting,
-          COLUMNS.failed].map(title => html`<th class="number">${title}</th>`)}</tr></thead>
+        <thead><tr><th>${COLUMNS.actor_type}</th>${[COLUMNS.actors, COLUMNS.loaded, COLUMNS.paged_out,
+          COLUMNS.waiting, COLUMNS.failed].map(title => html`<th class="number">${title}</th>`)}</tr></thead>
         ${actors.map(use => html`<${Type} key=${use.type} use=${use} />`)}
       </table>
     </section>`;

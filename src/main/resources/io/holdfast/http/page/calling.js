@@ -1,7 +1,7 @@
-/** The form that calls an operation of an actor. */
+/** The form that calls an operation of an actor or another object. */
 import { Ask } from './act.js';
 import { compact, cut, parse, readable } from './exact.js';
-import { actorAddress, exactly } from './host.js';
+import { actorAddress, callAddress, exactly } from './host.js';
 import { Name, ObjectName, plain } from './names.js';
 import { html, useContext, useState } from './preact.js';
 
@@ -37,6 +37,23 @@ function argument({ name, text: isText }, word) {
 const namedArguments = (parameters, words) => new Map(parameters.filter(({ name }) => words.get(name))
   .map(parameter => [parameter.name, argument(parameter, words.get(parameter.name))]));
 
+/** One choice for each overload of an operation. */
+function choicesOf(operation) {
+  const { name, signatures } = operation;
+  const whole = { ...operation, label: name, query: {} };
+  return signatures.length === 0 ? [whole] : signatures.map(({ types, parameters }) => ({
+    ...whole, parameters, typed: true,
+    // The call names its overload: the best fit for remove(Object) with a 1 would be remove(int).
+    ...signatures.length > 1 && { label: `${name}(${types})`, query: { overload: types } },
+  }));
+}
+
+/** The JDK's parameters have no real names, so arguments go by position unless one is left out. */
+function fieldArguments(parameters, words, isActor) {
+  const named = namedArguments(parameters, words);
+  return isActor || named.size < parameters.length ? named : [...named.values()];
+}
+
 const asTyped = json => json[0] === '"' ? JSON.parse(json) : json;
 
 function Parameter({ parameter: { name, expects, required, default: absent, choices }, index, word, onWord }) {
@@ -53,10 +70,11 @@ function Parameter({ parameter: { name, expects, required, default: absent, choi
     </div>`;
 }
 
-/** @param {{name: string, operations: object[]}} _ those that this user may call */
-export function Calling({ name, operations }) {
+/** @param {{name: string, operations: object[], isActor: boolean}} _ the operations that this user may call */
+export function Calling({ name, operations, isActor }) {
+  const choices = operations.flatMap(choicesOf);
   const ask = useContext(Ask);
-  const [chosen, setChosen] = useState(operations[0]);
+  const [chosen, setChosen] = useState(choices[0]);
   const [words, setWords] = useState(new Map());
   const [text, setText] = useState('');
   const [wantsJson, setWantsJson] = useState(false);
@@ -65,7 +83,8 @@ export function Calling({ name, operations }) {
   const hints = asJson ? chosen.parameters.map(one => `${one.name}: ${one.expects}.`) : [];
   const call = given => {
     // Fields take the plain JSON that their hints describe. Whole arguments may have tags, and so any value.
-    const address = actorAddress(name, chosen.name, { convert: true, tagged: asJson });
+    const address = isActor ? actorAddress(name, chosen.name, { convert: true, tagged: asJson })
+      : `${callAddress(name, chosen.name)}?${new URLSearchParams(chosen.query)}`;
     const run = () => exactly('POST', address,
       compact(given)).then(answer => setOutcome({ result: readable(parse(answer).get('result') ?? 'null') }), error => {
       throw error.status || chosen.reads ? error
@@ -78,7 +97,7 @@ export function Calling({ name, operations }) {
         verb: 'Call',
         question: html`Call <${Name} text=${chosen.name} /> of <${ObjectName} name=${name} />?`,
         effects: [html`<span class="json">${cut(readable(given), LONGEST)}</span>`,
-          'It may change the state, and send messages.'],
+          isActor ? 'It may change the state, and send messages.' : 'It may change the object.'],
         run,
         done: html`<${Name} text=${chosen.name} /> has run.`,
       });
@@ -88,13 +107,13 @@ export function Calling({ name, operations }) {
     event.preventDefault();
     setOutcome({});
     try {
-      call(asJson ? wholeArguments(text) : namedArguments(chosen.parameters, words));
+      call(asJson ? wholeArguments(text) : fieldArguments(chosen.parameters, words, isActor));
     } catch ({ message }) {
       setOutcome({ problem: message });
     }
   };
   const onChange = ({ target }) => {
-    setChosen(operations[target.selectedIndex]);
+    setChosen(choices[target.selectedIndex]);
     setWords(new Map());
     setOutcome({});
   };
@@ -103,7 +122,7 @@ export function Calling({ name, operations }) {
     <form class="calling" onSubmit=${onSubmit}>
       <div class="fields">
         <select aria-label="Operation" onChange=${onChange}>
-          ${operations.map(operation => html`<option>${operation.name}</option>`)}</select>
+          ${choices.map(({ label }) => html`<option>${label}</option>`)}</select>
         ${chosen.typed && html`<label class="soft"><input type="checkbox" checked=${wantsJson}
           onChange=${({ target }) => setWantsJson(target.checked)} /> as JSON</label>`}
         <button class="act">Call</button>

@@ -2,7 +2,8 @@
 import { cut, parse, readable } from './exact.js';
 import { actorAddress, exactly } from './host.js';
 import { plain } from './names.js';
-import { html, useEffect, useRef, useState } from './preact.js';
+import { useAnswer } from './paging.js';
+import { html, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 20;
@@ -34,26 +35,11 @@ async function readPage(actor, name, { reverse, at, after, upTo }) {
   return { rows, hasPrevious: (at ?? after) !== undefined, hasNext: hasMore };
 }
 
-/** Reads the page again when the actor's state has another number, as it has after each change of an entry. */
-function usePage(actor, name, place, number) {
-  const [known, setKnown] = useState({});
-  const calls = useRef({ made: 0, shown: 0 }).current;
-  useEffect(() => {
-    const own = ++calls.made;
-    readPage(actor, name, place).catch(({ message }) => ({ problem: message })).then(page => {
-      if (own > calls.shown) { // not only the latest: at a busy actor, that may never be the one that is answered
-        calls.shown = own;
-        setKnown(page);
-      }
-    });
-  }, [place, number]);
-  return known;
-}
-
 function Pages({ actor, name, number }) {
   const [place, setPlace] = useState({ reverse: false });
   const [text, setText] = useState('');
-  const { rows, hasPrevious, hasNext, problem } = usePage(actor, name, place, number);
+  // The actor's state has another number after each change of an entry.
+  const { rows, hasPrevious, hasNext, problem } = useAnswer(() => readPage(actor, name, place), [place, number]);
   const { reverse } = place;
   const jump = event => {
     event.preventDefault();

@@ -2,7 +2,7 @@
 import { ClientTable } from './clients.js';
 import { get } from './host.js';
 import { html, useEffect, useState } from './preact.js';
-import { ObjectName, objectAddress } from './names.js';
+import { ObjectTable } from './objects.js';
 import { StateSearch } from './search.js';
 
 const MOST = 50;
@@ -39,11 +39,7 @@ export function Found({ text, actors }) {
       </section>
       <section class="found" aria-live="polite">
         <header><h2>Objects</h2><span class="soft">${moreObjects ? `the first ${objects.length}` : ''}</span></header>
-        ${objects.length ? html`<table>
-          <thead><tr><th>Name</th><th>Type</th></tr></thead>
-          <tbody>${objects.map(({ name, type }) => html`
-            <tr key=${name}><td class="main"><a href=${objectAddress(name)}><${ObjectName} name=${name} /></a></td>
-              <td class="soft">${type}</td></tr>`)}</tbody></table>`
+        ${objects.length ? html`<${ObjectTable} objects=${objects} />`
           : html`<p class="none soft">${objectsProblem ?? 'No name begins like this.'}</p>`}
       </section>
     </div>`;

@@ -48,9 +48,12 @@ export const get = address => request('GET', address)
 export const post = (address, body) => request('POST', address, body);
 export const signOut = () => request('DELETE', 'api/session');
 
+export const callAddress = (name, operation) =>
+  `api/objects/${encodeURIComponent(name)}/${encodeURIComponent(operation)}`;
+
 /** Calls an operation of an object. */
 export const call = (name, operation, args = {}) =>
-  post(`api/objects/${encodeURIComponent(name)}/${operation}`, args).then(({ result }) => result);
+  post(callAddress(name, operation), args).then(({ result }) => result);
 
 /** The address of an actor's `state`, its `entries` or an operation. No proxy changes a key in the query. */
 export function actorAddress(name, part, query) {

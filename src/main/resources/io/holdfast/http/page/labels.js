@@ -51,7 +51,7 @@ export const COLUMNS = {
   actor_type: 'Actor type',
   actors: 'Actors',
   loaded: 'Loaded',
-  on_disk: 'On disk',
+  paged_out: 'Paged out',
   waiting: 'Waiting',
   longest_wait: 'Longest wait',
   failed: 'Failed',

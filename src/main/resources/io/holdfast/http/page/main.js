@@ -14,6 +14,7 @@ import { Losses } from './losses.js';
 import { Name, namesIn } from './names.js';
 import { Events, Nodes } from './nodes.js';
 import { ObjectPanel } from './object.js';
+import { Objects } from './objects.js';
 import { Partitions } from './partitions.js';
 import { html, render, useEffect, useRef, useState } from './preact.js';
 import { signInByLink } from './proof.js';
@@ -59,6 +60,7 @@ function Everything({ overview, names, me }) {
         <${Held} overview=${overview} />
         <${Losses} overview=${overview} />
         <${Actors} overview=${overview} />
+        <${Objects} overview=${overview} />
         <${Clients} overview=${overview} />
         <${Quotas} overview=${overview} />
       </div>

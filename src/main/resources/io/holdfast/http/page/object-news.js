@@ -8,7 +8,8 @@ async function news(name, before) {
   const object = before.object ?? await get(`api/objects/${encodeURIComponent(name)}`);
   const may = new Set(object.operations.filter(operation => operation.may).map(operation => operation.name));
   const ask = (operation, args) => may.has(operation) ? call(name, operation, args) : null;
-  const [who, about] = await Promise.all([ask('who'), ask('describe')]);
+  // Without the $, it could be a method of the object's class.
+  const [who, about] = await Promise.all([ask('who'), object.may_describe ? call(name, '$describe') : null]);
   // Only what is new from now on: the whole state of an object may be large.
   const from = before.next ?? (about && about.facts + 1);
   const feed = from && await ask('facts', { from, most: MOST_FACTS, wait: 0 });

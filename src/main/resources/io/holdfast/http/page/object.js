@@ -2,29 +2,31 @@
 import { Acts } from './act.js';
 import { abort, drop, endSession, pauseQueue, requeueDeadLetters } from './actions.js';
 import { Calling } from './calling.js';
+import { Contents } from './contents.js';
 import { Dialog } from './dialog.js';
 import { readableLine } from './exact.js';
 import { ActorHistory } from './history.js';
 import { Jobs } from './jobs.js';
-import { ObjectName, Sentence } from './names.js';
+import { ObjectName, Sentence, plain } from './names.js';
 import { useObject } from './object-news.js';
+import { CONTAINERS } from './object-pages.js';
 import { PENDING, Pending } from './pending.js';
 import { Holders, Waiting } from './people.js';
 import { html } from './preact.js';
 import { Depth } from './queues.js';
 import { ActorState } from './state.js';
-import { timeOfDay } from './words.js';
+import { counted, timeOfDay } from './words.js';
 
 const SAID_ELSEWHERE = new Set(['name', 'type', 'incarnation', 'operations', 'options', 'facts', 'waiting', 'watching',
-  'owner', 'writer']);
+  'owner', 'writer', 'left_out', 'overloads']);
 const QUEUES = new Set(['queue', 'joinable_queue']);
 const MOST_ENDS = 3; // buttons that end sessions
 
-function Details({ about, isActor }) {
+function Details({ about, isActor, hasContents }) {
   const all = Object.entries({ ...about.options, ...about })
     .filter(([key]) => !SAID_ELSEWHERE.has(key) && !(isActor && PENDING.includes(key)));
   return html`
-    <h3>${isActor ? 'Details' : 'State'}</h3>
+    <h3>${isActor || hasContents ? 'Details' : 'State'}</h3>
     <dl>${all.map(([key, value]) => html`<dt>${key.replaceAll('_', ' ')}</dt>
       <dd><bdi>${typeof value === 'string' ? value : readableLine(JSON.stringify(value))}</bdi></dd>`)}</dl>`;
 }
@@ -48,13 +50,33 @@ function Operations({ operations }) {
     </details>`;
 }
 
+function LeftOut({ methods }) {
+  return methods.length > 0 && html`
+    <details class="left-out">
+      <summary>${counted(methods.length, 'method', 'methods')} of its class cannot be called</summary>
+      <dl>${methods.map(([signature, reason]) => html`
+        <dt class="json">${plain(signature)}</dt><dd>${plain(reason)}</dd>`)}</dl>
+    </details>`;
+}
+
+/** The host that serves this page may lack the object's class. Then only the names of its operations are known. */
+function callableOf({ operations, built_in: isBuiltIn }, about) {
+  if (!isBuiltIn && about?.operations?.some(name => !operations.some(known => known.name === name))) {
+    return about.operations.map(name => ({ name, doc: '', parameters: [], signatures: [] }));
+  }
+  const isFirst = ({ name }) => isBuiltIn && name === 'get'; // simple and harmless
+  return operations.filter(({ may }) => may).sort((one, other) => isFirst(other) - isFirst(one));
+}
+
 export function ObjectPanel({ name, overview, names, me, onClose }) {
   const { object, may, who, about, facts, problem } = useObject(name, overview.time);
   const queue = overview.queues.find(one => one.name === name);
   const troubles = overview.stuck.filter(({ objects }) => objects.includes(name));
   const showsJobs = object?.type === 'schedule' && may.has('jobs');
   const isActor = object?.incarnation === 0;
-  const callable = object?.operations.filter(operation => operation.may);
+  const hasContents = object && !isActor && (!object.built_in || CONTAINERS.has(object.type));
+  const isData = isActor || hasContents;
+  const callable = isData ? callableOf(object, hasContents ? about : null) : [];
   const actions = object ? [
     ...(who?.holders ?? []).filter(({ kind }) => kind !== 'job' && kind !== 'operation')
       .slice(0, MOST_ENDS).map(({ client }) => endSession(client, overview, names, me)),
@@ -77,14 +99,16 @@ export function ObjectPanel({ name, overview, names, me, onClose }) {
       ${(isActor || !object && problem && name.includes('/')) // a state needs no class
         && html`<${ActorState} name=${name} time=${overview.time} isSure=${isActor} />`}
       ${isActor && about && html`<${Pending} name=${name} about=${about} time=${overview.time} />`}
-      ${isActor && callable.length > 0 && html`<${Calling} name=${name} operations=${callable} />`}
-      ${who && !showsJobs && (who.held > 0 || !queue && !isActor)
+      ${hasContents && html`<${Contents} object=${object} may=${may} about=${about} time=${overview.time} />`}
+      ${callable.length > 0 && html`<${Calling} name=${name} operations=${callable} isActor=${isActor} />`}
+      ${who && !showsJobs && (who.held > 0 || !queue && !isData)
         && html`<${Holders} who=${who} clients=${overview.clients} />`}
-      ${who && (who.waits > 0 || !isActor) && html`<${Waiting} who=${who} />`}
-      ${about && html`<${Details} about=${about} isActor=${isActor} />`}
+      ${who && (who.waits > 0 || !isData) && html`<${Waiting} who=${who} />`}
+      ${about && html`<${Details} about=${about} isActor=${isActor} hasContents=${hasContents} />`}
       ${isActor && may.has('facts') && html`<${ActorHistory} name=${name} />`}
       ${may?.has('facts') && html`<${Facts} facts=${facts} />`}
       ${object && html`<${Operations} operations=${object.operations} />`}
+      <${LeftOut} methods=${Object.entries(about?.left_out ?? {})} />
       <div class="foot"><${Acts} actions=${actions} /></div>
     <//>`;
 }

@@ -1,0 +1,37 @@
+/** What is in a dict, a list or an object of a user's class, a page at a time. */
+import { cut, readable } from './exact.js';
+import { plain } from './names.js';
+import { CONTAINERS, contentsReader } from './object-pages.js';
+import { usePages } from './paging.js';
+import { html } from './preact.js';
+
+const LONGEST_LABEL = 200;
+const LONGEST_VALUE = 4000;
+const NOTHING_TO_READ = 'Nothing can be shown without a call that might change this object. The dashboard shows a '
+  + 'StateForm, and methods marked @Operation(reads = true), if you may read them.';
+
+/** @param {{object: object, may: Set<string>, about: ?object, time: number}} _ `about` is the host's description */
+function Rows({ object, may, about, time }) {
+  const { rows, problem, isFirst, buttons } = usePages(contentsReader(object, may, about?.length), 0,
+    about?.facts ?? time);
+  return html`
+    ${problem && html`<p class="alarm" role="alert">${plain(problem)}</p>`}
+    ${rows?.length === 0 && html`
+      <p class="soft">${!isFirst ? 'There is no more.' : object.built_in ? 'It is empty.' : NOTHING_TO_READ}</p>`}
+    ${rows?.length > 0 && html`<dl>${rows.map(row => html`
+      <dt class="json">${cut(plain(row.label), LONGEST_LABEL)}</dt>
+      <dd class=${row.problem ? 'soft' : 'json'}>
+        ${cut(row.problem ? plain(row.problem) : readable(row.value), LONGEST_VALUE)}</dd>`)}</dl>`}
+    ${buttons}`;
+}
+
+/** @param {{object: object, may: Set<string>, about: ?object, time: number}} known */
+export function Contents(known) {
+  const needed = known.object.built_in && CONTAINERS.get(known.object.type).operation;
+  return html`
+    <div class="entries contents">
+      <h3>Contents</h3>
+      ${!needed || known.may.has(needed) ? html`<${Rows} ...${known} />`
+        : html`<p class="soft">To see them, you need the permission <code>${needed}</code>.</p>`}
+    </div>`;
+}

@@ -1,0 +1,103 @@
+/**
+ * Reads the list of objects, and the contents of one, a page at a time. It calls only operations that read.
+ *
+ * @typedef {{label: string, value?: import('./exact.js').Tree, problem?: string}} Row
+ * @typedef {function(number): Promise<{rows: Row[], next: ?number}>} Reader gives the page at an offset
+ */
+import { parse, readable } from './exact.js';
+import { callAddress, callHost, exactly, get } from './host.js';
+
+const OBJECTS = 12;
+const ROWS = 20;
+const MOST_REQUESTS = 20; // for one page of objects
+const TIMEOUT_MS = 2000;
+
+/**
+ * The named objects after this name. It jumps over each type of actors, because there may be millions.
+ *
+ * @param {string} after
+ * @param {string[]} actorTypes those that are known; an overview has only the first few
+ * @returns {Promise<{rows: {name: string, type: string}[], next: ?string}>}
+ */
+export async function objectsAfter(after, actorTypes) {
+  const rows = [];
+  const ofActors = new Map(actorTypes.map(type => [type, true]));
+  const isActor = name => name.includes('/') && ofActors.get(name.split('/')[0]);
+  let next = after;
+  for (let requests = 0; next !== null && rows.length <= OBJECTS && requests < MOST_REQUESTS; requests++) {
+    const page = await get(`api/objects?${new URLSearchParams({ after: next, limit: 100 })}`);
+    for (const { name, type } of page.objects) {
+      if (name.startsWith(`${type}/`) && !ofActors.has(type)) { // a dict may be named dict/1, too
+        ofActors.set(type, await callHost('find', { name }).then(({ incarnation }) => incarnation === 0, () => false));
+      }
+    }
+    rows.push(...page.objects.filter(({ name }) => !isActor(name)));
+    next = page.next && isActor(page.next) ? `${page.next.split('/')[0]}/\uffff` : page.next;
+  }
+  return rows.length > OBJECTS ? { rows: rows.slice(0, OBJECTS), next: rows[OBJECTS - 1].name } : { rows, next };
+}
+
+const read = (name, operation, args = []) => exactly('POST', `${callAddress(name, operation)}?timeout=${TIMEOUT_MS}`,
+  JSON.stringify(args)).then(answer => parse(answer).get('result') ?? 'null');
+
+const numbered = (items, offset) => items.map((value, at) => ({ label: String(offset + at), value }));
+const keyed = pairs => pairs.map(pair => pair.get('$tuple')).map(([key, value]) => ({ label: readable(key), value }));
+const named = fields => [...fields].map(([label, value]) => ({ label, value }));
+const single = value => [{ label: 'value', value }];
+const range = offset => [offset, ROWS];
+const pageOf = (all, offset) =>
+  ({ rows: all.slice(offset, offset + ROWS), next: offset + ROWS < all.length ? offset + ROWS : null });
+
+/** How the contents of each built-in type are read. An operation without `args` returns all of them. */
+export const CONTAINERS = new Map(Object.entries({
+  dict: { operation: 'range', args: range, rowsOf: keyed },
+  list: { operation: 'get_range', args: range, rowsOf: numbered },
+  set: { operation: 'range', args: range, rowsOf: numbered },
+  array: { operation: 'get_slice', args: offset => [offset, offset + ROWS], rowsOf: numbered },
+  namespace: { operation: 'items', rowsOf: named },
+  value: { operation: 'get', rowsOf: single },
+  counter: { operation: 'get', rowsOf: single },
+}));
+
+/**
+ * @param {{name: string, type: string}} object
+ * @param {number} length
+ * @returns {Reader}
+ */
+function containerReader({ name, type }, length) {
+  const { operation, args, rowsOf } = CONTAINERS.get(type);
+  return async offset => {
+    const rows = offset >= length ? [] : rowsOf(await read(name, operation, args?.(offset)), offset);
+    const end = offset + rows.length; // a page of large items is shorter
+    return args ? { rows, next: end > offset && end < length ? end : null } : pageOf(rows, offset);
+  };
+}
+
+/**
+ * Reads the fields of an object's StateForm, and the results of its read-only operations without parameters.
+ *
+ * @param {{name: string, operations: object[]}} object
+ * @param {Set<string>} may
+ * @returns {Reader}
+ */
+function instanceReader({ name, operations }, may) {
+  const getters = operations.filter(each => each.may && each.reads && each.signatures.some(({ types }) => !types))
+    .map(each => ({ label: `${each.name}()`, operation: each.name }));
+  const answered = ({ label, operation }) => read(name, operation)
+    .then(value => ({ label, value }), ({ message }) => ({ label, problem: message }));
+  return async offset => {
+    const facts = may.has('facts') && (await read(name, 'facts', { from: 0, wait: 0 })).get('gap').get('state');
+    const stored = Array.isArray(facts) && facts.find(fact => fact.get('fact') === '"state_became"');
+    const { rows, next } = pageOf([...named(stored ? stored.get('parts').get('state') : []), ...getters], offset);
+    return { rows: await Promise.all(rows.map(row => row.operation ? answered(row) : row)), next };
+  };
+}
+
+/**
+ * @param {object} object as api/objects/NAME describes it: a container, or an object of a user's class
+ * @param {Set<string>} may the operations that this user may call
+ * @param {number} [length] of a container, if this user may know it
+ * @returns {Reader}
+ */
+export const contentsReader = (object, may, length = Infinity) =>
+  object.built_in ? containerReader(object, length) : instanceReader(object, may);
