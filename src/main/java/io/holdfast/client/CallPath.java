@@ -29,6 +29,21 @@ public interface CallPath {
   /** The time in milliseconds, on the clock that the deadlines of calls use. */
   long nowMs();
 
+  /** Converts a deadline on the clock of {@link #nowMs} to the one for a call that is sent now. */
+  default long deadlineToSend(long deadlineMs) {
+    return deadlineMs;
+  }
+
+  /** Whether the calls go to the host of this JVM. */
+  default boolean isLocal() {
+    return false;
+  }
+
+  /** Completes when the path has its first session, or will never have one. Numbered calls must wait for that. */
+  default Future<?> opened() {
+    return Future.succeededFuture();
+  }
+
   /** Sends the call, whose caller must have this session. The answer may come on any thread. Never throws. */
   void call(Call call);
 

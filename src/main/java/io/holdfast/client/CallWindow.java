@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.vertx.core.Future;
 import java.util.ArrayDeque;
 
 /**
@@ -19,6 +20,17 @@ final class CallWindow {
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private int underWay;
   private boolean sending; // some thread sends those that have waited
+
+  /** Sends nothing until the future is complete. Call this before the first call enters. */
+  CallWindow closedUntil(Future<?> opened) {
+    if (!opened.isComplete()) {
+      synchronized (this) {
+        sending = true;
+      }
+      opened.onComplete(over -> sendWaiting());
+    }
+    return this;
+  }
 
   /** @param send is run now or later, on any thread */
   void enter(boolean counts, Runnable send) {
@@ -41,6 +53,10 @@ final class CallWindow {
       }
       sending = true;
     }
+    sendWaiting();
+  }
+
+  private void sendWaiting() {
     for (Waiting next = next(); next != null; next = next()) {
       next.send.run();
     }

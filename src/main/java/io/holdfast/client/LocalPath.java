@@ -1,13 +1,17 @@
 package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.model.Call;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Hands calls to the host of this JVM by reference, without the event bus. */
@@ -23,6 +27,19 @@ final class LocalPath implements CallPath, Session.Attachment {
   LocalPath(Host host) {
     this.host = host;
     session = open();
+  }
+
+  /** Uses the host of the Vert.x instance, and starts one if there is none. */
+  static Future<CallPath> connect(Vertx vertx) {
+    Optional<Host> there = Host.of(vertx);
+    if (there.isPresent() && ClientHost.isAwaited(vertx)) {
+      return Future.succeededFuture(new EarlyPath(ClientHost.await(vertx).serving()));
+    } else if (there.isEmpty() && vertx.isClustered() && !((VertxInternal) vertx).closeFuture().isClosed()) {
+      return EarlyPath.connect(vertx);
+    }
+    return there.map(Future::succeededFuture).orElseGet(() -> Host.start(vertx, new HostOptions()))
+        .recover(e -> Host.of(vertx).map(Future::succeededFuture).orElse(Future.failedFuture(e))) // another was faster
+        .map(LocalPath::new);
   }
 
   private Session open() {
@@ -42,6 +59,11 @@ final class LocalPath implements CallPath, Session.Attachment {
   @Override
   public boolean isClosed() {
     return Host.of(host.vertx()).filter(host::equals).isEmpty();
+  }
+
+  @Override
+  public boolean isLocal() {
+    return true;
   }
 
   @Override

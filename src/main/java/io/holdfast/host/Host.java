@@ -56,6 +56,7 @@ import io.holdfast.overview.History;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
@@ -122,6 +123,7 @@ public final class Host implements Shareable {
   private final HostOptions options;
   private final Path data; // null unless the host has opened its journal itself
   private final Promise<Host> ready = Promise.promise();
+  private final Promise<Void> joined = Promise.promise();
   private final KnownTypes types;
   private final HostService service;
   private final Directory directory;
@@ -140,7 +142,7 @@ public final class Host implements Shareable {
   private final ObjectsAddress address;
   private final VerticleObjects ofVerticles;
   private final List<Clock.Timer> chores;
-  private final long anonymousIdleMs;
+  private volatile Clock.Timer idleChore;
   private final Journal journal;
   private final AtomicLong nextCheckpointMs = new AtomicLong(Long.MIN_VALUE);
   private final Partitions partitions;
@@ -208,10 +210,9 @@ public final class Host implements Shareable {
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
-    anonymousIdleMs = options.getAnonymousIdleMs();
+    idleChore = dropIdleRegularly();
     chores = List.of(clock.every(Ledgers.SWEEP_EVERY_MS, () -> sweep(rates, quotas)),
-        clock.every(History.SAMPLE_EVERY_MS, overview::sample),
-        clock.every(Math.max(100, anonymousIdleMs / 4), this::dropIdle));
+        clock.every(History.SAMPLE_EVERY_MS, overview::sample), () -> idleChore.stop());
   }
 
   /** This host, as the core of its cluster sees it. */
@@ -291,8 +292,12 @@ public final class Host implements Shareable {
     }
   }
 
+  private Clock.Timer dropIdleRegularly() {
+    return clock.every(Math.max(100, anonymousIdleMs() / 4), this::dropIdle);
+  }
+
   private void dropIdle() {
-    long sinceMs = clock.nowMs() - anonymousIdleMs; // first, or a pause would make what is touched here look idle
+    long sinceMs = clock.nowMs() - anonymousIdleMs(); // first, or a pause would make what is touched here look idle
     sessions.attachedHere().forEach(session -> session.made().forEach(this::touch));
     service.dropIdle(sinceMs);
   }
@@ -322,16 +327,52 @@ public final class Host implements Shareable {
    * <p>Verticles share the host. The first one that calls this starts it, and later ones get the same host, with their
    * types added; their other options have no effect. It stays when they are undeployed.
    *
+   * <p>On a clustered Vert.x, clients may have connected before. They use this host from then on.
+   *
    * @return completes when the host accepts calls. Fails if the instance is closed or the journal cannot be used. Also
    *     fails if the instance has a host already, unless a verticle calls this and that host has the journal that it
    *     asks for
    */
   public static Future<Host> start(Vertx vertx, HostOptions options) {
     HostOptions own = new HostOptions(options);
-    Supplier<Future<Host>> start = () -> start(vertx, own,
-        host -> HostStart.sayIfItWaits(host.directory, host.clock, host.ready.future(), ""));
-    ContextInternal verticle = VerticleHosts.current(vertx);
-    return verticle == null ? start.get() : VerticleHosts.start(verticle, own, start);
+    Supplier<Future<Host>> start = () -> start(vertx, own, host -> host.sayIfItWaits(() -> { }));
+    ContextInternal caller = ClientHost.isAwaited(vertx) || ClientHost.running(vertx).isPresent()
+        ? (ContextInternal) vertx.getOrCreateContext() : VerticleHosts.current(vertx);
+    return caller == null ? start.get() : VerticleHosts.start(caller, own, start);
+  }
+
+  void sayIfItWaits(Runnable withoutHosts) {
+    HostStart.sayIfItWaits(directory, clock, ready.future(), "", withoutHosts);
+  }
+
+  /** Completes when other nodes can reach this host. It may still wait for a leader. */
+  Future<Void> joined() {
+    return joined.future();
+  }
+
+  Future<Host> ready() {
+    return ready.future();
+  }
+
+  boolean isCallsOnly() {
+    return options.isCallsOnly();
+  }
+
+  /** Lets a {@link ClientHost} own objects, with these options. Its addresses belong to the calling context. */
+  @ApiStatus.Internal
+  public Future<Host> takeOver(HostOptions wanted) {
+    if (wanted.getData() != null || wanted.getJournal().durable()) {
+      return Future.failedFuture(new IllegalStateException("clients of this Vert.x instance already use the objects of "
+          + "other nodes; start a host with a journal before you call SharedObjects.connect"));
+    }
+    return OwnThreads.HOST.run(vertx, () -> {
+      wanted.getTypes().forEach(this::register);
+      setLimits(wanted);
+      options.adopt(wanted);
+      idleChore.stop();
+      idleChore = dropIdleRegularly();
+      return null;
+    }).compose(adopted -> address.openToOtherNodes()).map(this);
   }
 
   /** This host for another verticle, as soon as it has started. */
@@ -367,6 +408,7 @@ public final class Host implements Shareable {
       Host host = new Host(vertx, own, options.getData(), types, platform);
       Future<Host> started = Future.succeededFuture(host).compose(Host::begin)
           .recover(failed -> host.stop().transform(stopped -> Future.failedFuture(failed))).onComplete(host.ready);
+      started.onFailure(host.joined::tryFail);
       starting.accept(host);
       return started;
     });
@@ -385,7 +427,8 @@ public final class Host implements Shareable {
     } else {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
     }
-    return partitions.heap().watch(started.compose(connected -> address.open()).compose(open -> directory.ready()))
+    return partitions.heap().watch(started.compose(connected -> address.open()).onSuccess(joined::tryComplete)
+            .compose(open -> directory.ready()))
         .compose(reached -> actors.offered().look()).compose(read -> actors.schemas().open()).map(this);
   }
 
@@ -789,7 +832,7 @@ public final class Host implements Shareable {
 
   /** How long an anonymous object lives without being called, in milliseconds; see {@link HostOptions}. */
   public long anonymousIdleMs() {
-    return anonymousIdleMs;
+    return options.getAnonymousIdleMs();
   }
 
   /** Restarts the idle time of an object, if it lives here, as a call would. */

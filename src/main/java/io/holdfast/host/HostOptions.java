@@ -59,7 +59,7 @@ public final class HostOptions {
   private int maxSessions = DEFAULT_MAX_SESSIONS;
   private long longestLeaseMs = DEFAULT_LONGEST_LEASE_MS;
   private long anonymousIdleMs = DEFAULT_ANONYMOUS_IDLE_MS;
-  private boolean callsOnly;
+  private volatile boolean callsOnly; // Host.takeOver changes it while the host runs
   private int expectedVoters;
   private int partitions = 1;
   private long replaceAfterMs = DEFAULT_REPLACE_AFTER_MS;
@@ -89,6 +89,16 @@ public final class HostOptions {
     partitions = other.partitions;
     replaceAfterMs = other.replaceAfterMs;
     stuck = other.stuck;
+  }
+
+  /** Copies the options that a running host reads each time it needs them. */
+  void adopt(HostOptions other) {
+    reload = other.reload;
+    checksUsers = other.checksUsers;
+    stuck = other.stuck;
+    anonymousIdleMs = other.anonymousIdleMs;
+    hasChosenJournal = other.hasChosenJournal;
+    callsOnly = other.callsOnly;
   }
 
   /** The types of which clients can create objects. */

@@ -63,8 +63,12 @@ final class HostStart {
     return types;
   }
 
-  /** Logs what a host waits for whenever that differs from {@code before}. In a cluster, it may wait for ever. */
-  static void sayIfItWaits(Directory directory, Clock clock, Future<?> started, String before) {
+  /**
+   * Logs what a host waits for whenever that differs from {@code before}. In a cluster, it may wait for ever.
+   *
+   * @param withoutHosts runs while {@link ClusterDirectory#awaitsFirstHost}
+   */
+  static void sayIfItWaits(Directory directory, Clock clock, Future<?> started, String before, Runnable withoutHosts) {
     if (directory instanceof ClusterDirectory cluster) {
       clock.after(SAY_AFTER_MS, () -> {
         if (!started.isComplete()) {
@@ -72,7 +76,10 @@ final class HostStart {
           if (!now.equals(before)) {
             log.warn("this host has not started yet. {}", now);
           }
-          sayIfItWaits(directory, clock, started, now);
+          sayIfItWaits(directory, clock, started, now, withoutHosts);
+          if (cluster.awaitsFirstHost()) {
+            withoutHosts.run();
+          }
         }
       });
     }
@@ -83,9 +90,10 @@ final class HostStart {
    * in a cluster of voters does not warn, because the voters run the actors.
    */
   static Runnable memoryWarning(HostOptions options, Directory directory, HostedActors actors, Future<?> started) {
-    AtomicBoolean isSettled = new AtomicBoolean(options.hasChosenJournal() || options.isCallsOnly());
+    AtomicBoolean isSettled = new AtomicBoolean();
     Runnable check = () -> {
-      if (started.succeeded() && (directory.isAlone() || directory.spreadsObjects())
+      if (started.succeeded() && !options.isCallsOnly() && !options.hasChosenJournal()
+          && (directory.isAlone() || directory.spreadsObjects())
           && !actors.classes().models().isEmpty() && !isSettled.getAndSet(true)) {
         log.warn("this host runs actors without a journal, so their states are lost when it stops. To keep them, "
             + "deploy a HostVerticle first (see docs/verticles.md). If memory is what you want, say so with the "

@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Shareable;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -29,15 +30,27 @@ public final class VerticleHosts implements Shareable {
   static Future<Host> start(ContextInternal verticle, HostOptions options, Supplier<Future<Host>> start) {
     VertxInternal vertx = verticle.owner();
     Promise<Host> started = verticle.promise();
-    Promise<Void> over = Promise.promise();
-    Future<?> before = takeTurn(vertx, over.future());
-    before.onComplete(free -> vertx.createEventLoopContext().runOnContext(ofNoVerticle ->
-        Future.succeededFuture().compose(now -> Host.of(vertx).map(host -> host.sharedWith(options)).orElseGet(start))
-            .onComplete(done -> {
-              over.complete();
-              started.handle(done);
-            })));
+    inTurn(vertx, () -> findOrStart(vertx, options, start)).onComplete(started);
     return started.future();
+  }
+
+  private static Future<Host> findOrStart(Vertx vertx, HostOptions options, Supplier<Future<Host>> start) {
+    Future<Optional<Host>> ofClients = options.isCallsOnly() ? Future.succeededFuture(Optional.empty())
+        : ClientHost.makeWay(vertx);
+    return ofClients.compose(inUse -> inUse.isPresent() ? inUse.get().takeOver(options) : outsideVerticles(vertx,
+        () -> Host.of(vertx).map(host -> host.sharedWith(options)).orElseGet(start)));
+  }
+
+  /** Runs a start after the earlier ones. */
+  static <T> Future<T> inTurn(Vertx vertx, Supplier<Future<T>> start) {
+    Promise<T> over = Promise.promise();
+    takeTurn(vertx, over.future()).transform(free -> outsideVerticles(vertx, start)).onComplete(over);
+    return over.future();
+  }
+
+  private static <T> Future<T> outsideVerticles(Vertx vertx, Supplier<Future<T>> step) {
+    return Future.future(done -> ((VertxInternal) vertx).createEventLoopContext().runOnContext(ofNoVerticle ->
+        Future.succeededFuture().compose(now -> step.get()).onComplete(done)));
   }
 
   /** Lets later starts by verticles wait until {@code over} is complete. Completes when the earlier ones are over. */

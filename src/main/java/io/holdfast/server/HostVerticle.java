@@ -20,7 +20,8 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * <p>The deployment completes when the host accepts calls. In a cluster, it waits for a quorum without a time limit.
  * {@link Host#of} then returns the host. Deploy this verticle before you call {@code SharedObjects.connect} or deploy a
- * {@code SharedVerticle}, because these start a host in memory if there is none.
+ * {@code SharedVerticle}, because these start a host in memory if there is none. On a clustered Vert.x, clients may
+ * connect first.
  *
  * <p>Instances and deployments with the same config share one host. It hands its objects over and stops when the last
  * of them is undeployed, or when Vert.x is closed. In that case it serves until your other verticles have stopped.

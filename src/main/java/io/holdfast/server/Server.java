@@ -1,6 +1,7 @@
 package io.holdfast.server;
 
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
 import io.holdfast.host.Platform;
 import io.holdfast.host.VerticleHosts;
@@ -62,6 +63,7 @@ public final class Server {
   private volatile Settings settings;
   private SettingsReload reload;
   private Host host;
+  private Host ofClients; // null unless clients have connected to the hosts of other nodes before this start
   private Listeners listeners;
   private DeclaredObjects declared;
   private volatile Supplier<Future<?>> lastCalls = Future::succeededFuture;
@@ -86,9 +88,10 @@ public final class Server {
     }
     Future<?> turn = VerticleHosts.takeTurn(vertx, started.future().recover(failed -> stopped.future()));
     List<Supplier<Future<?>>> steps = List.of(
+        () -> ClientHost.makeWay(vertx).onSuccess(inUse -> ofClients = inUse.orElse(null)),
         this::open,
         () -> deployActors(new DeploymentOptions().setConfig(verticle.config()).setClassLoader(loader)),
-        () -> platform().compose(this::startHost),
+        () -> ofClients != null ? takeOver() : platform().compose(this::startHost),
         program::restored,
         () -> declared.makeAll(),
         () -> listeners.openForClients(),
@@ -112,7 +115,7 @@ public final class Server {
   }
 
   private Future<?> open() {
-    if (Host.of(vertx).isPresent()) {
+    if (ofClients == null && Host.of(vertx).isPresent()) {
       throw new IllegalStateException("this Vert.x instance has a host already; wait for the deployment of the "
           + "HostVerticle before you call SharedObjects.connect or Host.start, or deploy a SharedVerticle");
     }
@@ -156,6 +159,17 @@ public final class Server {
         timer -> tellAwaited(joined, starting, "")));
     return here(begun.future()).compose(there -> listeners.openHttp(started.future()::succeeded))
         .compose(open -> starting);
+  }
+
+  private Future<?> takeOver() {
+    if (setup.cluster().isPresent()) {
+      throw new IllegalStateException("clients of this Vert.x instance already use hosts outside the cluster of this "
+          + "config; deploy a HostVerticle with cluster.address on those nodes, too, or leave it out here");
+    }
+    return ofClients.takeOver(setup.hostOptions(settings).setReload(this::reload)).compose(taken -> {
+      own(taken);
+      return listeners.openHttp(started.future()::succeeded);
+    });
   }
 
   private void own(Host starting) {

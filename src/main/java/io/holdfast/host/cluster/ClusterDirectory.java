@@ -197,6 +197,11 @@ public final class ClusterDirectory implements Directory {
     return classes.whyNotReady();
   }
 
+  /** Whether all members are programs, and none has started a host for objects. Call it on the core's thread. */
+  public boolean awaitsFirstHost() {
+    return members.areAllPlain() && peers.haveMet() && !peers.haveMetVoter() && otherHosts().isEmpty();
+  }
+
   /** What this node waits for before it is ready, and what to do. Call it on the core's thread. */
   public String awaited() {
     Optional<String> progress = progress();
@@ -209,8 +214,8 @@ public final class ClusterDirectory implements Directory {
           .orElse("It waits until it has " + (layout().isDivided() ? "its partitions." : "all objects."));
     }
     return "It waits for a host that leads the cluster. " + (members.areAllPlain() && options.getExpectedVoters() == 0
-        ? "Call Host.start on any node, before SharedObjects.connect there. If the other nodes have a HostVerticle, "
-            + "deploy one on this node, too."
+        ? "Deploy a SharedVerticle or a HostVerticle, or call Host.start, on any node. If the other nodes have a "
+            + "HostVerticle with cluster.address, deploy one on this node, too."
         : "Start one with 'holdfast serve --cluster', with the same secret and addresses.");
   }
 

@@ -24,12 +24,14 @@ final class OldestLeads {
   private final Membership members;
   private final Peers peers;
   private Term term; // null unless this host leads
+  private boolean mayMissClaim; // it only called at first, so its leader's last greeting may be older than the term
 
   OldestLeads(String nodeId, HostOptions options, Membership members, Peers peers) {
     this.nodeId = nodeId;
     this.options = options;
     this.members = members;
     this.peers = peers;
+    mayMissClaim = options.isCallsOnly();
   }
 
   /** Whether this host takes part. A program's host does, unless it finds others to follow. On any thread. */
@@ -63,6 +65,10 @@ final class OldestLeads {
         .filter(peers.those(Peer::objects)::contains);
     if (members.isWithoutLog(nodeId)) {
       return older.noneMatch(members::isWithoutLog);
+    }
+    mayMissClaim &= claimants.isEmpty() && !peers.self().owner().isEmpty();
+    if (mayMissClaim) {
+      return false;
     }
     // An old member may start its host late. The leader stays then, because it has the actors.
     return term != null ? older.noneMatch(claimants::contains) : claimants.isEmpty() && older.findAny().isEmpty();

@@ -141,7 +141,7 @@ final class Peers {
   /** Greets those that are new, asks those that are silent, and gives up on those that stay so. */
   void look() {
     List<?> news = List.of(problem(), own.get().share(nodeId).news(), own.get().takesWork(), own.get().hasStarted(),
-        own.get().classes());
+        own.get().classes(), options.isCallsOnly());
     // A node without a leader tells everybody, so that a leader whose first message was lost speaks again.
     boolean refresh = ++looks % LOOKS_TO_REFRESH == 0 || !news.equals(told)
         || leadership.role().equals(new Role.Follower(null));

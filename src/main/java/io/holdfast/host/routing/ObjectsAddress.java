@@ -18,9 +18,9 @@ import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
@@ -59,7 +59,7 @@ public final class ObjectsAddress {
   private final boolean ownsObjects;
   private final Predicate<String> listensHere; // whether an object has a consumer at its own address
   private final Handler<DeliveryContext<Object>> shortcut = this::takeHere;
-  private final List<MessageConsumer<?>> consumers = new ArrayList<>();
+  private final List<MessageConsumer<?>> consumers = new CopyOnWriteArrayList<>();
   // Sessions of this address have no connection: each renewal attaches and detaches, which restarts the lease.
   private final Session.Attachment renewal = new Session.Attachment() {
     @Override
@@ -88,11 +88,18 @@ public final class ObjectsAddress {
 
   public Future<Void> open() {
     vertx.eventBus().addOutboundInterceptor(shortcut);
-    if (ownsObjects) {
-      listen(OBJECTS, this::receiveCall);
-      listen(SESSIONS, this::receiveSession);
-    }
     listen(ownSessions, this::receiveSession);
+    return ownsObjects ? openToOtherNodes() : registered();
+  }
+
+  /** Takes the messages of nodes without Holdfast, as each host that owns objects does. */
+  public Future<Void> openToOtherNodes() {
+    listen(OBJECTS, this::receiveCall);
+    listen(SESSIONS, this::receiveSession);
+    return registered();
+  }
+
+  private Future<Void> registered() {
     return Future.join(consumers.stream().map(MessageConsumer::completion).toList()).mapEmpty();
   }
 

@@ -1,0 +1,41 @@
+package io.holdfast.host;
+
+import static io.holdfast.host.LocalCluster.await;
+
+import com.hazelcast.config.Config;
+import io.holdfast.host.hazelcast.ClusterConfig;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Clustered Vert.x instances that know nothing of Holdfast. */
+final class PlainNodes implements AutoCloseable {
+  static final String LOOPBACK = "127.0.0.1";
+  private static final byte[] SECRET = "the secret of the voters".getBytes(StandardCharsets.UTF_8);
+
+  final ClusterOptions options = new ClusterOptions(LOOPBACK, 0, SECRET);
+  private final List<Vertx> started = new ArrayList<>();
+
+  Vertx add() {
+    Config config = ClusterConfig.of(options);
+    config.getMemberAttributeConfig().getAttributes().clear();
+    VertxOptions plain = new VertxOptions();
+    plain.getEventBusOptions().setHost(LOOPBACK);
+    Vertx vertx = await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
+        .buildClustered(), "a plain Vert.x instance");
+    started.add(vertx);
+    options.addSeed(LOOPBACK + ":"
+        + Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort());
+    return vertx;
+  }
+
+  @Override
+  public void close() {
+    Collections.reverse(started);
+    started.forEach(vertx -> await(vertx.close(), "the end"));
+  }
+}
