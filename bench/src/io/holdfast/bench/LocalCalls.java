@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,19 @@ public final class LocalCalls {
   private static final int IN_FLIGHT = 64;
   private static final int TARGETS = 8;
 
+  /** A plain class without overloads. */
+  public static final class Sum {
+    private long value;
+
+    public long add(long amount) {
+      return value += amount;
+    }
+  }
+
+  interface SumView {
+    Future<Long> add(long amount);
+  }
+
   private LocalCalls() {
   }
 
@@ -30,10 +44,12 @@ public final class LocalCalls {
     int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 7;
     int calls = args.length > 1 ? Integer.parseInt(args[1]) : 300_000;
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
-    join(Host.start(vertx, new HostOptions()));
+    Host host = join(Host.start(vertx, new HostOptions()));
     SharedObjects objects = join(SharedObjects.connect(vertx));
     List<SharedCounter> counters = new ArrayList<>();
+    List<SumView> sums = new ArrayList<>();
     for (int i = 0; i < TARGETS; i++) {
+      sums.add(objects.existing(SumView.class, join(host.deployPlain("sum-" + i, new Sum())).name()));
       SharedCounter counter = objects.counter("bench-" + i);
       join(counter.get());
       counters.add(counter);
@@ -51,12 +67,18 @@ public final class LocalCalls {
         }
       }, new io.vertx.core.DeploymentOptions()));
     }
+    compare(vertx, "client", rounds, calls, target -> counters.get(target).add(1));
+    compare(vertx, "plain class", rounds, calls, target -> sums.get(target).add(1));
+    join(vertx.close());
+  }
+
+  private static void compare(Vertx vertx, String what, int rounds, int calls, IntFunction<Future<?>> call) {
     Context context = vertx.getOrCreateContext();
     double[] ratios = new double[rounds];
     double[] rates = new double[rounds];
     for (int round = -rounds; round < rounds; round++) {
       int[] turn = {0};
-      double ours = rate(context, calls, () -> counters.get(turn[0]++ % TARGETS).add(1));
+      double ours = rate(context, calls, () -> call.apply(turn[0]++ % TARGETS));
       double bus = rate(context, calls, () -> vertx.eventBus().<JsonObject>request("echo-" + turn[0]++ % TARGETS,
           new JsonObject().put("op", "add").put("args", new JsonObject().put("amount", 1))));
       if (round >= 0) {
@@ -67,8 +89,7 @@ public final class LocalCalls {
     }
     Arrays.sort(ratios);
     Arrays.sort(rates);
-    System.out.printf("median: client %.0f/s, ratio %.2f%n", rates[rounds / 2], ratios[rounds / 2]);
-    join(vertx.close());
+    System.out.printf("median: %s %.0f/s, ratio %.2f%n", what, rates[rounds / 2], ratios[rounds / 2]);
   }
 
   private static double rate(Context context, int calls, Supplier<Future<?>> call) {

@@ -44,8 +44,8 @@ record InterfaceReader(String typeName, JavaType type) {
       throw new IllegalArgumentException("a proxy cannot make a " + shape.future().getName()
           + "; declare a CompletionStage");
     }
-    MethodForm form = MethodForm.of(type, method, new Conversions(Conversions.TypeUse.ANY),
-        returned -> shape.reader(new Conversions(Conversions.TypeUse.ANY)));
+    Conversions both = new Conversions(Conversions.TypeUse.ANY);
+    MethodForm form = MethodForm.of(type, method, both, returned -> shape.readerInOrder(both));
     return ofCaller(form.named(CommonNames.unreserved(form.name())));
   }
 

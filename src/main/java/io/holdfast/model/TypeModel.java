@@ -65,8 +65,8 @@ public final class TypeModel {
     Map<String, OperationModel> byName = new LinkedHashMap<>();
     all.stream().collect(Collectors.groupingBy(OperationModel::name, LinkedHashMap::new, Collectors.toList()))
         .forEach((its, same) -> byName.put(its, same.get(0).plain() == null
-            || same.size() == 1 && methods.explain(its).isEmpty() ? same.get(0)
-            : OperationModel.overloaded(name, same, methods.explain(its))));
+            || same.size() == 1 && (same.get(0).plain().isOfSimpleClass() || methods.explain(its).isEmpty())
+            ? same.get(0) : OperationModel.overloaded(name, same, methods.explain(its))));
     for (OperationModel operation : all) {
       operation.formerly().forEach(former -> byOtherName.put(former, operation));
       byMethod.put(operation.method(), operation);

@@ -53,7 +53,7 @@ final class MethodThreads {
       });
     });
     running.put(call, run);
-    call.onCancel(() -> run.interrupt(null));
+    call.onCancel(() -> run.interrupt(null)); // on any thread
     watch(run, 0);
     return result.future();
   }
@@ -117,7 +117,8 @@ final class MethodThreads {
     private Clock.Timer poll;
     // guarded by this, so that no interrupt reaches the thread's next call
     private Thread thread;
-    private boolean isInterrupted;
+    private boolean isGivenUp;
+    private boolean hasWaited;
     private String reason;
 
     MethodRun(Call call, PlainMethod method) {
@@ -144,7 +145,8 @@ final class MethodThreads {
 
     private synchronized void runsOn(Thread own) {
       thread = own;
-      if (own != null && isInterrupted) {
+      // Other methods do not expect an interrupt, which would close their files.
+      if (own != null && isGivenUp && (hasWaited || method.isInterruptible())) {
         own.interrupt();
       }
     }
@@ -153,16 +155,20 @@ final class MethodThreads {
       return reason == null ? thrown : new InterruptedException(call + " was interrupted, because " + reason);
     }
 
-    /** Other methods do not expect an interrupt, which would close their files. The reason may be null. */
+    /** The reason may be null. */
     synchronized void interrupt(String why) {
-      isInterrupted = method.isInterruptible();
+      isGivenUp = true;
       reason = why;
       runsOn(thread);
     }
 
     synchronized boolean waitsForCaller() {
-      return thread != null && thread.getState() != Thread.State.RUNNABLE
+      hasWaited = thread != null && thread.getState() != Thread.State.RUNNABLE
           && method.blocking().waitsForCaller(thread.getStackTrace());
+      if (hasWaited) {
+        runsOn(thread); // its caller may have given up before
+      }
+      return hasWaited;
     }
   }
 }

@@ -2,7 +2,7 @@ package io.holdfast.python;
 
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
-import io.holdfast.model.call.CommonNames;
+import io.holdfast.model.plain.Signatures;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -131,8 +131,9 @@ final class Adapter {
 
     /** An exposed method that passes its arguments to an operation; the operation's own name can be called too. */
     Builder unchecked(String name, String operation) {
+      // A proxy in a result would connect with the key of its process, which is rarely that of the manager.
       BoundMethod bound = new BoundMethod(null,
-          call -> call.operation(operation, CommonNames.forClass(operation, call.given())).map(Reply::of));
+          call -> call.operation(operation, call.given().forOverload(Signatures.UNCHAINED)).map(Reply::of));
       exposed.add(name);
       methods.put(name, bound);
       methods.putIfAbsent(operation, bound);

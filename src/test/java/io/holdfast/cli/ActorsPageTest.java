@@ -107,6 +107,7 @@ class ActorsPageTest {
         + Files.readString(Path.of("src/test/java/io/holdfast/cluster/RoomActor.java"));
     assertThat(left.stream().filter(example::contains)).as("the code that the guide has from examples").hasSize(7);
     left.removeIf(example::contains);
+    left.remove(block("NavigableMap")); // SharedMethodsTest runs it
     ShopExample.compile(classes);
     SourceCode.compile(classes, "shop.CartTest", ShopExample.source("CartTest"));
 

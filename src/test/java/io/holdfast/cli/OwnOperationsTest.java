@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,17 +108,25 @@ class OwnOperationsTest {
     }
   }
 
+  public static class DescribingTally extends AtomicLong {
+    public long describe() {
+      return incrementAndGet();
+    }
+  }
+
   @BeforeAll
   static void start() throws Exception {
-    for (String words : List.of("add shop --key-file shop --call purse/* --call fuse",
+    for (String words : List.of("add shop --key-file shop --call purse/* --call fuse --call tally",
         "add all --key-file all --allow *", "add typed --key-file typed",
         "allow typed * own-operations reads --type purse", "add named --key-file named --call purse/*",
-        "allow named purse/* add", "add taker --key-file taker", "allow taker jobs create get")) {
+        "allow named purse/* add", "add taker --key-file taker", "allow taker jobs create get",
+        "add reader --key-file reader", "allow reader tally reads")) {
       assertThat(users(words).code()).as(words).isZero();
     }
     vertx = Vertx.vertx();
     config = VerticleHost.config(directory).put("inMemory", true).put("python", "off")
-        .put("deploy", List.of("fuse=" + FuseObject.class.getName()))
+        .put("deploy", List.of("fuse=" + FuseObject.class.getName(),
+            "tally=" + DescribingTally.class.getName() + ":describe+get"))
         .put("access", JsonObject.of("users", directory.resolve("conf/users.json").toString()));
     await(vertx.deployVerticle(Actors.of(CoinPurseActor.class, TillActor.class)));
     await(VerticleHost.deploy(vertx, config));
@@ -155,6 +164,18 @@ class OwnOperationsTest {
     assertThat(http(user, "actors/purse/" + user + "/add", "{\"coins\":1}").body()).isEqualTo("{\"result\":3}");
     assertThat(http(user, "openapi.json", "").body()).contains("/actors/purse/{key}/add").doesNotContain("/till/");
     assertThatThrownBy(() -> await(client.actor(Till.class, "1").pay(1))).isInstanceOf(Denied.class);
+  }
+
+  @Test
+  void aMethodNamedDescribeIsAnOperationOfItsClass() throws Exception {
+    SharedObjects shop = connect("shop");
+    SharedObjects reader = connect("reader");
+    assertThatThrownBy(() -> await(reader.call("tally", "describe"))).isInstanceOf(Denied.class);
+    assertThatThrownBy(() -> await(shop.describe("tally"))).isInstanceOf(Denied.class);
+    assertThat(await(reader.describe("tally")).get("operations")).hasToString("['describe', 'get']");
+    assertThat(await(shop.call("tally", "describe"))).isEqualTo(Value.of(1));
+    assertThat(http("shop", "objects/tally/describe", "[]").body()).isEqualTo("{\"result\":2}");
+    assertThat(http("shop", "objects/tally/$describe", "[]").body()).contains("may not call");
   }
 
   @Test

@@ -16,15 +16,19 @@ import io.vertx.core.Vertx;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Collectors;
 
 /** Implements an interface of a plain class by calling its shared object, and waiting for the answer. */
 record InterfaceView(TypeModel model, String name, BlockingClient.Operations operations) implements InvocationHandler {
@@ -114,8 +118,14 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
   private static Object readOnly(Object result, Class<?> declared) {
     Object view = result instanceof NavigableMap<?, ?> map ? Collections.unmodifiableNavigableMap(map)
         : result instanceof NavigableSet<?> set ? Collections.unmodifiableNavigableSet(set)
-        : result instanceof Set<?> set ? Collections.unmodifiableSet(set)
+        : result instanceof Set<?> set ? Collections.unmodifiableSet(withFixedEntries(set))
         : result instanceof List<?> list ? Collections.unmodifiableList(list) : result;
     return declared != Object.class && declared.isInstance(view) ? view : result;
+  }
+
+  private static Set<Object> withFixedEntries(Set<?> members) {
+    return members.stream()
+        .map(each -> each instanceof Map.Entry<?, ?> entry ? new AbstractMap.SimpleImmutableEntry<>(entry) : each)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

@@ -77,7 +77,7 @@ final class ItemTypes {
     } catch (IllegalArgumentException noValue) {
       return declared;
     }
-    return Conversion.of(declared.expects(), given -> {
+    return ClassNames.areIn(type) ? declared : Conversion.of(declared.expects(), given -> {
       try {
         return preferred.toJava(given);
       } catch (IllegalArgumentException ofAnotherKind) {

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.regex.Pattern;
@@ -39,6 +38,8 @@ import org.jetbrains.annotations.ApiStatus;
 /** Decides which public methods of a class can be called from another process, and why the others cannot. */
 @ApiStatus.Internal
 public final class PlainClass {
+  /** Among the exposed names, this asks for every method that can work, also of a simple class. */
+  private static final String EVERY = "*";
   /** Python's proxies put the names into source code. */
   private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*");
   /** The JDK's names for methods that answer in an array of the caller. */
@@ -65,14 +66,19 @@ public final class PlainClass {
     generic = TypeFactory.defaultInstance().constructType(type);
     List<Method> all = Stream.of(type.getMethods())
         .filter(each -> !isOfObject(each) && !Modifier.isStatic(each.getModifiers()))
-        .filter(each -> !StateModel.isOfForm(type, each) && (exposed.isEmpty() || exposed.contains(each.getName())))
+        .filter(each -> !StateModel.isOfForm(type, each))
+        .filter(each -> exposed.isEmpty() || exposed.contains(EVERY) || exposed.contains(each.getName()))
         .sorted(Comparator.comparing(Method::getName).thenComparing(Method::toString)).toList();
     List<Method> declared = all.stream().filter(each -> !each.isBridge()).toList();
     isSimple = isSimple(declared, exposed);
     blocking = new BlockingCode(type, isSimple);
     items = isSimple ? null : new ItemTypes(generic, instance);
     (isSimple ? declared : withoutOverridden(all)).forEach(this::read);
-    new TreeSet<>(exposed).forEach(name -> requireCallable(name, all));
+    if (isSimple && declared.size() < all.size()) {
+      withoutOverridden(all).forEach(each -> reasons.putIfAbsent(Signatures.of(each), "it is inherited from a class "
+          + "that is not public; give \"" + EVERY + "\" as the method to expose, which includes such methods"));
+    }
+    exposed.stream().filter(name -> !name.equals(EVERY)).sorted().forEach(name -> requireCallable(name, all));
   }
 
   /** By name, and overloads in an order that does not depend on the JVM. */
@@ -179,11 +185,11 @@ public final class PlainClass {
 
   private void read(Method method) {
     try {
+      ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
+      MethodForm form = MethodForm.of(generic, method, arguments, any -> shape.writer());
       if (!isSimple) {
         requireWorksRemotely(method);
       }
-      ResultShape shape = ResultShape.of(type, MethodForm.resolve(generic, method, method.getGenericReturnType()));
-      MethodForm form = MethodForm.of(generic, method, arguments, any -> shape.writer());
       List<Method> overridden = Stream.concat(Stream.of(method), namesakes(method).distinct()
           .filter(each -> parameterClasses(each).equals(parameterClasses(method)))).distinct().toList();
       callable.add(new PlainMethod(isSimple ? form : items.applyTo(form).named(CommonNames.unreserved(form.name())),
@@ -205,6 +211,9 @@ public final class PlainClass {
     } else if (Stream.of(method.getGenericParameterTypes()).anyMatch(PlainClass::isFilled)) {
       throw new IllegalArgumentException("it would move items into a copy of the caller's collection; call a method "
           + "that returns them");
+    } else if (Stream.of(method.getGenericParameterTypes())
+        .anyMatch(each -> ClassNames.areIn(MethodForm.resolve(generic, method, each)))) {
+      throw new IllegalArgumentException("a caller could name a class to load; use @JsonTypeInfo with Id.NAME");
     } else if (Lock.class.isAssignableFrom(type)
         && Stream.of(Lock.class.getMethods()).anyMatch(each -> haveSameSignature(each, method))) {
       throw new IllegalArgumentException("this lock would belong to a thread of the host, not to the caller; use "

@@ -57,13 +57,17 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     } else if (result != target || isImmutable(target)) {
       return result;
     } else if (!isOfSimpleClass || overload != null && overload.endsWith(Signatures.FLUENT)) {
-      return ITSELF;
+      return itself(overload);
     }
     try {
       return form.result().toValue(result);
     } catch (IllegalArgumentException noCopy) {
-      return ITSELF;
+      return itself(overload);
     }
+  }
+
+  private static Value itself(String overload) {
+    return Signatures.UNCHAINED.equals(overload) ? Value.none() : ITSELF;
   }
 
   /** Such an object returns itself only by chance, as the absolute value of a positive number does. */

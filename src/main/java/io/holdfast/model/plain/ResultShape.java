@@ -111,22 +111,31 @@ public record ResultShape(Class<?> future, JavaType awaited, JavaType item, bool
 
   /** Converts an answer to the awaited type. If that {@link #takesProxy}, a reference is left to the proxy. */
   public Conversion reader(Conversions conversions) {
+    return reader(conversions, conversions::of);
+  }
+
+  /** The same for an interface of the class itself, whose sorted results promise the order of the original. */
+  public Conversion readerInOrder(Conversions conversions) {
+    return reader(conversions, type -> SortedCopies.readerOf(type, conversions));
+  }
+
+  private Conversion reader(Conversions conversions, Function<JavaType, Conversion> copies) {
     if (item != null && OF_LIST.containsKey(awaited.getRawClass())) {
       Conversion list = conversions.of(TypeFactory.defaultInstance().constructCollectionType(List.class, item));
       return Conversion.of(list.expects(), value -> value == Value.none() ? null
           : OF_LIST.get(awaited.getRawClass()).apply(Collections.unmodifiableList((List<?>) list.toJava(value))),
           list::toValue);
     } else if (!takesProxy()) {
-      return conversions.of(awaited);
+      return copies.apply(awaited);
     }
-    Conversion copy = readerOfCopy();
+    Conversion copy = readerOfCopy(copies);
     return Conversion.of(copy.expects(), value -> value instanceof RefValue ? value : copy.toJava(value),
         copy::toValue);
   }
 
-  private Conversion readerOfCopy() {
+  private Conversion readerOfCopy(Function<JavaType, Conversion> copies) {
     try {
-      return new Conversions(Conversions.TypeUse.ANY).of(awaited);
+      return copies.apply(awaited);
     } catch (IllegalArgumentException noValue) {
       return Conversion.of("a shared object", value -> value == Value.none() ? null : (RefValue) value,
           JavaValues::toValue);

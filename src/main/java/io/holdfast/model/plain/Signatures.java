@@ -13,6 +13,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Signatures {
   /** Ends the overload of a caller that expects its own proxy as the result. */
   public static final String FLUENT = ":this";
+  /** The best fit, for a caller that cannot use a reference: it gets null from a fluent method. */
+  public static final String UNCHAINED = Arguments.BEST_FIT + ":null";
 
   private Signatures() {
   }
@@ -33,7 +35,7 @@ public final class Signatures {
 
   /** The types that a caller has named; null if it has named none. */
   public static String parametersIn(String overload) {
-    if (overload == null || overload.equals(Arguments.BEST_FIT)) {
+    if (overload == null || overload.startsWith(Arguments.BEST_FIT)) {
       return null;
     }
     return overload.endsWith(FLUENT) ? overload.substring(0, overload.length() - FLUENT.length()) : overload;

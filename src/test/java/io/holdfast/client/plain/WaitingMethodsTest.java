@@ -1,0 +1,201 @@
+package io.holdfast.client.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.util.concurrent.RateLimiter;
+import io.holdfast.bridge.CuttingProxy;
+import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.plain.PlainClass;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Methods of plain classes that wait. The host has one event loop, so any other answer proves that it is free. */
+class WaitingMethodsTest extends WithHost {
+  public interface Inbox {
+    String take() throws InterruptedException;
+
+    void put(String item) throws InterruptedException;
+  }
+
+  public static class MonitorInbox implements Inbox {
+    private final Deque<String> items = new ArrayDeque<>();
+
+    @Override
+    public synchronized String take() throws InterruptedException {
+      while (items.isEmpty()) {
+        wait();
+      }
+      return items.remove();
+    }
+
+    @Override
+    public synchronized void put(String item) {
+      items.add(item);
+      notifyAll();
+    }
+  }
+
+  /** Declares no exception, as Kotlin's classes do not. */
+  public static class QuietInbox {
+    private final BlockingQueue<String> items = new LinkedBlockingQueue<>();
+
+    public String take() {
+      try {
+        return items.take();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    public QuietInbox put(String item) {
+      items.add(item);
+      return this;
+    }
+
+    public Stream<String> all() {
+      return items.stream();
+    }
+  }
+
+  static Stream<Named<Object>> inboxes() {
+    return Stream.of(new LinkedBlockingQueue<>(), new ArrayBlockingQueue<>(1), new SynchronousQueue<>(),
+        new MonitorInbox(), new QuietInbox()).map(each -> Named.of(each.getClass().getSimpleName(), each));
+  }
+
+  private void awaitWaiting(String name, long calls) {
+    while (!detail(name, "waiting").equals(calls)) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private void assertNextItemArrives(String name) {
+    awaitWaiting(name, 0);
+    objects.call(name, "put", "next");
+    assertThat(call(name, "take")).isEqualTo("next");
+  }
+
+  @ParameterizedTest
+  @MethodSource("inboxes")
+  void moreCallersWaitThanVertxHasWorkersAndAllAreServed(Object inbox) {
+    String name = share(inbox);
+    List<String> items = IntStream.range(0, 30).mapToObj(Integer::toString).toList();
+    List<Future<Value>> takers = items.stream().map(each -> objects.call(name, "take")).toList();
+    awaitWaiting(name, items.size());
+    items.forEach(each -> objects.call(name, "put", each));
+    assertThat(takers.stream().map(WithHost::await).map(JavaValues::toJava)).containsExactlyInAnyOrderElementsOf(items);
+  }
+
+  @ParameterizedTest
+  @MethodSource("inboxes")
+  void aCallerThatHasGivenUpTakesNothing(Object inbox) {
+    String name = share(inbox);
+    Inbox view = objects.blocking().existing(Inbox.class, name);
+    FutureTask<String> taker = new FutureTask<>(view::take);
+    Thread thread = new Thread(taker);
+    thread.start();
+    awaitWaiting(name, 1);
+    thread.interrupt();
+    assertThatThrownBy(taker::get).hasStackTraceContaining("InterruptedException");
+    assertNextItemArrives(name);
+
+    assertThatThrownBy(() -> await(objects.call(name, "take", Arguments.none(), Duration.ofMillis(50))))
+        .hasMessageContaining("deadline");
+    assertNextItemArrives(name);
+
+    SharedObjects leaving = connect(port);
+    leaving.call(name, "take");
+    awaitWaiting(name, 1);
+    await(leaving.close());
+    assertNextItemArrives(name);
+  }
+
+  @Test
+  void aCallThatIsRepeatedAfterABrokenConnectionTakesOneItemAtMost() {
+    String name = share(new LinkedBlockingQueue<>());
+    CuttingProxy network = await(new CuttingProxy(vertx, port).open());
+    SharedObjects far = connect(network.port());
+    Future<Value> taken = far.call(name, "take");
+    awaitWaiting(name, 1);
+    network.cut();
+    await(far.call(name, "add_all", List.of("one", "two")));
+    assertThat(call(name, "size")).isIn(1L, 2L);
+    assertThat(await(taken.map(1L).otherwise(0L)) + (Long) call(name, "size")).isEqualTo(2);
+  }
+
+  @Test
+  void tooManyWaitingCallsAreInterruptedAndTheEndOfTheObjectEndsTheRest() {
+    String name = share(new Semaphore(0));
+    List<Future<Value>> waiting = IntStream.range(0, 1_000).mapToObj(i -> objects.call(name, "acquire")).toList();
+    assertThatThrownBy(() -> call(name, "acquire")).hasMessageContaining("1000 other calls wait");
+    call(name, "release");
+    await(waiting.get(0));
+    await(objects.drop(name));
+    assertThatThrownBy(() -> await(waiting.get(1))).isInstanceOf(Unknown.class);
+  }
+
+  public static class Downloader {
+    private final CompletableFuture<Void> response = new CompletableFuture<>();
+    private int steps;
+
+    public int fetch() {
+      int before = steps;
+      response.join();
+      steps = before + 1;
+      return steps;
+    }
+
+    public int fetch(int more) {
+      steps += more;
+      return steps;
+    }
+  }
+
+  @Test
+  void aMethodThatWaitsForSomethingElseKeepsItsTurn() {
+    Downloader downloader = new Downloader();
+    String name = share(downloader);
+    Future<Value> first = objects.call(name, "fetch");
+    assertThatThrownBy(() -> await(objects.call(name, "fetch", Arguments.positional(Value.of(10)),
+        Duration.ofMillis(200)))).isInstanceOf(HoldfastException.Timeout.class);
+    downloader.response.complete(null);
+    assertThat(await(first)).isEqualTo(Value.of(1));
+  }
+
+  @Test
+  void onlyClassesThatMayBlockLeaveTheEventLoop() {
+    Predicate<Object> blocks = each -> new PlainClass(each.getClass(), each, Set.of()).callable().get(0).blocking()
+        .blocks();
+    assertThat(List.of(RateLimiter.create(1), new CompletableFuture<>(), new CountDownLatch(1))).allMatch(blocks);
+    assertThat(List.of(new ArrayList<>(), new ConcurrentHashMap<>(), new StringBuilder(), new AtomicLong(),
+        new JsonObject())).noneMatch(blocks);
+  }
+}
