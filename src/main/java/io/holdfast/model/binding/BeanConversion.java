@@ -2,17 +2,15 @@ package io.holdfast.model.binding;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
-import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.ClassFields.OneField;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,19 +30,22 @@ import java.util.stream.Collectors;
  * properties convert as everywhere else, see {@link BeanProperties}.
  */
 final class BeanConversion implements Conversion {
-  static final ObjectMapper MAPPER = BeanProperties.mapper();
+  static final ObjectMapper MAPPER = BeanReading.addTo(BeanProperties.mapper());
+  private static final ThreadLocal<Boolean> IS_ASKING_JACKSON = ThreadLocal.withInitial(() -> false);
 
   private final JavaType type;
   private final ObjectMapper mapper;
+  private final boolean isWatched;
 
-  private BeanConversion(JavaType type, ObjectMapper mapper) {
+  private BeanConversion(JavaType type, ObjectMapper mapper, boolean isWatched) {
+    this.isWatched = isWatched;
     this.type = type;
     this.mapper = mapper;
   }
 
   /** For {@link AnnotatedRecord}, which has checked the components. */
   static Conversion ofRecord(JavaType type, ObjectMapper mapper) {
-    return new BeanConversion(type, mapper);
+    return new BeanConversion(type, mapper, false);
   }
 
   /**
@@ -64,10 +65,12 @@ final class BeanConversion implements Conversion {
       requireProperties(type, written, parts);
     }
     if (reads && !canBeMade(type, written.findJsonValueAccessor() != null)) {
-      throw new IllegalArgumentException(raw.getName() + " can be written but not read back: Jackson finds no way to "
-          + "make one; make it a record, or give it a constructor without parameters or a @JsonCreator");
+      throw new IllegalArgumentException(raw.getName() + " can be written but not read back: " + whyNotMade(written));
     }
-    return new BeanConversion(type, MAPPER);
+    if (reads) {
+      CopyWatch.start(raw);
+    }
+    return new BeanConversion(type, MAPPER, !parts.isForState()); // a state has a stricter check of its own
   }
 
   /** Classes of Java's own that have no conversion hold threads, files, connections …, which no copy can be. */
@@ -115,7 +118,7 @@ final class BeanConversion implements Conversion {
     }
     if (!any && !written.getClassInfo().hasAnnotation(JsonTypeInfo.class)) {
       throw new IllegalArgumentException(type.getRawClass().getName() + " can never be a value: it has no public "
-          + "getters or fields; make it a record");
+          + "getters or fields; make it a record, or add getters");
     }
   }
 
@@ -127,16 +130,32 @@ final class BeanConversion implements Conversion {
     if (type.isAbstract()) {
       return false;
     }
-    DeserializationContext context = ((DefaultDeserializationContext) MAPPER.getDeserializationContext())
-        .createDummyInstance(MAPPER.getDeserializationConfig());
-    try {
-      ValueInstantiator maker = context.getFactory().findValueInstantiator(context,
-          MAPPER.getDeserializationConfig().introspect(type));
-      return ofOneValue ? maker.canInstantiate() : maker.canCreateUsingDefault() || maker.canCreateUsingDelegate()
-          || maker.canCreateFromObjectWith();
-    } catch (JsonMappingException e) {
-      throw new IllegalArgumentException(raw.getName() + ": " + e.getOriginalMessage(), e);
+    // Jackson asks for the conversions of the constructor's parameters, and in a tree that leads back here.
+    if (IS_ASKING_JACKSON.get()) {
+      return BeanReading.hasConstructor(type, ofOneValue);
     }
+    IS_ASKING_JACKSON.set(true);
+    try {
+      return BeanReading.instantiates(MAPPER, type, ofOneValue);
+    } finally {
+      IS_ASKING_JACKSON.remove();
+    }
+  }
+
+  private static String whyNotMade(BeanDescription written) {
+    if (written.getType().isAbstract()) {
+      return "it is abstract; declare a concrete class or a sealed interface of records, or add @JsonTypeInfo";
+    } else if (written.isNonStaticInnerClass()) {
+      return "it is an inner class; make it static, or a record";
+    } else if (!BeanReading.mayBeData(written.getBeanClass())) {
+      return "it is a resource or a listener; put its data into a record";
+    }
+    OneField hidden = BeanReading.hiddenContents(written);
+    if (hidden != null) {
+      return "no getter shows the contents of " + hidden + "; add one, mark a cache transient, or use a record";
+    }
+    return "no constructor takes just its properties; give each parameter a getter of the same name and compile with "
+        + "-parameters, or make it a record, or add a constructor without parameters or a @JsonCreator";
   }
 
   @Override
@@ -178,6 +197,14 @@ final class BeanConversion implements Conversion {
     if (object == null) {
       return Value.none();
     }
+    Value value = write(object);
+    if (isWatched) {
+      CopyWatch.written(object, value, type, this);
+    }
+    return value;
+  }
+
+  Value write(Object object) {
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       (type.isRecordType() ? mapper.writerFor(type) : mapper.writer()).writeValue(tokens, object);
       return JavaValues.toValue(mapper.readValue(tokens.asParserOnFirstToken(), Object.class));

@@ -33,11 +33,7 @@ public final class ClassFields {
    */
   record OneField(Field field, boolean isWritten, boolean isMarked, List<Method> readers) {
     Object of(Object owner) {
-      try {
-        return field.get(owner);
-      } catch (IllegalAccessException e) {
-        throw new IllegalStateException(this + " cannot be read", e);
-      }
+      return read(field, owner);
     }
 
     @Override
@@ -89,6 +85,14 @@ public final class ClassFields {
   /** Empty for Java's own classes and for lambdas. */
   public static List<OneField> of(Class<?> type) {
     return FIELDS.get(type);
+  }
+
+  static Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(field + " cannot be read", e);
+    }
   }
 
   static boolean isOfJava(Class<?> type) {

@@ -144,13 +144,13 @@ public final class Conversions {
       Conversion items = of(part(parts, 1));
       Conversion map = CollectionConversions.map(type, keys, items, use.reads,
           isParameter() && (WHOLE_NUMBERS.contains(key.getRawClass()) || key.hasRawClass(BigDecimal.class)));
-      return reuses() ? CollectionConversions.reusingMap(map, keys, items) : map;
+      return isForState() ? CollectionConversions.reusingMap(map, keys, items) : map;
     }
     if (raw == Iterable.class || Collection.class.isAssignableFrom(raw)) {
       Conversion items = of(part(type.findTypeParameters(Iterable.class), 0));
       Conversion all = CollectionConversions.collection(type, items, use.reads);
-      return reuses() && raw != Iterable.class && !Set.class.isAssignableFrom(raw) ? new ReusingList(all, raw, items)
-          : all;
+      return isForState() && raw != Iterable.class && !Set.class.isAssignableFrom(raw)
+          ? new ReusingList(all, raw, items) : all;
     }
     if (PairConversion.converts(raw, use.reads)) {
       JavaType[] parts = type.findTypeParameters(Map.Entry.class);
@@ -161,12 +161,12 @@ public final class Conversions {
     }
     if (raw.isRecord() || SealedConversion.isOne(raw)) {
       Conversion plain = raw.isRecord() ? record(type) : new SealedConversion(type, this);
-      return reuses() ? ImmutableRecord.orPlain(type, plain) : plain;
+      return isForState() ? ImmutableRecord.orPlain(type, plain) : plain;
     }
     return BeanConversion.of(type, this, use.reads);
   }
 
-  private boolean reuses() {
+  boolean isForState() {
     return use == TypeUse.STATE_OF_ACTOR;
   }
 

@@ -43,17 +43,19 @@ public final class CopyCheck {
   private static final Object NO_MATCH = new Object();
 
   private final CopyCheck outer; // null unless this is a trial, whose findings may be dropped
+  private final boolean callsReaders; // to recognise caches. Outside a state, such a method may have any effect
   private Set<Loss> found = Set.of();
   private Map<Object, Object> compared; // null until it is needed. Fields that are not written may form cycles
   private boolean widens;
   private boolean hasSkipped; // an object that it cannot compare, and takes for no data
 
-  private CopyCheck(CopyCheck outer) {
+  private CopyCheck(CopyCheck outer, boolean callsReaders) {
     this.outer = outer;
+    this.callsReaders = callsReaders;
   }
 
   public static CopyCheck between(Object original, Object copy) {
-    CopyCheck check = new CopyCheck(null);
+    CopyCheck check = new CopyCheck(null, true);
     try {
       check.compare(original, copy, null);
     } catch (RuntimeException | StackOverflowError e) { // it calls equals() and hashCode() of users
@@ -61,6 +63,19 @@ public final class CopyCheck {
           + ". Correct its equals() and hashCode(), or use records", null);
     }
     return check;
+  }
+
+  /** Compares only these fields of two objects of one class. Throws what the user's code throws. */
+  static CopyCheck inFields(Object original, Object copy, List<OneField> fields) {
+    CopyCheck check = new CopyCheck(null, false);
+    check.compareFields(original, copy, fields);
+    return check;
+  }
+
+  /** Returns true if the two differ at most in the rules of their collections, as a defensive copy may. */
+  static boolean hasSameData(Object original, Object copy) {
+    return new CopyCheck(null, false).trial(original, copy).found.stream()
+        .allMatch(loss -> loss.kind() == Kind.RULE || loss.kind() == Kind.ORDER);
   }
 
   public Set<Loss> losses() {
@@ -243,7 +258,11 @@ public final class CopyCheck {
   // ---------------------------------------------------------------- fields
 
   private void compareFields(Object was, Object is) {
-    for (OneField field : ClassFields.of(was.getClass())) {
+    compareFields(was, is, ClassFields.of(was.getClass()));
+  }
+
+  private void compareFields(Object was, Object is, List<OneField> fields) {
+    for (OneField field : fields) {
       Object part = field.of(was);
       if (field.isWritten()) {
         if (part != null || field.of(is) == null || !readsAsCopy(field, was, is)) {
@@ -251,7 +270,7 @@ public final class CopyCheck {
         }
       } else if (part != field.of(is) && isTool(field, part, field.of(is))) {
         noteSkipped();
-      } else if (!isSame(part, field.of(is)) && !isCache(field, was, is)) {
+      } else if (!isSame(part, field.of(is)) && !(callsReaders && isCache(field, was, is))) {
         add(field.isMarked() ? Kind.MARKED : Kind.DATA, field, field.isMarked()
             ? "is transient or ignored, so its value would be lost. Leave it unset, or remove the mark"
             : "would not come back the same. Give it a getter and a setter, or use a record; mark a cache transient",
@@ -262,7 +281,7 @@ public final class CopyCheck {
 
   /** A getter may give a default for null. */
   private boolean readsAsCopy(OneField field, Object was, Object is) {
-    return field.readers().stream().anyMatch(getter -> isSame(call(getter, was), field.of(is)));
+    return !callsReaders || field.readers().stream().anyMatch(getter -> isSame(call(getter, was), field.of(is)));
   }
 
   /** An object of a library, such as a mapper or a logger, has caches of its own. */
@@ -317,7 +336,7 @@ public final class CopyCheck {
   }
 
   private CopyCheck trial(Object was, Object is) {
-    CopyCheck trial = new CopyCheck(this);
+    CopyCheck trial = new CopyCheck(this, callsReaders);
     trial.compare(was, is, null);
     return trial;
   }

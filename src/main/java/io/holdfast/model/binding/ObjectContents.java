@@ -3,6 +3,7 @@ package io.holdfast.model.binding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Array;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -45,6 +46,7 @@ public final class ObjectContents {
   /** Returns true if {@link #of} can tell what it holds. */
   static boolean isHolder(Object object) {
     return object instanceof Optional || object instanceof JsonObject || object instanceof JsonArray
+        || object instanceof URL // its equals() and hashCode() look up the host
         || object instanceof AtomicReference || object instanceof AtomicBoolean || object instanceof AtomicIntegerArray
         || object instanceof AtomicLongArray || (object instanceof Number || object instanceof CharSequence)
             && ClassFields.isOfJava(object.getClass()) && !hasEquals(object.getClass());

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class RecordMapper {
   private static final AnnotationIntrospector JACKSON = new JacksonAnnotationIntrospector();
-  private static final ObjectMapper MAPPER = mapper();
+  private static final ObjectMapper MAPPER = BeanReading.addTo(mapper());
 
   private RecordMapper() {
   }

@@ -1,0 +1,259 @@
+package io.holdfast.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.helpers.CyclicBuffer;
+import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.types.SharedDict;
+import io.holdfast.types.SharedList;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Point;
+import org.slf4j.LoggerFactory;
+
+/** Classes that were not written for Holdfast come back from a queue as they went in, or their user is told. */
+class OrdinaryClassesTest {
+  private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.holdfast.model.binding.CopyWatch");
+  private static URLClassLoader named;
+  private static URLClassLoader nameless;
+
+  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+
+  @BeforeAll
+  static void compileWithAndWithoutParameterNames(@TempDir Path directory) throws Exception {
+    named = compile(directory.resolve("named"), "-parameters");
+    nameless = compile(directory.resolve("nameless"), "-g:none");
+  }
+
+  private static URLClassLoader compile(Path classes, String flag) throws Exception {
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, flag, "-proc:none", "-d", classes.toString(),
+        "src/test/resources/values/Shapes.java")).isZero();
+    return new URLClassLoader(new URL[] {classes.toUri().toURL()}, OrdinaryClassesTest.class.getClassLoader());
+  }
+
+  @AfterAll
+  static void closeLoaders() throws Exception {
+    named.close();
+    nameless.close();
+  }
+
+  @BeforeEach
+  void listen() {
+    logged.start();
+    LOG.addAppender(logged);
+  }
+
+  @AfterEach
+  void stopListening() {
+    LOG.detachAppender(logged);
+  }
+
+  private List<String> warnings() {
+    return List.copyOf(logged.list).stream()
+        .filter(event -> event.getThreadName().equals(Thread.currentThread().getName()))
+        .map(ILoggingEvent::getFormattedMessage).toList();
+  }
+
+  private static List<?> shapes(ClassLoader loader, String list) throws Exception {
+    return (List<?>) loader.loadClass("Shapes").getField(list).get(null);
+  }
+
+  private static Value put(TypeModel queue, Object item) {
+    return queue.operation("put").parameters().get(0).conversion().toValue(item);
+  }
+
+  private static Object throughQueue(Class<?> type, Object item) {
+    TypeModel queue = TypeModel.of(SharedQueue.class, type);
+    return queue.operation("get").converter().apply(ValueJson.fromText(ValueJson.toText(put(queue, item))));
+  }
+
+  static Stream<Object> objects() throws Exception {
+    return Stream.of(shapes(named, "ALL"), shapes(nameless, "ALL"), shapes(named, "NEED_NAMES"),
+        List.of(new Point(1, 2), new Dimension(3, 4))).flatMap(List::stream);
+  }
+
+  @ParameterizedTest
+  @MethodSource("objects")
+  void everyFieldComesBackWithoutAWarning(Object object) {
+    assertThat(throughQueue(object.getClass(), object)).usingRecursiveComparison().isEqualTo(object);
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void aConstructorWithoutNamesNeverMakesAWrongCopy() throws Exception {
+    for (Object object : shapes(nameless, "NEED_NAMES")) {
+      assertThatIllegalArgumentException().isThrownBy(() -> throughQueue(object.getClass(), object))
+          .withMessageContainingAll(object.getClass().getName(), "-parameters");
+    }
+    assertThat(warnings()).singleElement().asString().contains("Shapes$Swapped", "-parameters");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AllDefaults, paid", "Annotated, paid", "Annotated, isPaid", "OddSetter, paid", "OddSetter, isPaid"})
+  void theStoredNameOfAFlagStaysAndEveryNameThatWasReadIsStillRead(String shape, String name) throws Exception {
+    Object read = JavaValues.toJava(DictValue.of(name, true), named.loadClass("Shapes$" + shape));
+    assertThat(JavaValues.toValue(read)).isEqualTo(DictValue.of("paid", true));
+  }
+
+  @Test
+  void aConstructorChecksWhatAnotherClientHasWritten() {
+    assertThatIllegalArgumentException().isThrownBy(() -> JavaValues.toJava(DictValue.of("salary", 1),
+        nameless.loadClass("Shapes$Employee"))).withMessageContaining("needs a name");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NoGetter, a getter", "Resource, record"})
+  void aRefusalNamesTheClassAndTheNextStep(String shape, String step) throws Exception {
+    Class<?> type = named.loadClass("Shapes$" + shape);
+    for (Class<?> container : List.of(SharedQueue.class, SharedList.class, SharedDict.class)) {
+      assertThatIllegalArgumentException().isThrownBy(() -> TypeModel.of(container, type))
+          .withMessageStartingWith(type.getName()).withMessageContaining(step);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Histogram.class, CyclicBuffer.class})
+  void aClassWhoseGettersDoNotShowItsContentsIsRefused(Class<?> type) {
+    assertThatIllegalArgumentException().isThrownBy(() -> TypeModel.of(SharedQueue.class, type))
+        .withMessageContainingAll(type.getName(), "no getter shows the contents of");
+  }
+
+  // ---------------------------------------------------------------- copies that differ
+
+  public static class Worker {
+    public String name = "Ann";
+  }
+
+  public static class Boss extends Worker {
+    public int bonus = 7;
+  }
+
+  public static class Intern extends Worker {
+    public String school = "MIT";
+  }
+
+  public static class Department {
+    public List<Worker> members = new ArrayList<>();
+  }
+
+  @Test
+  void aSubclassIsReportedOnceWithTheFieldsThatItLoses() {
+    throughQueue(Worker.class, new Worker());
+    throughQueue(Boss.class, new Boss());
+    assertThat(warnings()).isEmpty();
+    throughQueue(Worker.class, new Boss());
+    throughQueue(Worker.class, new Boss());
+    assertThat(warnings()).singleElement().asString().contains(Worker.class.getName(), "Boss.bonus");
+  }
+
+  @Test
+  void soIsASubclassInsideAnotherObject() {
+    Department department = new Department();
+    throughQueue(Department.class, department);
+    department.members.add(new Intern());
+    throughQueue(Department.class, department);
+    assertThat(warnings()).singleElement().asString().contains("Intern.school");
+  }
+
+  public static class Login {
+    public String user = "ann";
+    private String password;
+    private transient int attempts;
+  }
+
+  @Test
+  void aFieldWithoutAGetterIsReportedOnceHoweverLateItIsSet() {
+    TypeModel queue = TypeModel.of(SharedQueue.class, Login.class);
+    Login login = new Login();
+    for (; login.attempts < 300; login.attempts++) {
+      put(queue, login);
+    }
+    assertThat(warnings()).isEmpty();
+    for (String password : List.of("sesame", "open sesame")) {
+      login.password = password;
+      put(queue, login);
+    }
+    assertThat(warnings()).singleElement().asString().contains("Login.password", "getter").doesNotContain("sesame");
+  }
+
+  public static class Letter {
+    private static int sent;
+    public String text = "hello";
+    private String sender;
+
+    public int send() {
+      return ++sent;
+    }
+  }
+
+  @Test
+  void theCheckCallsNoMethodThatAConversionWouldNotCall() {
+    Letter letter = new Letter();
+    letter.sender = "Ann";
+    throughQueue(Letter.class, letter);
+    assertThat(warnings()).singleElement().asString().contains("Letter.sender");
+    assertThat(Letter.sent).isZero();
+  }
+
+  public static class Receipt {
+    private static int last;
+    public final int number = ++last;
+    public final String customer;
+
+    Receipt(String customer) {
+      this.customer = customer;
+    }
+  }
+
+  @Test
+  void aClassThatIsOnlyWrittenIsNeverConstructed() {
+    JavaValues.toValue(new Receipt("Ann"));
+    assertThat(new Receipt("Bob").number).isEqualTo(2);
+  }
+
+  public static class Squared {
+    private static int made;
+    public final int side;
+    private final int area;
+
+    Squared(int side) {
+      this.side = side;
+      area = side * side;
+      made++;
+    }
+  }
+
+  @Test
+  void aFieldThatTheConstructorDerivesCostsFewCopies() {
+    TypeModel queue = TypeModel.of(SharedQueue.class, Squared.class);
+    for (int side = 0; side < 2_000; side++) {
+      put(queue, new Squared(side));
+    }
+    assertThat(Squared.made - 2_000).isBetween(1, 50);
+    assertThat(warnings()).isEmpty();
+  }
+}
