@@ -1,32 +1,54 @@
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.vertx.core.Future;
+import io.holdfast.types.SharedList;
 import io.vertx.core.Vertx;
 
-/** Shares an instance of an ordinary class. Its public methods become operations, which run one at a time. */
+/** Keeps objects of an ordinary immutable class in a shared list. */
 public class EmployeeExample {
-  public static class Employee {
-    private double salary = 1000;
+  public static final class Employee {
+    private final String name;
+    private final double salary;
 
-    public double raise(int percent) {
-      return salary += salary * percent / 100;
+    public Employee(String name, double salary) {
+      this.name = name;
+      this.salary = salary;
     }
-  }
 
-  /** The interface for callers: the same methods, which return Futures. */
-  interface EmployeeView {
-    Future<Double> raise(int percent);
+    public String getName() {
+      return name;
+    }
+
+    public double getSalary() {
+      return salary;
+    }
+
+    public Employee raised(int percent) {
+      return new Employee(name, salary + salary * percent / 100);
+    }
   }
 
   public static void main(String[] args) {
     Vertx vertx = Vertx.vertx();
-    Host.start(vertx, new HostOptions())
-        .compose(host -> host.deployPlain("bob", new Employee()))
-        .compose(deployed -> SharedObjects.connect(vertx))
-        .compose(objects -> objects.existing(EmployeeView.class, "bob").raise(10))
-        .onSuccess(salary -> System.out.println("bob earns " + salary))
-        .onFailure(Throwable::printStackTrace)
-        .onComplete(done -> vertx.close());
+    try {
+      System.out.println(run(vertx));
+    } finally {
+      vertx.close();
+    }
+  }
+
+  public static String run(Vertx vertx) {
+    Host.start(vertx, new HostOptions()).await();
+    SharedList<Employee> staff = SharedObjects.connect(vertx).await().list("staff", Employee.class);
+    staff.append(new Employee("ann", 2000)).await();
+    staff.append(new Employee("bob", 1000)).await();
+
+    Employee bob;
+    do {
+      bob = staff.get(1).await();                                      // a copy
+    } while (!staff.compareAndSet(1, bob, bob.raised(10)).await());    // again if another client was faster
+
+    bob = staff.get(1).await();
+    return bob.getName() + " earns " + bob.getSalary();
   }
 }

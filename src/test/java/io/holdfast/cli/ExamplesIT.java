@@ -105,6 +105,10 @@ class ExamplesIT {
         Ended measured = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "hall", "measure");
         assertThat(measured.out()).as("%s", measured).containsExactly("21.5");
         assertShown("java-cluster/README.md", "call hall measure", "21.5");
+        try (HoldfastProcess second = startJava("java-cluster/ThermometerNode.java", address, "secret", "read")) {
+          assertThat(second.awaitLine("")).isEqualTo("hall has 21.5");
+          assertShown("java-cluster/README.md", "secret read", "hall has 21.5");
+        }
       }
     }
   }
@@ -112,13 +116,13 @@ class ExamplesIT {
   @Test
   void theirClassesAreDeployedOnAServedNode() throws Exception {
     Path classes = directory.resolve("classes");
-    SourceCode.compile(classes, "EmployeeExample",
-        Files.readString(EXAMPLES.resolve("java-employee/EmployeeExample.java")));
+    SourceCode.compile(classes, "EmployeeHost",
+        Files.readString(EXAMPLES.resolve("java-employee/EmployeeHost.java")));
     SourceCode.compile(classes, "ThermostatExample",
         Files.readString(EXAMPLES.resolve("java-own-verticle/ThermostatExample.java")));
     try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
         "--classpath", "classes",
-        "--deploy", "bob=EmployeeExample$Employee", "--deploy",
+        "--deploy", "bob=EmployeeHost$Employee", "--deploy",
             "hall=ThermostatExample$ThermostatObject,target=21.0")) {
       String bridge = host.awaitBridge();
       Ended raised = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "bob", "raise", "10");
