@@ -56,19 +56,11 @@ final class CollectionConversions {
       Collection<Object> made = (Collection<Object>) empty.get();
       int index = 0;
       for (Value each : Conversion.items(value)) {
-        made.add(item(item, each, index++));
+        made.add(Conversion.item(item, each, index++));
       }
       return SortedParts.restore(value, made, type);
     }, Set.class.isAssignableFrom(type) ? objects -> SortedParts.note(objects, set((Set<?>) objects, item))
         : objects -> list((Iterable<?>) objects, item));
-  }
-
-  static Object item(Conversion item, Value value, int index) {
-    try {
-      return item.toJava(value);
-    } catch (IllegalArgumentException e) {
-      throw UnfitPart.inItem(Value.of(index), e.getMessage(), e);
-    }
   }
 
   private static Object entry(String what, Conversion part, Value value, Value key) {
@@ -167,7 +159,7 @@ final class CollectionConversions {
       Object array = Array.newInstance(itemType, items.size());
       int i = 0;
       for (Value each : items) {
-        Array.set(array, i, item(item, each, i));
+        Array.set(array, i, Conversion.item(item, each, i));
         i++;
       }
       return array;

@@ -62,6 +62,15 @@ public interface Conversion {
     return Objects.requireNonNullElseGet(ValueParts.itemsOf(value), () -> ((ListValue) value).items());
   }
 
+  /** Reads one of those items. A refusal names its index. */
+  static Object item(Conversion item, Value value, int index) {
+    try {
+      return item.toJava(value);
+    } catch (IllegalArgumentException e) {
+      throw UnfitPart.inItem(Value.of(index), e.getMessage(), e);
+    }
+  }
+
   /** A conversion of two functions. Neither gets a null, and a ClassCastException says that the value does not fit. */
   static Conversion of(String expects, Function<Value, Object> toJava, Function<Object, Value> toValue) {
     return new Conversion() {

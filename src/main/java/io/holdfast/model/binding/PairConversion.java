@@ -14,7 +14,7 @@ record PairConversion(Class<?> type, Conversion first, Conversion second) implem
   /** An entry class of a user or a library is left to Jackson. */
   static boolean converts(Class<?> type, boolean reads) {
     return reads ? type == Map.Entry.class || type == SimpleEntry.class || type == SimpleImmutableEntry.class
-        : Map.Entry.class.isAssignableFrom(type) && ClassFields.isOfJava(type);
+        : Map.Entry.class.isAssignableFrom(type) && type.getName().startsWith("java.");
   }
 
   @Override
@@ -29,8 +29,8 @@ record PairConversion(Class<?> type, Conversion first, Conversion second) implem
     if (parts.size() != 2) {
       throw Conversion.not(value);
     }
-    Object key = CollectionConversions.item(first, parts.get(0), 0);
-    Object item = CollectionConversions.item(second, parts.get(1), 1);
+    Object key = Conversion.item(first, parts.get(0), 0);
+    Object item = Conversion.item(second, parts.get(1), 1);
     return type == SimpleImmutableEntry.class ? new SimpleImmutableEntry<>(key, item) : new SimpleEntry<>(key, item);
   }
 
