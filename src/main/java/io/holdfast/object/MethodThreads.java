@@ -1,5 +1,6 @@
 package io.holdfast.object;
 
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.plain.PlainMethod;
@@ -151,7 +152,10 @@ final class MethodThreads {
       }
     }
 
-    private synchronized InterruptedException explained(InterruptedException thrown) {
+    private synchronized Exception explained(InterruptedException thrown) {
+      if (reason == null && call.isCancelled() && method.hasNoEffectIfInterrupted()) {
+        return new Cancelled(call + " was cancelled while it waited");
+      }
       return reason == null ? thrown : new InterruptedException(call + " was interrupted, because " + reason);
     }
 

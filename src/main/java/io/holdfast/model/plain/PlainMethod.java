@@ -11,7 +11,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -44,6 +46,13 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
     return later == null || shape.item() == null && !shape.takesProxy() ? later
         : later.map(awaited -> unwrap(target, awaited, overload));
+  }
+
+  /** The JDK promises this for its queues and semaphores. Of any other method, nobody knows. */
+  public boolean hasNoEffectIfInterrupted() {
+    Class<?> owner = form.method().getDeclaringClass();
+    return owner == Semaphore.class
+        || BlockingQueue.class.isAssignableFrom(owner) && owner.getModule() == BlockingQueue.class.getModule();
   }
 
   private static Value arraysIn(Object[] arguments) {
