@@ -6,7 +6,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
-import io.holdfast.host.HostOptions;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -127,16 +126,12 @@ public final class SharedObjects implements ProxiesWithOptions {
    * <p>Uses the {@link Host} of the Vert.x instance. If there is none, this starts one: in a cluster, one that calls
    * the objects of other hosts but owns none; otherwise a private one, whose objects only this JVM can use. To use the
    * objects of another JVM without a cluster, call {@link #connect(Vertx, String, String)}.
+   *
+   * <p>In a cluster, this node or another may start its host later. Calls wait for the first host, and their deadlines
+   * begin when it has started. The log says so after three seconds.
    */
   public static Future<SharedObjects> connect(Vertx vertx) {
-    Optional<Host> there = Host.of(vertx);
-    if (there.isPresent()) {
-      return CallFutures.of(Future.succeededFuture(over(vertx, new LocalPath(there.get()))));
-    }
-    HostOptions options = new HostOptions().setCallsOnly(vertx.isClustered());
-    return CallFutures.of(Host.start(vertx, options))
-        .recover(e -> Host.of(vertx).map(Future::succeededFuture).orElse(Future.failedFuture(e))) // another was faster
-        .map(started -> over(vertx, new LocalPath(started)));
+    return CallFutures.of(LocalPath.connect(vertx)).map(path -> over(vertx, path));
   }
 
   /**

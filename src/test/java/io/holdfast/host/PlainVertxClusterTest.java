@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import com.hazelcast.config.Config;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Shop;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -19,18 +17,12 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -43,29 +35,11 @@ import org.slf4j.LoggerFactory;
 @ReleaseTest
 @StartsCluster
 class PlainVertxClusterTest {
-  private static final String LOOPBACK = "127.0.0.1";
-  private static final byte[] SECRET = "the secret of the voters".getBytes(StandardCharsets.UTF_8);
-
-  private final List<Vertx> started = new ArrayList<>();
-  private final ClusterOptions options = new ClusterOptions(LOOPBACK, 0, SECRET);
+  private final PlainNodes nodes = new PlainNodes();
 
   @AfterEach
   void stop() {
-    Collections.reverse(started);
-    started.forEach(vertx -> await(vertx.close(), "the end"));
-  }
-
-  private Vertx node() {
-    Config config = ClusterConfig.of(options);
-    config.getMemberAttributeConfig().getAttributes().clear();
-    VertxOptions plain = new VertxOptions();
-    plain.getEventBusOptions().setHost(LOOPBACK);
-    Vertx vertx = await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
-        .buildClustered(), "a plain Vert.x instance");
-    started.add(vertx);
-    options.addSeed(LOOPBACK + ":"
-        + Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort());
-    return vertx;
+    nodes.close();
   }
 
   private static Future<String> share(Vertx vertx, String name) {
@@ -79,8 +53,8 @@ class PlainVertxClusterTest {
 
   @Test
   void twoNodesAloneFindEachOthersObjectsByTheirAddresses() {
-    Vertx first = node();
-    Vertx second = node();
+    Vertx first = nodes.add();
+    Vertx second = nodes.add();
     await(Future.all(share(first, "ann"), share(second, "bob")), "both verticles");
     assertThat(request(first, "bob", "count")).isEqualTo(1);
     assertThat(request(second, "bob", "count")).isEqualTo(2);
@@ -91,7 +65,7 @@ class PlainVertxClusterTest {
     await(first.deployVerticle(Actors.of(Shop.StockActor.class)), "the actors");
     assertThat(request(second, "stock/tea", "reserve", "", 2)).isEqualTo(2);
 
-    Vertx withoutHoldfast = node();
+    Vertx withoutHoldfast = nodes.add();
     assertThat(await(withoutHoldfast.eventBus().<JsonObject>request("holdfast.objects",
         new JsonObject().put("op", "count"), new DeliveryOptions().addHeader("object", "bob")), "a request").body()
         .getValue("result")).isEqualTo(3);
@@ -115,11 +89,11 @@ class PlainVertxClusterTest {
     listener.start();
     log.addAppender(listener);
     try {
-      Vertx oldest = node();
+      Vertx oldest = nodes.add();
       Future<SharedObjects> client = SharedObjects.connect(oldest);
-      assertThat(warnings.poll(60, TimeUnit.SECONDS)).contains("waits for a host that leads", "Call Host.start");
+      assertThat(warnings.poll(60, TimeUnit.SECONDS)).contains("waits for a host that leads", "call Host.start");
 
-      Vertx leader = node();
+      Vertx leader = nodes.add();
       await(leader.deployVerticle(Actors.of(Shop.StockActor.class)).compose(id -> share(leader, "bob")), "a host");
       await(await(client, "the client").actor(Shop.Stock.class, "tea").reserve("", 2), "a call");
       JsonObject session = await(oldest.eventBus().<JsonObject>request("holdfast.sessions",
@@ -135,13 +109,25 @@ class PlainVertxClusterTest {
   }
 
   @Test
+  void aNodeWithLinksStartsItsHostAfterItsClientAsAPlainOneDoes() {
+    try (LocalCluster cluster = new LocalCluster()) {
+      Vertx program = cluster.vertx();
+      Future<SharedObjects> connecting = SharedObjects.connect(program);
+      Future<?> shared = share(program, "bob");
+      cluster.voter(new HostOptions().setExpectedVoters(1));
+      await(shared, "the verticle");
+      assertThat(await(await(connecting, "the client").counter("hits").add(1), "a call")).isEqualTo(1);
+    }
+  }
+
+  @Test
   void aVoterThatComesLaterTakesOver(@TempDir Path data) {
-    Vertx program = node();
+    Vertx program = nodes.add();
     await(share(program, "bob"), "a host");
-    Vertx voter = node();
+    Vertx voter = nodes.add();
     Host withLog = await(Host.start(voter, new HostOptions().setExpectedVoters(1).setJournal(ClusterJournal.open(
-        new JournalOptions(data), DiskJournal.Surroundings.of(data, Runnable::run, progress -> { }), LOOPBACK,
-        options.getIdentity()))), "a voter");
+        new JournalOptions(data), DiskJournal.Surroundings.of(data, Runnable::run, progress -> { }),
+        PlainNodes.LOOPBACK, nodes.options.getIdentity()))), "a voter");
     assertThat(request(voter, "bob", "count")).isEqualTo(1);
     await(await(SharedObjects.connect(program), "a client").counter("hits").add(1), "a call");
     assertThat(withLog.has("hits")).isTrue();
