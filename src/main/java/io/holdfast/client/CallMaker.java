@@ -48,7 +48,7 @@ final class CallMaker {
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
     this.path = path;
-    window = path instanceof LocalPath && path.repeats() ? new CallWindow() : null;
+    window = path.isLocal() && path.repeats() ? new CallWindow().closedUntil(path.opened()) : null;
     lostHolds = new LostHolds(path, this::after);
     path.onDoubt(lostHolds::tellEnded);
     path.onGoodbye(numbers::firstOpen);
@@ -57,7 +57,7 @@ final class CallMaker {
   /** Whether no call can succeed any more, because the client or its Vert.x instance was closed. */
   boolean isClosed() {
     // The host of this JVM serves the last calls of verticles while Vert.x closes.
-    return path.isClosed() || !(path instanceof LocalPath) && ((VertxInternal) vertx).closeFuture().isClosed();
+    return path.isClosed() || !path.isLocal() && ((VertxInternal) vertx).closeFuture().isClosed();
   }
 
   /**
@@ -150,7 +150,7 @@ final class CallMaker {
     if (window == null) {
       sendNow(target, request, deadline);
     } else {
-      window.enter(!request.waits(), () -> sendNow(target, request, deadline));
+      window.enter(!request.waits(), () -> sendNow(target, request, path.deadlineToSend(deadline)));
     }
   }
 
