@@ -17,8 +17,7 @@ import java.util.Optional;
 /**
  * A queue of items. Its order and its limits are options.
  *
- * <p>A {@code get} whose {@code await} timed out or was interrupted still takes the next item. Threads that may give up
- * a wait should use {@code objects.blocking().queue(name, type)}.
+ * <p>A {@code get} or {@code lease} takes no item after its {@code timeout} or {@code await} has given up.
  *
  * <p>In the results of {@link #deadLetters} and {@link #delayedJobs}, an item that does not fit the class is null.
  * {@link #leaseMany} leaves it out, and it comes back when its lease ends; the call fails only if no item fits.
