@@ -1,9 +1,10 @@
 """The proxies of all types for asyncio. They have every operation of their type, as a coroutine."""
 # mypy: disable-error-code="no-any-return"
 import asyncio
-import itertools
+import sys
 import time
 import weakref
+from types import FrameType
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
@@ -12,6 +13,8 @@ from .aio_consumer import Consumer
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
+from .callers import Caller, in_task
+from .holders import Claim, Holder
 from .options import if_given
 from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
@@ -22,27 +25,20 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 
-class _Holder:
-    """A task, as the host knows it: locks belong to one. What it holds when it ends is released, because nobody else
-    can do that."""
-
-    numbers = itertools.count(1)
+class _Holder(Holder):
+    """A task. What it holds when it ends is released, unless a `with` block has it."""
 
     def __init__(self, task: Any) -> None:
-        self.name = "a%d" % next(self.numbers)
-        self.held: DictOf[Tuple[Any, str, str], int] = {}  # how often, by the connection, the prefix, what releases it
+        super().__init__("a")
         task.add_done_callback(self.free)
 
-    def count(self, line: Any, prefix: str, op: str, change: int) -> None:
-        lock = line, prefix, op
-        count = self.held.pop(lock, 0) + change
-        if count > 0:
-            self.held[lock] = count
+    def caller(self) -> Caller:
+        return in_task(self.name, asyncio.current_task())
 
     def free(self, task: Any) -> None:
-        for (line, prefix, op), count in self.held.items():
+        for line, *release in self.left_behind():
             if not line.closed:
-                line.free(prefix, op, '","args":[],"holder":"%s"' % self.name, count)
+                line.free(*release)
 
 
 _tasks: "weakref.WeakKeyDictionary[Any, _Holder]" = weakref.WeakKeyDictionary()
@@ -170,7 +166,7 @@ class Event(operations.EventOperations):
 
 class _Owned(Proxy):
     """What a task acquires is its own: no other task can release it, unless the object was made with owned=False, as
-    those without a name are. It is released when the task ends."""
+    those without a name are. It is released when the task ends. A `with` block or a hold can end in any task."""
 
     __slots__ = ()
 
@@ -179,29 +175,46 @@ class _Owned(Proxy):
 
     async def _by_task(self, op: str, args: Tuple[Any, ...]) -> Any:
         await self
-        holder = _holder()
-        tail = '%s,"holder":"%s"' % (self._tail, holder.name)
+        return await self._call_as(self._claim(op), op, *args)
+
+    def _claim(self, op: str) -> Claim:
+        return _holder().claim((self._line, self._prefix), op)
+
+    async def _enter(self, side: str, frame: Optional[FrameType]) -> bool:
+        await self
+        claim = _holder().entering((self._line, self._prefix), "release" + side, frame)
+        return await self._call_as(claim, "acquire" + side)
+
+    async def _exit(self, side: str, frame: Optional[FrameType]) -> None:
+        await self
+        await self._call_as(_holder().leaving((self._line, self._prefix), "release" + side, frame), "release" + side)
+
+    async def _call_as(self, claim: Claim, op: str, *args: Any) -> Any:
+        tail = self._tail + claim.field
         if op[:7] == "release":
             try:
                 return await self._line.release(self._prefix, op, '","args":' + encoded(args) + tail,
                                                 self._at.incarnation, self._is_owned())
             finally:
-                self._count(holder, op, -self._permits(args))
+                self._count(claim, op, -self._permits(args))
+                claim.released()
         asked = time.monotonic()
         result = await Proxy._call(self._with(_tail=tail), op, *args)
         if result is True and op[:7] == "acquire":
-            self._count(holder, "release" + op[7:], self._permits(args))
+            self._count(claim, "release" + op[7:], self._permits(args))
+            claim.acquired()
         elif op == "downgrade":
-            self._count(holder, "release_write", -1)
-            self._count(holder, "release_read", 1)
+            self._count(claim, "release_write", -1)
+            self._count(claim, "release_read", 1)
         elif op[:5] == "lease" and isinstance(result, dict):
-            return Held(self, result, asked, "release" + op[5:])
+            claim.acquired(is_hold=True)
+            return Held(self, result, asked, "release" + op[5:], claim)
         return result
 
-    def _count(self, holder: "_Holder", op: str, change: int) -> None:
-        """The running task has acquired something, which this operation releases, or has released it."""
+    def _count(self, claim: Claim, op: str, change: int) -> None:
+        """The caller has acquired something, which this operation releases, or has released it."""
         if self._is_owned():
-            holder.count(self._line, self._prefix, op, change)
+            claim.count(op, change)
 
     def _is_owned(self) -> bool:
         """Whether it belongs to the task that has acquired it."""
@@ -222,13 +235,14 @@ class _Held(_Owned):
         token = await self._call("token")
         if token is None:
             return None
-        return Held(self, {"token": token, "lease_ms": 0, "waited_ms": 0}, time.monotonic(), "release")
+        return Held(self, {"token": token, "lease_ms": 0, "waited_ms": 0}, time.monotonic(), "release",
+                    self._claim("token"))
 
     async def __aenter__(self) -> bool:
-        return await self._call("acquire")
+        return await self._enter("", sys._getframe().f_back)
 
     async def __aexit__(self, *error: Any) -> None:
-        await self._call("release")
+        await self._exit("", sys._getframe().f_back)
 
 
 class Lock(_Held, operations.LockOperations):
@@ -355,10 +369,10 @@ class _Side:
         self.lock, self.side = lock, side
 
     async def __aenter__(self) -> bool:
-        return await self.lock._call("acquire_" + self.side)
+        return await self.lock._enter("_" + self.side, sys._getframe().f_back)
 
     async def __aexit__(self, *error: Any) -> None:
-        await self.lock._call("release_" + self.side)
+        await self.lock._exit("_" + self.side, sys._getframe().f_back)
 
 
 class RWLock(_Owned, operations.RwlockOperations):

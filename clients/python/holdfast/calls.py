@@ -143,6 +143,9 @@ class _Collector:
 
     __slots__ = ()
 
+    def _call_as(self, claim: Any, op: str, *args: Any) -> Any:
+        return self._call(op, *args)
+
     def _call(self, op: str, *args: Any) -> Answer[Any]:
         return self._batch.add(op, *args)  # type: ignore[attr-defined,no-any-return]
 

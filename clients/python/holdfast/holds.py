@@ -3,6 +3,7 @@ import threading
 import time
 from typing import TYPE_CHECKING, Any, Callable, List, Optional
 
+from .holders import Claim
 from .protocol import Call
 from .times import Time, in_ms
 
@@ -13,8 +14,9 @@ if TYPE_CHECKING:
 class Watched:
     """A hold, and how it ends. `token` is greater than that of every earlier holder of the lock."""
 
-    def __init__(self, lock: Any, hold: "Hold", asked: float) -> None:
+    def __init__(self, lock: Any, hold: "Hold", asked: float, claim: Optional[Claim] = None) -> None:
         """@param asked: when the call that got it was sent"""
+        self._claim = claim
         self.lock, self.token = lock, hold["token"]
         self._line = lock._line
         self._session = lock._line.session.id
@@ -52,6 +54,10 @@ class Watched:
             self._line.keeper.on_tick.append(self._look)
             self._line.start(self.lock._prefix, "lost", '","args":[%d]' % self.token, None, self._answered)
 
+    def _claim_for(self, op: str) -> Any:
+        """Once the hold has ended, its name may be that of a later hold, which only its own caller may touch."""
+        return self._claim if self._claim is not None and self.lost is None else self.lock._claim(op)
+
     def _look(self) -> None:
         self.lost
 
@@ -81,8 +87,7 @@ class Watched:
 
 
 class Held(Watched):
-    """A hold of a lock, a semaphore or one side of a read-write lock. Usable from any thread, but only the one that has
-    acquired the lock can renew or release it.
+    """A hold of a lock, a semaphore or one side of a read-write lock. Any thread may use, renew and release it.
 
     `token` is greater than that of every earlier holder. `guarded(proxy, held)` sends it with each call, so that
     objects refuse whoever has lost the lock."""
@@ -91,12 +96,13 @@ class Held(Watched):
         """The lease ends in so many seconds from now, unless it would have ended later. Fails with NotOwner when the
         lock is lost."""
         asked = time.monotonic()
-        self._measure(self.lock._call("renew", in_ms(lease)), asked)
+        self._measure(self.lock._call_as(self._claim_for("renew"), "renew", in_ms(lease)), asked)
 
     def release(self) -> None:
         """Gives the lock back. If the host does not answer, that goes on in the background."""
+        claim = self._claim_for("release")
         self._end("released")
-        self.lock._call(self.lock._releasing())
+        self.lock._call_as(claim, self.lock._releasing())
 
     def __enter__(self) -> "Held":
         return self

@@ -1,12 +1,18 @@
 """The proxies of locks, and of all that callers wait for."""
 # mypy: disable-error-code="no-any-return,override,misc"
+import os
+import sys
+import threading
 import time
-from typing import Any, Callable, Optional, Tuple, overload
+import weakref
+from typing import Any, Callable, Optional, Set, Tuple, overload
 
-from . import _operations as operations, natives
+from . import _operations as operations, natives, proxy
+from .callers import Caller, in_thread
 from .errors import Unavailable
+from .holders import Claim, Holder
 from .holds import Held
-from .proxy import Proxy, holders
+from .proxy import Proxy
 from .times import Time, in_ms, in_seconds, patience_of
 from .values import Reference, encoded
 
@@ -23,40 +29,76 @@ class Event(operations.EventOperations, natives.Event):
         return self._call("await", None if timeout is None else max(0, in_ms(timeout)))
 
 
-def _by(holder: str) -> str:
-    return ',"holder":"%s"' % holder
+class _Thread(Holder):
+    """Python drops this object when its thread ends."""
+
+    def __init__(self) -> None:
+        super().__init__("t")
+        self.pid, self.forks = os.getpid(), proxy.forks
+
+    def caller(self) -> Caller:
+        caller = in_thread(self.name)
+        request = caller.request and caller.request()
+        if request is not None and caller.generators:
+            _serving.setdefault(request, set()).add(self)
+        return caller
+
+    def __del__(self) -> None:
+        if self.counts and not sys.is_finalizing() and self.forks == proxy.forks and self.pid == os.getpid():
+            for line, *release in self.left_behind():
+                line.free_soon((self.pid, *release))
+
+
+class _Threads(threading.local):
+    def __init__(self) -> None:
+        self.mine = _Thread()
+
+
+_threads = _Threads()
+# A pool ends its idle threads, but what a generator has acquired there lasts as long as its request.
+_serving: "weakref.WeakKeyDictionary[Any, Set[_Thread]]" = weakref.WeakKeyDictionary()
 
 
 class _Owned(Proxy):
     """What a thread acquires is its own: no other thread can release it, unless the object was made with owned=False,
-    as those without a name are. It is released when the thread ends."""
+    as those without a name are. It is released when the thread ends. A `with` block or a hold can end on any thread."""
 
     __slots__ = ()
 
     def _call(self, op: str, *args: Any) -> Any:
+        return self._call_as(self._claim(op), op, *args)
+
+    def _claim(self, op: str) -> Claim:
+        return _threads.mine.claim((self._line, self._prefix), op)
+
+    def _call_as(self, claim: Claim, op: str, *args: Any) -> Any:
         if op[:7] == "release":
-            return self._give_back(op, *args)
-        result = Proxy._call(self._with(_tail=self._tail + _by(holders.mine.name)), op, *args)
+            return self._give_back(claim, op, *args)
+        result = Proxy._call(self._with(_tail=self._tail + claim.field), op, *args)
         if result is True and op[:7] == "acquire":
-            self._count("release" + op[7:], self._permits(args))
+            self._count(claim, "release" + op[7:], self._permits(args))
+            claim.acquired()
         elif op == "downgrade":
-            self._count("release_write", -1)
-            self._count("release_read", 1)
+            self._count(claim, "release_write", -1)
+            self._count(claim, "release_read", 1)
+        elif op[:5] == "lease" and result is not None:
+            claim.acquired(is_hold=True)
         return result
 
-    def _give_back(self, op: str, *args: Any) -> Any:
+    def _give_back(self, claim: Claim, op: str, *args: Any) -> Any:
         """Releases it. If the host does not answer, that goes on in the background."""
         try:
-            return self._line.release(self._prefix, op, '","args":' + encoded(args) + self._tail
-                                      + _by(holders.mine.name), self._at.incarnation, self._is_owned())
+            return self._line.release(self._prefix, op, '","args":' + encoded(args) + self._tail + claim.field,
+                                      self._at.incarnation, self._is_owned())
         finally:
-            self._count(op, -self._permits(args))
+            self._count(claim, op, -self._permits(args))
+            claim.released()
 
-    def _count(self, op: str, change: int) -> None:
-        """The calling thread has acquired something, which this operation releases, or has released it."""
+    def _count(self, claim: Claim, op: str, change: int) -> None:
+        """The caller has acquired something, which this operation releases, or has released it."""
         if self._is_owned():
             self._line.keeper.count(holds=change)
-            holders.mine.count(self._line, self._prefix, op, change)
+            claim.count(op, change)
 
     def _is_owned(self) -> bool:
         """Whether it belongs to the thread that has acquired it."""
@@ -74,10 +116,10 @@ class _Held(_Owned):
 
     def acquire(self, blocking: bool = True, timeout: Optional[Time] = None) -> bool:
         """Waits until the caller has it. Returns false if the timeout is over first."""
-        return self._acquired(patience_of(blocking, timeout))
+        return self._call(*self._acquiring(patience_of(blocking, timeout)))
 
-    def _acquired(self, wait: Optional[int]) -> bool:
-        return self._call("acquire") if wait is None else self._call("acquire", wait)
+    def _acquiring(self, wait: Optional[int]) -> Tuple[Any, ...]:
+        return ("acquire",) if wait is None else ("acquire", wait)
 
     def release(self) -> None:
         """Gives it back. If the host does not answer, that goes on in the background."""
@@ -95,12 +137,12 @@ class _Held(_Owned):
     def lease(self, lease: Time = 30.0, timeout: Optional[Time] = None) -> Optional[Held]:
         """Waits until the caller has it, for so many seconds at most. Returns None if the timeout is over first. The
         result can be renewed, guards calls of other objects, and knows when it is lost."""
-        asked = time.monotonic()
-        hold = self._leased(in_ms(lease), in_ms(timeout))
-        return None if hold is None else Held(self, hold, asked)
+        asked, claim = time.monotonic(), self._claim("lease")
+        hold = self._call_as(claim, *self._leasing(in_ms(lease), in_ms(timeout)))
+        return None if hold is None else Held(self, hold, asked, claim)
 
-    def _leased(self, lease_ms: int, wait: Optional[int]) -> Any:
-        return self._call("lease", lease_ms, wait)
+    def _leasing(self, lease_ms: int, wait: Optional[int]) -> Tuple[Any, ...]:
+        return "lease", lease_ms, wait
 
     def _releasing(self) -> str:
         return "release"
@@ -112,14 +154,19 @@ class _Held(_Owned):
 
     def held(self) -> Optional[Held]:
         """What the calling thread has of it now; None if it has nothing."""
-        token = self._call("token")
-        return None if token is None else Held(self, {"token": token, "lease_ms": 0, "waited_ms": 0}, time.monotonic())
+        claim = self._claim("token")
+        token = self._call_as(claim, "token")
+        if token is None:
+            return None
+        return Held(self, {"token": token, "lease_ms": 0, "waited_ms": 0}, time.monotonic(), claim)
 
     def __enter__(self) -> bool:
-        return self.acquire()
+        claim = _threads.mine.entering((self._line, self._prefix), self._releasing(), sys._getframe().f_back)
+        return self._call_as(claim, *self._acquiring(None))
 
     def __exit__(self, *error: Any) -> None:
-        self.release()
+        op = self._releasing()
+        self._call_as(_threads.mine.leaving((self._line, self._prefix), op, sys._getframe().f_back), op)
 
 
 class Lock(_Held, operations.LockOperations, natives.Lock):
@@ -139,11 +186,11 @@ class Semaphore(_Held, operations.SemaphoreOperations, natives.Semaphore):
 
     __slots__ = ()
 
-    def _acquired(self, wait: Optional[int]) -> bool:
-        return self._call("acquire", 1, wait)
+    def _acquiring(self, wait: Optional[int]) -> Tuple[Any, ...]:
+        return "acquire", 1, wait
 
-    def _leased(self, lease_ms: int, wait: Optional[int]) -> Any:
-        return self._call("lease", 1, lease_ms, wait)
+    def _leasing(self, lease_ms: int, wait: Optional[int]) -> Tuple[Any, ...]:
+        return "lease", 1, lease_ms, wait
 
     def release(self, n: int = 1) -> None:
         """Gives back so many permits."""
@@ -295,11 +342,11 @@ class _Half(_Held):
         object.__setattr__(other, "_side", self._side)
         return other
 
-    def _acquired(self, wait: Optional[int]) -> bool:
-        return self._call("acquire_" + self._side, wait)
+    def _acquiring(self, wait: Optional[int]) -> Tuple[Any, ...]:
+        return "acquire_" + self._side, wait
 
-    def _leased(self, lease_ms: int, wait: Optional[int]) -> Any:
-        return self._call("lease_" + self._side, lease_ms, wait)
+    def _leasing(self, lease_ms: int, wait: Optional[int]) -> Tuple[Any, ...]:
+        return "lease_" + self._side, lease_ms, wait
 
     def _releasing(self) -> str:
         return "release_" + self._side

@@ -1,8 +1,6 @@
 """What all proxies have in common. A proxy is the object's name and the way there; the object lives in the host."""
-import itertools
 import os
 import sys
-import threading
 import weakref
 from typing import Any, Dict, Optional, Tuple, Type, TypeVar
 
@@ -285,39 +283,3 @@ def _forking() -> None:
 
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_forking)
-
-
-class Holder:
-    """A thread, as the host knows it: locks belong to one. Python drops this object when the thread ends. Then the
-    thread's locks are released, because nobody else can do it."""
-
-    __slots__ = ("name", "held", "pid", "forks")
-    numbers = itertools.count(1)  # not a lock: if another thread had it during a fork, the child would hang
-
-    def __init__(self) -> None:
-        self.name = "t%d" % next(self.numbers)  # never that of another thread, unlike its ident
-        # how often it has acquired each lock: a connection, the prefix of its calls, and the operation that releases it
-        self.held: Dict[Tuple[Any, str, str], int] = {}
-        self.pid, self.forks = os.getpid(), forks
-
-    def count(self, line: Any, prefix: str, op: str, change: int) -> None:
-        """The thread has acquired or released a lock."""
-        lock = line, prefix, op
-        count = self.held.pop(lock, 0) + change
-        if count > 0:
-            self.held[lock] = count
-
-    def __del__(self) -> None:
-        if self.held and self.forks == forks and self.pid == os.getpid() and not sys.is_finalizing():
-            for (line, prefix, op), count in self.held.items():
-                line.free_soon((self.pid, prefix, op, '","args":[],"holder":"%s"' % self.name, count))
-
-
-class _Holders(threading.local):
-    """Each thread has a holder of its own."""
-
-    def __init__(self) -> None:
-        self.mine = Holder()
-
-
-holders = _Holders()
