@@ -3,6 +3,7 @@
 If the signal would end the program, its actors first finish their calls and tasks."""
 import _thread
 import contextlib
+import functools
 import os
 import signal
 import threading
@@ -88,6 +89,25 @@ def awaits(drain: Callable[[], None]) -> None:
     if drain not in _drains:
         _drains.append(drain)
     _set_default(_DRAINING)
+    _drain_before_raising()
+
+
+@functools.lru_cache(maxsize=None)  # so it runs once
+def _drain_before_raising() -> None:
+    """A server such as uvicorn handles the signal itself, restores SIG_DFL, and raises the signal again. That runs
+    neither a handler nor an exit hook, so only raise_signal can still wait for the drains."""
+    plain = signal.raise_signal
+
+    @functools.wraps(plain)
+    def raise_signal(number: int, /) -> None:
+        try:
+            if (number == signal.SIGTERM and signal.getsignal(number) == signal.SIG_DFL
+                    and threading.current_thread() is threading.main_thread()):
+                _drain()
+        finally:
+            plain(number)
+    raise_signal.__module__ = signal.__name__  # where pickle finds it
+    signal.raise_signal = raise_signal
 
 
 def drained(drain: Callable[[], None]) -> None:
@@ -106,10 +126,14 @@ def _set_default(action: Any) -> None:
             _is_draining = action is _DRAINING
 
 
+def _drain() -> None:
+    for drain in _drains[:]:
+        drain()
+
+
 def _end_after_drains() -> None:
     try:
-        for drain in _drains[:]:
-            drain()
+        _drain()
     finally:
         os.kill(os.getpid(), signal.SIGTERM)
         os._exit(128 + signal.SIGTERM)  # the first process of a container does not get that signal

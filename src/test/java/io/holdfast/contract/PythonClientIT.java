@@ -130,6 +130,14 @@ class PythonClientIT extends ContractHost {
         "tests.test_actor_context");
   }
 
+  @Test
+  void locksAndActorsWorkInFastApiAndUvicorn() throws IOException {
+    PythonPackage others = PythonPackage.install("fastapi", "uvicorn", "httpx");
+    Map<String, String> environment = new HashMap<>(environment(0));
+    environment.put("HOLDFAST_TEST_PACKAGES", others.folder().toString());
+    PythonScript.unittest(others.python(), environment, SECONDS, "tests.test_web_servers");
+  }
+
   @ReleaseTest
   @Test
   void theGuideIsRightAboutFastApiAndPytest() throws IOException {
