@@ -134,6 +134,11 @@ def _native(name: str) -> Optional[Type[Exception]]:
     return found if isinstance(found, type) and issubclass(found, Exception) else None
 
 
+def add_attributes(error: BaseException, attributes: Dict[str, Any]) -> None:
+    """Gives an error the attributes of the exception that it stands for. Its own stay."""
+    vars(error).update({name: each for name, each in attributes.items() if not hasattr(error, name)})
+
+
 def error_of(code: str, type: str, message: str, arguments: Tuple[Any, ...], stack: str,
              instance: Optional[BaseException] = None) -> BaseException:
     """The exception for what a host reports. @param instance: the exception itself, if it could be opened"""

@@ -2,6 +2,7 @@
 
 `sync` and `aio` move the bytes. See docs/bridge-protocol.md for the protocol itself."""
 import base64
+import contextlib
 import hashlib
 import hmac
 import json
@@ -12,7 +13,7 @@ from collections import deque
 from typing import Any, Deque, Dict, Generator, Iterator, List, NamedTuple, Optional, Sequence, Tuple, Union
 
 from .errors import (BY_CODE, Denied, Failed, HoldfastError, NoSuchObject, ObjectGone, Replaced, Timeout, TooLarge,
-                     Unavailable, Unknown, error_of)
+                     Unavailable, Unknown, add_attributes, error_of)
 from .times import in_own_units
 from .traces import API as TRACING, trace_fields
 from .unreadable import Unopened
@@ -352,6 +353,11 @@ class Session:
             message = explained(message, self.server)
         made = error_of(code, str(error.get("type")), message, tuple(arguments), str(error.get("stack") or ""),
                         self.opener.instance(error.get("instance"), str(error.get("type"))))
+        with contextlib.suppress(Exception):  # most errors have none, and the error itself has to arrive
+            attributes = self.opener.loads(from_json(error["attributes"]))
+            add_attributes(made, attributes)
+            if isinstance(made, Failed):
+                made.__dict__["_attributes"] = attributes  # also those whose names Failed uses itself
         if isinstance(made, Failed) and error.get("instance"):
             made.__dict__["_pickle"] = from_json(error["instance"])  # the class of an actor may know what is in it
         elif isinstance(made, HoldfastError) and "about" in error:

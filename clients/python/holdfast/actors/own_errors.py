@@ -3,16 +3,52 @@ import contextlib
 import functools
 import inspect
 import sys
+from datetime import date, datetime, timedelta
+from decimal import Decimal
 from typing import Any, Dict, Iterator, List, Optional, cast
+from uuid import UUID
 
 from ..actor_names import defined
-from ..errors import Failed, error_of
+from ..errors import Failed, add_attributes, error_of
+from ..values import encoded
 from .context import running_class
+from .data.pickles import members_of_error
 from .data.rules import rules_of
+from .data.values import COLLECTIONS, PLAIN
 
 # Among the attributes of a reply: the module and the name of the class. Earlier workers skip it, as every error has it.
 ORIGIN = "__class__"
 _PUBLIC = ("DoNotRetry", "RetryAfter")
+_HEAVIEST_ATTRIBUTES, _DEEPEST_ATTRIBUTE = 4_096, 8  # the limits of a host
+
+
+def attributes_of(error: BaseException) -> Dict[str, Any]:
+    """What travels of an exception without its pickle: the attributes that are plain data, and its origin."""
+    kept, room = {}, _HEAVIEST_ATTRIBUTES
+    for name, each in members_of_error(error).items():
+        left = _room_after([name, each], room, _DEEPEST_ATTRIBUTE)
+        if left > 0:
+            kept[name], room = each, left
+    if type(error).__module__ not in ("builtins", "holdfast.errors"):
+        kept[ORIGIN] = origin_of(type(error))
+    return kept
+
+
+def _room_after(value: Any, room: int, depth: int) -> int:
+    """Weighs as a host does. Not positive if the value is too large, or is not plain data."""
+    if room <= 0 or depth < 0:
+        return 0
+    if type(value) in (dict, *COLLECTIONS):
+        room -= 8
+        for part in [*value, *value.values()] if type(value) is dict else value:
+            room = _room_after(part, room, depth - 1)
+        return room
+    if type(value) in (*PLAIN, Decimal, UUID, date, datetime, timedelta):
+        with contextlib.suppress(Exception):  # a time zone may refuse, and the error itself has to arrive
+            encoded((value,))
+            return room - 8 - (len(value) if type(value) in (str, bytes)
+                               else value.bit_length() // 8 if type(value) is int else 0)
+    return 0
 
 
 def error_of_question(reply: Dict[str, Any]) -> BaseException:
@@ -27,7 +63,7 @@ def error_in(reply: Dict[str, Any], may_be_builtin: bool = True) -> BaseExceptio
     @param may_be_builtin: whether it may become an instance of more of Python's own exceptions"""
     error = error_of(reply["code"], reply["type"], reply["message"], (reply["message"],), "")
     attributes = reply.get("attributes") or {}
-    vars(error).update({name: each for name, each in attributes.items() if not hasattr(error, name)})
+    add_attributes(error, attributes)
     if reply["code"] == "Failed" and (ORIGIN in attributes or isinstance(error, Failed)):
         with contextlib.suppress(Exception):  # a class may refuse subclasses, or instances without its arguments
             kind = _class_named(reply["type"], attributes.get(ORIGIN))

@@ -180,17 +180,22 @@ def _collect(hint: Any, found: Set[Any]) -> None:
         _collect(each, found)
 
 
+def members_of_error(error: BaseException) -> Dict[str, Any]:
+    """Its attributes, with those in slots."""
+    own = {name: getattr(error, name) for name in ("args", "errno", "strerror", "filename")
+           if isinstance(error, OSError) and getattr(error, name) is not None}
+    own.update({name: getattr(error, name) for base in type(error).__mro__ if "__slots__" in vars(base)
+                for name, each in vars(base).items() if inspect.ismemberdescriptor(each) and hasattr(error, name)})
+    return {**own, **vars(error)}
+
+
 class WithAttributes:
     """Is pickled as its exception, with the attributes that can be. The usual pickle would call the constructor with
     `args`, which few constructors take."""
 
     def __init__(self, error: BaseException, dumps: Callable[[Any], bytes]) -> None:
         self._error = error
-        own = {name: getattr(error, name) for name in ("args", "errno", "strerror", "filename")
-               if isinstance(error, OSError) and getattr(error, name) is not None}
-        own.update({name: getattr(error, name) for base in type(error).__mro__ if "__slots__" in vars(base)
-                    for name, each in vars(base).items() if inspect.ismemberdescriptor(each) and hasattr(error, name)})
-        self._state = {name: value for name, value in {**own, **vars(error)}.items() if _travels(value, dumps)}
+        self._state = {name: value for name, value in members_of_error(error).items() if _travels(value, dumps)}
 
     @property  # type: ignore[misc]
     def __class__(self) -> Any:  # pickle compares it with the class that it is to make
@@ -221,11 +226,12 @@ def own_error(actor: Any, failed: Failed, opener: Opener) -> Exception:
     kinds = (module.get(failed.type) for module in _modules(actor))
     kind = next((each for each in kinds if isinstance(each, type) and issubclass(each, Exception)), None)
     sent = _sent(actor, failed, opener)
+    plain = {name: each for name, each in vars(failed).pop("_attributes", {}).items() if name[:2] != "__"}
     if kind is None and sent is not None:
         kind = _loaded(sent.origin)
         if kind is not None:
             return _made(_also_failed(kind), failed, sent, vars(failed)) or failed
-    return kind not in (None, Failed) and _made(kind, failed, sent, {}) or failed
+    return kind not in (None, Failed) and _made(kind, failed, sent, plain) or failed
 
 
 def _sent(actor: Any, failed: Failed, opener: Opener) -> Optional[StandIn]:

@@ -4,13 +4,11 @@ import functools
 import json
 from collections import Counter, defaultdict, deque
 from dataclasses import is_dataclass, replace
-from datetime import date, datetime, timedelta
-from decimal import Decimal
 from time import monotonic
 from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Sequence, Set, Tuple, Type,
                     TypeVar, Union, cast, overload)
 from urllib.parse import unquote
-from uuid import NAMESPACE_OID, UUID, uuid3
+from uuid import NAMESPACE_OID, uuid3
 
 from ..._operations import ObjectOperations
 from ...actor_names import Key, actor_at
@@ -29,10 +27,9 @@ from ..data.formerly import former_names
 from ..data.places import OtherSchemas
 from ..data.reading import Reader
 from ..data.rules import rules_of
-from ..data.values import COLLECTIONS, PLAIN
 from ..entries import declared
 from ..entries.entry_drafts import EntryEffects
-from ..own_errors import ORIGIN, origin_of
+from ..own_errors import attributes_of
 from ..states import changed, instance
 from ..tasks import Task
 from . import kit_migration
@@ -736,16 +733,8 @@ def _travels(kind: Type[Actor], value: Any, what: str) -> bool:
 def _reply(error: Exception) -> Dict[str, Any]:
     """What a host tells an actor of the error of another object."""
     name = type(error).__name__
-    origin = {} if type(error).__module__ in ("builtins", "holdfast.errors") else {ORIGIN: origin_of(type(error))}
     return {"code": name if BY_CODE.get(name) is type(error) else "Failed", "type": name, "message": str(error),
-            "attributes": {**{its: each for its, each in vars(error).items() if _is_data(each)}, **origin}}
-
-
-def _is_data(value: Any, depth: int = 7) -> bool:
-    if type(value) in (dict, *COLLECTIONS):
-        parts = [*value, *value.values()] if type(value) is dict else value
-        return depth >= 0 and all(_is_data(each, depth - 1) for each in parts)
-    return depth >= 0 and type(value) in (*PLAIN, Decimal, UUID, date, datetime, timedelta)
+            "attributes": attributes_of(error)}
 
 
 def _least_bytes(data: Any) -> int:

@@ -16,6 +16,7 @@ from ...sync import Connection
 from ...values import Find, Opener, encoded
 from ...witness import LEASE_S as LEASE_S, line_of_worker
 from ..data.pickles import WithAttributes, opened
+from ..own_errors import attributes_of
 
 worker: Any = workers  # which has no types
 ENDING = "a worker whose program is not ending"
@@ -55,7 +56,7 @@ def failed(link: Link, error: BaseException, keeps_code: bool = True, **verdict:
     described = link.error(error)
     if all(type(each) in worker.PLAIN for each in error.args):
         described["arguments"] = list(error.args)
-    return with_verdict(described, **verdict)
+    return with_verdict(described, attributes=attributes_of(error), **verdict)
 
 
 def with_verdict(error: Dict[str, Any], **verdict: Any) -> Dict[str, Any]:

@@ -126,17 +126,18 @@ final class PickledValues {
     return PickleWriter.pickle(value, PROXIES, PickleLimits.DEFAULT, seal);
   }
 
-  /** The same failure; if it contains the exception itself, that becomes the bytes of a pickle. */
+  /** The same failure, in which the exception itself and its attributes are the bytes of pickles. */
   HoldfastException pickled(HoldfastException failure) {
-    if (!(failure instanceof Failed failed) || !(failed.instance() instanceof Value instance)) {
-      return failure;
-    }
-    Object pickle;
+    return failure instanceof Failed failed && (failed.instance() != null || failed.attributes() != null)
+        ? new Failed(failed.type(), failed.getMessage(), failed.arguments(), failed.remoteStack(),
+            pickleOrNull(failed.instance()), failed.superclasses(), pickleOrNull(failed.attributes())) : failure;
+  }
+
+  private Value pickleOrNull(Object part) {
     try {
-      pickle = Value.of(pickle(instance));
+      return part instanceof Value value ? Value.of(pickle(value)) : null;
     } catch (HoldfastException | MalformedPickle | StackOverflowError refused) {
-      pickle = null; // the error must arrive, and says what happened without it
+      return null; // the error must arrive, and says what happened without it
     }
-    return new Failed(failed.type(), failed.getMessage(), failed.arguments(), failed.remoteStack(), pickle);
   }
 }

@@ -45,7 +45,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
   public HoldfastException withCallersStack() {
     HoldfastException copy = this instanceof Failed failed
         ? new Failed(failed.type, getMessage(), failed.arguments, failed.remoteStack, failed.instance,
-            failed.superclasses)
+            failed.superclasses, failed.attributes)
         : reworded(getMessage());
     copy.recordStack();
     return copy;
@@ -328,6 +328,7 @@ public abstract sealed class HoldfastException extends RuntimeException {
     private final String remoteStack;
     private final transient Object instance;
     private final List<String> superclasses;
+    private final transient Object attributes;
 
     /** An exception whose only argument is its message, without a stack. */
     public Failed(String type, String message) {
@@ -358,11 +359,19 @@ public abstract sealed class HoldfastException extends RuntimeException {
      */
     public Failed(String type, String message, List<?> arguments, String remoteStack, Object instance,
         Collection<String> superclasses) {
+      this(type, message, arguments, remoteStack, instance, superclasses, null);
+    }
+
+    /** The same, with {@link #attributes}. */
+    @ApiStatus.Internal
+    public Failed(String type, String message, List<?> arguments, String remoteStack, Object instance,
+        Collection<String> superclasses, Object attributes) {
       super(ErrorCode.FAILED, message == null ? type : message);
       this.type = type;
       this.arguments = List.copyOf(arguments);
       this.remoteStack = remoteStack;
       this.instance = instance;
+      this.attributes = attributes;
       this.superclasses = superclasses.isEmpty() ? List.of() : superclasses.stream()
           .filter(name -> name.length() <= LONGEST_CLASS_NAME).limit(MOST_SUPERCLASSES).toList();
     }
@@ -402,6 +411,12 @@ public abstract sealed class HoldfastException extends RuntimeException {
      */
     public Object instance() {
       return instance;
+    }
+
+    /** The plain attributes of a Python actor's exception, as {@code io.holdfast.value.Value}; null for none. */
+    @ApiStatus.Internal
+    public Object attributes() {
+      return attributes;
     }
 
     @Override

@@ -40,6 +40,7 @@ public final class WireError {
   private static final byte[] ARGUMENTS = Json.ascii(",\"arguments\":");
   private static final byte[] STACK = Json.ascii(",\"stack\":");
   private static final byte[] INSTANCE = Json.ascii(",\"instance\":");
+  private static final byte[] ATTRIBUTES = Json.ascii(",\"attributes\":");
   private static final byte[] SUPERCLASSES = Json.ascii(",\"superclasses\":");
   private static final byte[] ABOUT = Json.ascii(",\"about\":");
   private static final byte[] LATE = Json.ascii(",\"late\":true");
@@ -72,6 +73,9 @@ public final class WireError {
       out.raw(ARGUMENTS).value(ErrorConversion.argumentsOf(failed)).raw(STACK).text(failed.remoteStack());
       if (failed.instance() instanceof Value instance && canTravel(instance)) {
         out.raw(INSTANCE).value(instance);
+      }
+      if (failed.attributes() instanceof Value attributes && canTravel(attributes)) {
+        out.raw(ATTRIBUTES).value(attributes);
       }
       if (!failed.superclasses().isEmpty()) {
         out.raw(SUPERCLASSES).value(ErrorConversion.superclassesOf(failed));
@@ -112,7 +116,7 @@ public final class WireError {
     if (code == ErrorCode.FAILED) {
       List<Value> arguments = error.get("arguments") instanceof ListValue list ? list.items() : List.of();
       return new Failed(text(error, "type"), text(error, "message"), arguments, text(error, "stack"),
-          error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")));
+          error.get("instance"), ErrorConversion.namesIn(error.get("superclasses")), error.get("attributes"));
     }
     return HoldfastException.about(error.get("about") instanceof StringValue name ? name.value() : null,
         Value.of(true).equals(error.get("late")), HoldfastException.of(code, text(error, "message")));

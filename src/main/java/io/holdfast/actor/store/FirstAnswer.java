@@ -11,6 +11,7 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
+import java.util.ArrayList;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -76,11 +77,19 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
   }
 
   private Value written(HoldfastException error) {
-    Value details = !(error instanceof Failed failed) ? Value.none()
-        : Value.list(Value.of(failed.type()), ErrorConversion.argumentsOf(failed), Value.of(failed.remoteStack()),
-            failed.instance() instanceof Value instance ? instance : Value.none(),
-            ErrorConversion.superclassesOf(failed));
+    Value details = error instanceof Failed failed ? detailsOf(failed) : Value.none();
     return Value.list(Value.of(fingerprint), Value.of(error.code().number()), Value.of(error.getMessage()), details);
+  }
+
+  /** Earlier versions read the first five, and ignore the attributes. */
+  private static Value detailsOf(Failed failed) {
+    List<Value> details = new ArrayList<>(List.of(Value.of(failed.type()), ErrorConversion.argumentsOf(failed),
+        Value.of(failed.remoteStack()), failed.instance() instanceof Value instance ? instance : Value.none(),
+        ErrorConversion.superclassesOf(failed)));
+    if (failed.attributes() instanceof Value attributes) {
+      details.add(attributes);
+    }
+    return Value.list(details);
   }
 
   static FirstAnswer read(Value stored) {
@@ -93,7 +102,8 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
     return new FirstAnswer(text(parts.get(0)), null, details == null
         ? HoldfastException.of(ErrorCode.ofNumber((int) ((IntValue) parts.get(1)).value()), message)
         : new Failed(text(details.get(0)), message, items(details.get(1)), text(details.get(2)),
-            details.get(3) == Value.none() ? null : details.get(3), ErrorConversion.namesIn(details.get(4))));
+            details.get(3) == Value.none() ? null : details.get(3), ErrorConversion.namesIn(details.get(4)),
+            details.size() > 5 ? details.get(5) : null));
   }
 
   private static List<Value> items(Value list) {

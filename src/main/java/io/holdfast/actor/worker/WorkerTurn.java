@@ -55,6 +55,7 @@ import io.holdfast.types.pool.ActorEffects.NewReminder;
 import io.holdfast.types.pool.ActorEffects.NewTask;
 import io.holdfast.types.pool.ActorEffects.NextCall;
 import io.holdfast.types.pool.ActorOutcome;
+import io.holdfast.types.pool.ActorReply;
 import io.holdfast.types.pool.ActorRules;
 import io.holdfast.types.pool.ActorTurn;
 import io.holdfast.types.pool.ActorTurn.EntriesOfTurn;
@@ -356,7 +357,8 @@ final class WorkerTurn implements ActorCode.CodeTurn {
     return Arrays.stream(ErrorCode.values()).filter(code -> verdict.code().equals(Optional.of(code.label())))
         .findFirst().map(code -> HoldfastException.of(code, raised.getMessage()))
         .orElseGet(() -> new Failed(verdict.type().orElse(raised.type()), raised.getMessage(), raised.arguments(),
-            raised.remoteStack(), raised.instance()));
+            raised.remoteStack(), raised.instance(), List.of(),
+            verdict.attributes().flatMap(ActorReply::plainOf).orElse(null)));
   }
 
   private void raised(Failed error, ActorVerdict verdict) {

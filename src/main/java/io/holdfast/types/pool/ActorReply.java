@@ -19,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * What another object has answered an actor in a worker. An error is data here, so that the worker can tell it from a
@@ -38,6 +40,8 @@ public record ActorReply(Value result, String code, String type, String message,
   private static final int LONGEST_ORIGIN = 255;
   /** The module and the name of the class, by which a worker tells it from others of that name. */
   private static final Value ORIGIN = Value.of("__class__");
+  /** Python's client unpickles the bytes that it keeps under these names, so no worker may set them. */
+  private static final Set<String> RESERVED = Set.of("_pickle", "_unopened");
 
   /** Without attributes. */
   public ActorReply(Value result, String code, String type, String message) {
@@ -52,24 +56,41 @@ public record ActorReply(Value result, String code, String type, String message,
         error instanceof Failed failed ? attributesOf(failed) : Optional.empty());
   }
 
+  /** Workers up to version 0.6 send the attributes only inside the pickle. */
   private static Optional<DictValue> attributesOf(Failed error) {
     PythonInstance raised = error.instance() instanceof Value value ? PythonInstance.of(value) : null;
+    Map<Value, Value> all = new LinkedHashMap<>();
+    if (raised != null && raised.name().endsWith("." + error.type())) {
+      all.put(ORIGIN, Value.of(raised.name()));
+    }
+    if (raised != null && raised.built() instanceof DictValue pickled) {
+      all.putAll(pickled.entries());
+    }
+    if (error.attributes() instanceof DictValue sent) {
+      sent.entries().forEach(all::putIfAbsent);
+    }
+    return plainOf(new DictValue(all)).or(() -> ErrorConversion.attributesOf(error));
+  }
+
+  /** Those of the attributes that are plain data, and for which there is room. Empty if none is left. */
+  @ApiStatus.Internal
+  public static Optional<DictValue> plainOf(DictValue attributes) {
     Map<Value, Value> kept = new LinkedHashMap<>();
     long room = HEAVIEST_ATTRIBUTES;
-    if (raised != null && raised.name().endsWith("." + error.type()) && raised.name().length() <= LONGEST_ORIGIN) {
-      kept.put(ORIGIN, Value.of(raised.name()));
-    }
-    if (raised != null && raised.built() instanceof DictValue all) {
-      for (Map.Entry<Value, Value> each : all.entries().entrySet()) {
-        Value both = Value.list(each.getKey(), each.getValue());
-        long weight = Weight.of(both, room);
-        if (weight < room && each.getKey() instanceof StringValue && isData(both, DEEPEST_ATTRIBUTE)) {
-          kept.put(each.getKey(), each.getValue());
-          room -= weight;
+    for (Map.Entry<Value, Value> each : attributes.entries().entrySet()) {
+      Value both = Value.list(each.getKey(), each.getValue());
+      long weight = Weight.of(both, room);
+      if (each.getKey().equals(ORIGIN)) {
+        if (each.getValue() instanceof StringValue origin && origin.value().length() <= LONGEST_ORIGIN) {
+          kept.put(ORIGIN, origin);
         }
+      } else if (weight < room && each.getKey() instanceof StringValue name && !RESERVED.contains(name.value())
+          && isData(both, DEEPEST_ATTRIBUTE)) {
+        kept.put(each.getKey(), each.getValue());
+        room -= weight;
       }
     }
-    return kept.isEmpty() ? ErrorConversion.attributesOf(error) : Optional.of(new DictValue(kept));
+    return kept.isEmpty() ? Optional.empty() : Optional.of(new DictValue(kept));
   }
 
   private static boolean isData(Value value, int depth) {

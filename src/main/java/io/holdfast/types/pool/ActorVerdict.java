@@ -1,6 +1,7 @@
 package io.holdfast.types.pool;
 
 import io.holdfast.model.marks.AbsentIfEmpty;
+import io.holdfast.value.DictValue;
 import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -12,17 +13,19 @@ import org.jetbrains.annotations.ApiStatus;
  * @param type of the error, if the error's own has a prefix for older hosts
  * @param isFinal true if the task is not to be tried again
  * @param pauseMs before the next attempt of the task
+ * @param attributes those of the exception that are plain data. Nobody opens the pickle of a user's exception
  */
 @ApiStatus.Internal
 public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty Optional<String> code,
     @AbsentIfEmpty Optional<String> type, @AbsentIfEmpty Optional<Boolean> isFinal,
-    @AbsentIfEmpty Optional<Long> pauseMs) {
+    @AbsentIfEmpty Optional<Long> pauseMs, @AbsentIfEmpty Optional<DictValue> attributes) {
   public static final String CALL = "call";
   public static final String ACTOR = "actor";
   public static final String TYPE = "type";
 
   public static ActorVerdict declining(String what) {
-    return new ActorVerdict(Optional.of(what), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    return new ActorVerdict(Optional.of(what), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty());
   }
 
   public boolean declines(String what) {
