@@ -7,6 +7,7 @@ import queue
 import secrets
 import tempfile
 import threading
+import time
 import unittest
 from decimal import Decimal
 from functools import partial
@@ -144,3 +145,50 @@ class OutcomesTest(unittest.TestCase):
                     with self.assertRaises((ShortOfMoney, holdfast.Failed)) as raised:
                         till.pay_once()
                     self.assertEqual(ATTRIBUTES, {name: getattr(raised.exception, name) for name in ATTRIBUTES})
+
+    def test_a_result_that_no_version_can_read_goes_to_or_else(self) -> None:
+        for where, payer in self.payers():
+            for way in "task", "request":
+                with self.subTest(where, way=way):
+                    payer.begin(way, '{"id": "v"}')
+                    error = heard.get(timeout=0 if "kit" in where else LATEST_S)
+                    self.assertIsInstance(error, TypeError)
+                    self.assertRegex(str(error), r"\.pay\w* has run, but its result cannot be read .*lacks 'cents'")
+                    payer.begin(way, '{"id": "v", "cents": 1}')
+                    self.assertEqual(Voucher("v", 1), heard.get(timeout=LATEST_S))
+
+    # It runs last, because the host remembers these versions.
+    def test_the_result_of_another_version_waits_for_a_class_that_can_read_it(self) -> None:
+        @dataclasses.dataclass
+        class Token:
+            id: str
+
+        with mock.patch.dict(defined, clear=True):
+            class NextTill(holdfast.Actor, type="outcome_till"):
+                def pay(self, answer: str) -> Token:
+                    return paid(answer)
+
+            class NextPayer(Payer, type="outcome_payer"):
+                def done(self, way: str, voucher: Token) -> None:
+                    heard.put(voucher)
+
+        kit = holdfast.ActorKit(Payer, 1, Till).restart(NextTill)
+        kit.actor.begin("request", "{}")
+        self.assertIsInstance(heard.get_nowait(), TypeError)
+        kit.actor.begin("request", '{"id": "v"}')
+        self.assertRegex(str(kit.failed[0].error), "cannot read the outcome .*lacks 'cents'")
+        kit.restart(NextPayer)
+        self.assertEqual(Token("v"), heard.get_nowait())
+
+        with holdfast.Manager(self.address, self.key) as m:
+            m.run_actors(Payer, Till)
+            m.run_actors(NextTill)
+            m.actor(Payer, 1).begin("request", "{}")
+            self.assertIsInstance(heard.get(timeout=LATEST_S), TypeError)
+            m.actor(Payer, 1).begin("request", '{"id": "v"}')
+            limit = time.monotonic() + LATEST_S
+            while "cannot read the outcome" not in str(m.host.failed_messages("outcome_payer/1")):
+                self.assertTrue(heard.empty() and time.monotonic() < limit)
+                time.sleep(0.02)
+            m.run_actors(NextPayer)
+            self.assertEqual(Token("v"), heard.get(timeout=LATEST_S))

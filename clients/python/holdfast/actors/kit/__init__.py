@@ -32,7 +32,7 @@ from ..entries.entry_drafts import EntryEffects
 from ..own_errors import attributes_of
 from ..states import changed, instance
 from ..tasks import Task
-from . import kit_migration
+from . import kit_migration, kit_results
 from .kit_answers import DEEPEST, KitAnswers, is_too_deep
 from .kit_conditions import Candidate
 from .kit_entries import HEAVIEST_CHANGE, KitEntries
@@ -449,6 +449,9 @@ class ActorKit(Generic[A]):
         letter.error = letter.error or _refusal_of(result, letter, "has run, but")
         if letter.error is None:
             self._continue(letter, "then", result)
+        elif isinstance(letter.error, kit_results.GivenUp):
+            self._planned.get(letter.actor, {}).pop(letter, None)
+            self._continue(letter.planned("source"), "or_else", _reply(TypeError(str(letter.error))))
         elif letter.planned("or_else"):
             self._continue(letter, "or_else", _reply(letter.error))
         else:
@@ -463,7 +466,8 @@ class ActorKit(Generic[A]):
                  "succeeded" if which == "then" else "failed")
         elif letter.planned(which):
             self._post(Letter(letter.actor, letter.continued(letter.planned(which), copy.deepcopy(outcome)),
-                              plan={"is_outcome": True, "name": letter.planned("name")},
+                              plan={"is_outcome": True, "name": letter.planned("name"), "result": outcome,
+                                    "source": letter if which == "then" else None},
                               names=letter.planned(which)["names"]))
 
     def _is_handled(self, letter: Letter) -> bool:
@@ -542,6 +546,8 @@ class ActorKit(Generic[A]):
                 True, self._entries[name].page, others))
         except Mismatch as mismatch:
             waits = letter and letter.to_actor and not self._is_handled(letter)
+            if letter and waits and letter.planned("is_outcome"):
+                raise kit_results.declined(letter, mismatch.why, kind, self._schemas) from None
             raise (Unavailable if waits else TypeError)(str(mismatch)) from None
         except actor_turns.Unfit as unfit:
             raise Unavailable("%s.%s did not run: it needs %s" % (name, call.op, unfit)) from unfit

@@ -27,4 +27,11 @@ public record StoredCall(String actor, String id, String kind, boolean failed, O
     int end = target.contains("/") ? target.indexOf('/') : target.indexOf('.');
     return end < 0 ? target : target.substring(0, end);
   }
+
+  /** Returns the operation or task that a call means. The task of a worker is named in its target. */
+  @ApiStatus.Internal
+  public static String calledIn(String target, String op) {
+    String prefix = readerOf(target) + ".";
+    return target.startsWith(prefix) ? target.substring(prefix.length()) : op;
+  }
 }

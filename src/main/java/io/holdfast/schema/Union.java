@@ -130,6 +130,11 @@ public final class Union implements Type {
     return best.size() == 1 || !best.isEmpty() && !best.get(0).hasParts() ? best.get(0) : new Union(best, false);
   }
 
+  /** False only if, near its top, the value lacks a required field or has a part of another type. */
+  public static boolean mayHold(Type type, Value value) {
+    return ofPart(value, type, 2 * LEVELS + 1) < UNFIT_PART;
+  }
+
   private static int distance(Value given, Type type, int levels) {
     if (type == ANYTHING) {
       return ValueParts.hasParts(given) ? UNKNOWN_FIELD - 1 : 1;

@@ -1,5 +1,6 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.model.Call;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
@@ -43,6 +44,8 @@ public record Activation(Cause cause, OperationModel operation, Call call, boole
   public interface FromOutbox {
     /** Whether it brings the outcome of a request or a task to its sender. */
     boolean isOutcome();
+
+    MessageSent fact();
   }
 
   /** Whether the operation runs as a continuation. */

@@ -94,7 +94,7 @@ public final class Outgoing {
       return null;
     }
     OutcomeExpected fact = new OutcomeExpected(0, Optional.ofNullable(then), Optional.ofNullable(orElse),
-        Optional.ofNullable(terms), name, false);
+        Optional.ofNullable(terms), name, false, Optional.empty());
     return isDropped ? fact.drop() : fact;
   }
 

@@ -11,6 +11,7 @@ import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.EntryForm;
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.code.StoredValues;
+import io.holdfast.actor.code.UnreadableResults;
 import io.holdfast.actor.preflight.Trial;
 import io.holdfast.actor.scope.ActorScope;
 import io.holdfast.actor.scope.KeptComponents;
@@ -268,6 +269,9 @@ final class JavaCode implements ActorCode, ActorScope {
         operation.checkForActor(arguments(), null);
         return failure;
       } catch (RuntimeException unfit) {
+        if (activation.isContinuation()) {
+          return UnreadableResults.declined(home, activation, unfit.getMessage());
+        }
         return new Unavailable(call + " waits for a class that can read its arguments (" + unfit.getMessage()
             + "); deploy one, or discard it with 'holdfast failed'");
       }

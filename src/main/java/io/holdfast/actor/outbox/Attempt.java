@@ -87,6 +87,11 @@ public final class Attempt extends PromisedCall implements Activation.FromOutbox
     return sent.isOutcome;
   }
 
+  @Override
+  public MessageSent fact() {
+    return message;
+  }
+
   boolean leavesPartition() {
     return sender() instanceof Sender.OtherOutbox;
   }

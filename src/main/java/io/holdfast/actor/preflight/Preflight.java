@@ -47,9 +47,7 @@ public final class Preflight {
   /** The operation or task that a call names. */
   private record Callee(String type, String name, boolean isTask) {
     static Callee of(ObjectCall call) {
-      String type = StoredCall.readerOf(call.object());
-      boolean isOfWorker = call.object().startsWith(type + ".");
-      return new Callee(type, isOfWorker ? call.object().substring(type.length() + 1) : call.op(),
+      return new Callee(StoredCall.readerOf(call.object()), StoredCall.calledIn(call.object(), call.op()),
           !call.object().contains("/"));
     }
 

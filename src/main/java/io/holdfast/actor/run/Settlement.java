@@ -4,6 +4,7 @@ import io.holdfast.actor.code.Activation;
 import io.holdfast.actor.code.ActorCode;
 import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.UnreadableResults;
 import io.holdfast.actor.outbox.FullOutbox;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
 import io.holdfast.actor.outbox.Pending;
@@ -20,6 +21,7 @@ import io.holdfast.actor.store.ActorFact.OutcomeExpected;
 import io.holdfast.actor.store.ActorFact.ReminderEnded;
 import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.Continuation;
+import io.holdfast.actor.store.Fallback;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -82,6 +84,11 @@ final class Settlement {
         && FullOutbox.hasTooManyOutcomes(home.name(), data)) {
       return false;
     }
+    HoldfastException unreadable = UnreadableResults.forOrElse(error);
+    if (unreadable != null && expected != null && expected.isOutcome()) {
+      fallBack(expected, unreadable);
+      return true;
+    }
     HoldfastException refusal = error != null ? error : refusalOfResult(expected, message, delivery.result());
     if (refusal == null || expected != null && expected.orElse().isPresent()) {
       commit.add(end(message.number(), delivery.result(), refusal));
@@ -122,9 +129,25 @@ final class Settlement {
           + one.task().map(terms -> "; the id of the task is " + terms.id(home.name())).orElse(""), "");
       return List.of(end);
     }
-    Value outcome = error == null ? result : JavaValues.toValue(ActorReply.of(error));
-    return List.of(end, new MessageSent(0, next.call(home.name(), outcome), true),
-        OutcomeExpected.ofOutcome(one.name()));
+    return error != null ? withError(end, one, next, error)
+        : List.of(end, new MessageSent(0, next.call(home.name(), result), true),
+            OutcomeExpected.ofOutcome(one.name(), fallbackOf(one)));
+  }
+
+  private List<ActorFact> withError(ActorFact end, OutcomeExpected one, Continuation orElse, HoldfastException error) {
+    return List.of(end, new MessageSent(0, orElse.call(home.name(), JavaValues.toValue(ActorReply.of(error))), true),
+        OutcomeExpected.ofOutcome(one.name(), Optional.empty()));
+  }
+
+  private Optional<Fallback> fallbackOf(OutcomeExpected one) {
+    return home.journal().protocol() < ActorFact.PROTOCOL_OF_FALLBACKS ? Optional.empty()
+        : UnreadableResults.fallbackOf(data.message(one.number()), one);
+  }
+
+  /** Replaces an outcome that no code can read by the call of {@code orElse}, unless it was dropped meanwhile. */
+  private void fallBack(OutcomeExpected outcome, HoldfastException error) {
+    ActorFact end = new MessageDelivered(outcome.number(), Optional.of(ActorFact.shown(error)));
+    commit.add(outcome.fallback().map(its -> withError(end, outcome, its.orElse(), error)).orElse(List.of(end)));
   }
 
   private boolean refused(MessageSent message, HoldfastException error, OutcomeExpected expected) {

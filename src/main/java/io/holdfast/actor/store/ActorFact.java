@@ -4,6 +4,7 @@ import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.binding.SortedParts;
 import io.holdfast.model.call.ParameterNames;
+import io.holdfast.model.marks.AbsentIfEmpty;
 import io.holdfast.model.marks.Bookkeeping;
 import io.holdfast.object.WallClockWatch;
 import io.holdfast.overview.PastTurn.PastReminder;
@@ -34,6 +35,8 @@ public sealed interface ActorFact {
   int PROTOCOL_OF_MIGRATIONS = 5;
   /** The first one that keeps answers for idempotency keys. */
   int PROTOCOL_OF_ANSWERS = 5;
+  /** From this one on, an outcome may have a {@link Fallback}. */
+  int PROTOCOL_OF_FALLBACKS = 6;
   int LONGEST_ERROR = 500;
 
   /** Returns an error as facts store it, and as operators read it. */
@@ -158,18 +161,20 @@ public sealed interface ActorFact {
    * @param task empty unless the message is one. Then its target is no object, but the name of the code
    * @param name by which the actor can cancel it; empty for none
    * @param dropped whether the actor has cancelled it, or has deleted itself. Then no continuation runs
+   * @param fallback empty unless the message is an outcome
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
   record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
-      Optional<TaskTerms> task, String name, boolean dropped) implements ActorFact, Bookkeeping {
+      Optional<TaskTerms> task, String name, boolean dropped, @AbsentIfEmpty Optional<Fallback> fallback)
+      implements ActorFact, Bookkeeping {
     @Override
     public OutcomeExpected forWatchers() {
       return new OutcomeExpected(number, then.map(Continuation::withoutNames), orElse.map(Continuation::withoutNames),
-          task, name, dropped);
+          task, name, dropped, Optional.empty());
     }
 
-    public static OutcomeExpected ofOutcome(String name) {
-      return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false);
+    public static OutcomeExpected ofOutcome(String name, Optional<Fallback> fallback) {
+      return new OutcomeExpected(0, Optional.empty(), Optional.empty(), Optional.empty(), name, false, fallback);
     }
 
     public boolean isOutcome() {
@@ -182,16 +187,16 @@ public sealed interface ActorFact {
 
     /** A task keeps its first number, and so its id, when an operator retries it. */
     public OutcomeExpected numbered(long next) {
-      return new OutcomeExpected(next, then, orElse, task.map(terms -> terms.begunAs(next)), name, dropped);
+      return new OutcomeExpected(next, then, orElse, task.map(terms -> terms.begunAs(next)), name, dropped, fallback);
     }
 
     /** It keeps its name, because a task goes on until it is cancelled. */
     public OutcomeExpected drop() {
-      return new OutcomeExpected(number, then, orElse, task, name, true);
+      return new OutcomeExpected(number, then, orElse, task, name, true, Optional.empty());
     }
 
     public OutcomeExpected cancel() {
-      return new OutcomeExpected(number, then, orElse, task, "", true);
+      return new OutcomeExpected(number, then, orElse, task, "", true, Optional.empty());
     }
   }
 

@@ -8,6 +8,7 @@ import io.holdfast.actor.code.Effects;
 import io.holdfast.actor.code.EntryEffects;
 import io.holdfast.actor.code.Outgoing;
 import io.holdfast.actor.code.Refusal;
+import io.holdfast.actor.code.UnreadableResults;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
@@ -396,7 +397,11 @@ final class WorkerTurn implements ActorCode.CodeTurn {
       }
       String unfit = outcome.lacks().map(what -> "no worker has " + what + "; start one that does").orElse(null);
       home.stateIsUnfit(unfit == null || OlderAnswers.verdictOf(outcome).declines(ActorVerdict.CALL) ? null : unfit);
-      if (unfit != null) {
+      Optional<String> unreadable = OlderAnswers.whyUnreadable(outcome);
+      if (unreadable.isPresent() && activation.isContinuation()) {
+        home.run(() -> result.tryFail(UnreadableResults.declined(home, activation, unreadable.get())));
+        return;
+      } else if (unfit != null) {
         throw new Unavailable(call + " did not run: " + unfit);
       }
       outcome.warnings().ifPresent(all -> all.forEach(home.actorClass().warnings()::add));

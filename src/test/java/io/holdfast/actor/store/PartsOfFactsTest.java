@@ -40,7 +40,8 @@ class PartsOfFactsTest {
   }
 
   private static ActorFact expected(TaskTerms task) {
-    return new ActorFact.OutcomeExpected(1, Optional.empty(), Optional.empty(), Optional.ofNullable(task), "", false);
+    return new ActorFact.OutcomeExpected(1, Optional.empty(), Optional.empty(), Optional.ofNullable(task), "", false,
+        Optional.empty());
   }
 
   @Test
