@@ -148,7 +148,7 @@ class Manager(Registry, States, _Objects):
         @param address: "host:7870", or several, of which one is used at a time
         @param authkey: the host's key; by default the variable HOLDFAST_AUTHKEY, else the file data/authkey
         @param user: a user of the host, whose key it is then
-        @param tls: an ssl.SSLContext, if the host has a certificate
+        @param tls: a holdfast.tls.TlsFiles or an ssl.SSLContext, if the host has a certificate
         @param lease: for how many seconds the host keeps locks and waiting calls after the connection broke
         @param patience: how many seconds calls wait while no host answers
         @param instances: whether instances of any class are unpickled, which runs code of that class: say True only
