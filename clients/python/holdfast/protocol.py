@@ -551,10 +551,17 @@ def takes(call: Call) -> bool:
     return call.op in TAKING or call.op.startswith(("lease", "acquire"))
 
 
+def _permits_of(call: Call) -> str:
+    """The arguments that release what a call has acquired. Only a semaphore has an argument before those of a lock."""
+    count = {"acquire": 2, "lease": 3}.get(call.op)
+    given = call.rest.partition('"args":[')[2].partition("]")[0].split(",") if count else []
+    return ',"args":[%s]' % given[0] if len(given) == count else ""
+
+
 def undo_of(call: Call, session: Session) -> Optional[Tuple[str, str]]:
     """The operation that undoes one whose result nobody gets: what was taken goes back. None if there is none."""
     holder = call.rest.partition(',"holder":')
-    rest = '"' + "".join(holder[1:])
+    rest = '"' + _permits_of(call) + "".join(holder[1:])
     if call.op in ("acquire", "acquire_read", "acquire_write"):
         return (call.op.replace("acquire", "release"), rest) if (call.body or {}).get("result") is True else None
     if call.stays_leased:
