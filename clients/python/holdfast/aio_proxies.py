@@ -208,7 +208,7 @@ class _Owned(Proxy):
             self._count(claim, "release_read", 1)
         elif op[:5] == "lease" and isinstance(result, dict):
             claim.acquired(is_hold=True)
-            return Held(self, result, asked, "release" + op[5:], claim)
+            return Held(self, result, asked, "release" + op[5:], claim, self._permits(args))
         return result
 
     def _count(self, claim: Claim, op: str, change: int) -> None:

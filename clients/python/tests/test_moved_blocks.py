@@ -196,3 +196,10 @@ class TasksTest(unittest.IsolatedAsyncioTestCase):
                         self.assertFalse(await operation(rival, "acquire")(timeout=0))
                     await request.__aexit__(None, None, None)
                     self.assertTrue(await operation(rival, "acquire")(timeout=0))
+
+    async def test_a_hold_gives_back_all_its_permits(self) -> None:
+        async with aio.Manager(HOST, KEY) as m:
+            permits = m.named("moved-%s" % uuid.uuid4()).Semaphore(3)
+            async with await permits.lease(2):
+                self.assertEqual(1, await permits.available())
+            self.assertEqual(3, await permits.available())
