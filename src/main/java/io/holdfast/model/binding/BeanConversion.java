@@ -1,6 +1,8 @@
 package io.holdfast.model.binding;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -11,6 +13,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.binding.ClassFields.OneField;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +23,8 @@ import java.net.URL;
 import java.nio.ByteBuffer;
 import java.util.Calendar;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.BaseStream;
@@ -207,9 +212,24 @@ final class BeanConversion implements Conversion {
   Value write(Object object) {
     try (TokenBuffer tokens = new TokenBuffer(mapper, false)) {
       (type.isRecordType() ? mapper.writerFor(type) : mapper.writer()).writeValue(tokens, object);
-      return JavaValues.toValue(mapper.readValue(tokens.asParserOnFirstToken(), Object.class));
+      return valueAt(tokens.asParserOnFirstToken());
     } catch (IOException e) {
       throw new IllegalArgumentException(BeanProperties.message(e), e);
     }
+  }
+
+  /** Most properties are in the buffer as values already, so a Java map in between would only cost time. */
+  private Value valueAt(JsonParser in) throws IOException {
+    if (in.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT) || in.hasToken(JsonToken.VALUE_NULL)) {
+      return JavaValues.toValue(in.getEmbeddedObject());
+    } else if (!in.hasToken(JsonToken.START_OBJECT)) {
+      return JavaValues.toValue(mapper.readValue(in, Object.class));
+    }
+    Map<Value, Value> entries = new LinkedHashMap<>();
+    for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+      in.nextToken();
+      entries.put(Value.of(name), valueAt(in));
+    }
+    return new DictValue(entries);
   }
 }

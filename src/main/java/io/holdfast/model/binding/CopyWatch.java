@@ -94,7 +94,9 @@ final class CopyWatch {
     }
     int sample = 0;
     for (OneField field : unwritten) {
-      sample = 31 * sample + ObjectContents.sample(field.of(object), SAMPLED_ITEMS);
+      Object part = field.of(object);
+      boolean isSimple = part instanceof String || field.field().getType().isPrimitive(); // saves many tests of types
+      sample = 31 * sample + (isSimple ? part.hashCode() : ObjectContents.sample(part, SAMPLED_ITEMS));
     }
     if (occasions > 0 && sample == lastSample) {
       return false;
