@@ -22,7 +22,6 @@ import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.schema.ValueParts;
-import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
@@ -206,7 +205,7 @@ final class Calls {
               known.mayCall(name, type, operation.name(), operation.reads()),
               !isActor && model != ObjectOperations.MODEL))));
       HttpAnswers.json(request, 200, DictValue.of("name", name, "type", type, "incarnation", incarnation,
-          "built_in", BuiltInTypes.all().stream().anyMatch(each -> each.model() == own.orElse(null)),
+          "built_in", own.map(TypeModel::declaration).filter(TypeModel::isBuiltIn).isPresent(),
           "may_describe", known.mayCall(name, type, CommonNames.DESCRIBE, true),
           "operations", List.copyOf(operations.values())));
     }).onFailure(e -> HttpAnswers.error(request, (HoldfastException) e));

@@ -218,7 +218,7 @@ public final class TypeModel {
     return this;
   }
 
-  private static boolean isBuiltIn(Class<?> declaration) {
+  public static boolean isBuiltIn(Class<?> declaration) {
     return declaration.getPackageName().equals("io.holdfast.types");
   }
 
