@@ -304,7 +304,7 @@ public abstract class Call {
       }
     } finally {
       answered(result, hidesStack && failure instanceof Failed failed ? new Failed(failed.type(), failed.getMessage(),
-          failed.arguments(), "", failed.instance(), failed.superclasses()) : failure);
+          failed.arguments(), "", failed.instance(), failed.superclasses(), failed.attributes()) : failure);
     }
   }
 
