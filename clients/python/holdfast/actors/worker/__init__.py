@@ -369,8 +369,8 @@ def over_bridge(module: str, name: str, key: bytes, at: Any, user: Optional[str]
                 **tls_files: str) -> Optional[ActorWorker]:
     """The same, with the command's options for the bridge."""
     route = Route(Settings(addresses_of(at), key, user, instances=user is None, name=name), **tls_files)
-    route.settings()  # a wrong file ends the command
-    return _of_command(module, name, lambda classes: BridgeLink(route.settings(), classes),
+    settings = route.settings()  # a wrong file ends the command
+    return _of_command(module, name, lambda classes: BridgeLink(settings, classes),
                        functools.partial(witnessed, route, idle))
 
 
