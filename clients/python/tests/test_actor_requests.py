@@ -127,11 +127,10 @@ class RequestsTest(KitCase):
         self.assertRaises(holdfast.Denied, ActorKit(Safe, 1).actor.open)
         self.assertEqual({"knock"}, set(turns.described(Safe)["methods"]))
 
-    def test_only_an_internal_method_may_be_called_cancel(self) -> None:
+    def test_an_internal_method_may_be_called_cancel(self) -> None:
         self.do(lambda a: a.request(Buyer, 2, or_else=a.cancel).twice(-1))
         self.assert_notes("cancel: negative")
         self.assertRaises(holdfast.Denied, self.kit.actor.cancel, "now")
-        self.assertRaisesRegex(TypeError, "rename it", type, "Open", (holdfast.Actor,), {"cancel": lambda self: None})
 
     def test_a_class_keeps_its_own_members_with_the_new_names(self) -> None:
         class Mixin:
