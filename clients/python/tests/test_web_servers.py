@@ -80,13 +80,16 @@ class WebServersTest(unittest.TestCase):
 
     @unittest.skipIf(os.name == "nt", "no SIGTERM here")
     def test_a_running_method_finishes_at_sigterm(self) -> None:
+        self.m = holdfast.Manager()  # the shared host takes no workers
+        self.addCleanup(self.m.shutdown)
+        address, key = self.m._host.bridge, self.m._host.key
         for place in "before", "lifespan":
             name = "slow" + uuid.uuid4().hex
             with self.subTest(place), contextlib.ExitStack() as stack:
                 thread = stack.enter_context(ThreadPoolExecutor(1))
-                caller = stack.enter_context(holdfast.Manager(HOST, KEY))
+                caller = stack.enter_context(holdfast.Manager(address, key))
                 server: Any = stack.enter_context(subprocess.Popen(
-                    [sys.executable, "-c", SERVER, HOST, KEY.decode(), name, place], stdin=subprocess.PIPE,
+                    [sys.executable, "-c", SERVER, address, key.decode(), name, place], stdin=subprocess.PIPE,
                     stdout=subprocess.PIPE, text=True, env=dict(os.environ, PYTHONPATH=PYTHONPATH)))
                 stack.callback(server.kill)
                 self.assertEqual("ready\n", server.stdout.readline())
