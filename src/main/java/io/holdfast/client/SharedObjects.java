@@ -88,9 +88,8 @@ import org.jetbrains.annotations.ApiStatus;
  * Each proxy is a holder of its own: two proxies of one lock exclude each other. Threads that share a proxy
  * are one holder: a reentrant lock lets all of them in.
  *
- * <p><b>Blocking.</b> When {@code Future.await} times out or is interrupted, its call goes on: a {@code get} still
- * takes the next item, and an {@code acquire} still takes the lock. Threads should use {@link #blocking}, whose waits
- * can be given up and whose locks belong to the thread.
+ * <p><b>Giving up.</b> A {@code get} of a queue or an {@code acquire} takes nothing after its {@code timeout} or {@code
+ * await} has given up. Other calls still run. For locks that belong to a thread, use {@link #blocking}.
  */
 public final class SharedObjects implements ProxiesWithOptions {
   /** The default deadline of a call in milliseconds, counted from the end of its own wait. */
