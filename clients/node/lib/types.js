@@ -145,10 +145,24 @@ class HostedObject extends SharedObject {
   describe(...given) {
     return this[CALL](methodOfClass('describe'), given);
   }
+
+  /** The host refuses this if the class has a method `drop`, whose caller does not mean to remove the object. */
+  drop() {
+    return this[CALL](methodOfClass('drop'), []);
+  }
+
+  expireAfter(ttlMs, idle) {
+    return this[CALL](methodOfClass('expire_after'), [ttlMs, idle]);
+  }
+
+  with(...given) {
+    return typeof given[0] === 'string' || typeof given[0] === 'number' ? this[CALL](methodOfClass('with'), given)
+      : super.with(given[0]);
+  }
 }
 
 /** Every object has these operations. Only a call with `overload` surely means a class's method of such a name. */
-const AMBIGUOUS = new Set(['cancel', 'who', 'facts', 'put_back']);
+const AMBIGUOUS = new Set(['cancel', 'who', 'facts', 'put_back', 'drop', 'expire_after', 'never_expire']);
 
 const methodOfClass = (name) => new Operation(name, undefined, AMBIGUOUS.has(name) ? '*' : undefined);
 

@@ -58,6 +58,7 @@ import io.holdfast.overview.QuotaUse;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.system.StopSteps;
+import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Closeable;
@@ -787,7 +788,8 @@ public final class Host implements Shareable {
       Supplier<SharedObject<?>> factory) {
     String simpleName = instance.getClass().getSimpleName(); // an anonymous class has none
     String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
-    ObjectType type = ObjectType.ofInstance(typeName, instance, Set.of(exposed));
+    ObjectType type = BuiltInTypes.withDistinctName(typeName,
+        distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed)));
     return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory));
   }
 

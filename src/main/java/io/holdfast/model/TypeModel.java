@@ -312,6 +312,11 @@ public final class TypeModel {
         .withoutInternal();
   }
 
+  /** Whether it is a simple plain class, as {@code model.plain} defines that. */
+  public boolean isSimpleClass() {
+    return byMethod.values().stream().allMatch(each -> each.plain() != null && each.plain().isOfSimpleClass());
+  }
+
   /** The methods of a plain class, and why some cannot be called. */
   public MethodList methods() {
     return methods;

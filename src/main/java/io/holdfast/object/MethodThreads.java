@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the blocking methods of one plain object, each call on a thread of its own. The worker pool of Vert.x would not
@@ -27,6 +29,8 @@ final class MethodThreads {
   /** The JVM tells nobody when a thread begins to wait, so its state is polled: often at first, and then rarely. */
   private static final int QUICK_POLLS = 50;
   private static final int SLOW_POLL_MS = 50;
+  /** A method that takes longer to react to an interrupt ignores it. */
+  private static final int INTERRUPT_MS = 1_000;
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
     Thread thread = new Thread(task, "holdfast-method");
     thread.setDaemon(true);
@@ -46,8 +50,14 @@ final class MethodThreads {
   Future<Object> run(Call call, PlainMethod method, Callable<Object> code) {
     MethodRun run = new MethodRun(call, method);
     Promise<Object> result = Promise.promise();
+    List<MethodRun> leaving = running.values().stream().filter(MethodRun::isLeaving).toList();
     THREADS.execute(() -> {
-      Future<Object> outcome = run.call(code);
+      Future<Object> outcome = run.call(() -> {
+        for (MethodRun each : leaving) {
+          each.awaitEnd();
+        }
+        return code.call();
+      });
       host.resume(() -> {
         run.poll.stop();
         result.handle(outcome);
@@ -114,6 +124,7 @@ final class MethodThreads {
   private static final class MethodRun {
     private final Call call;
     private final PlainMethod method;
+    private final CountDownLatch ended = new CountDownLatch(1);
     private boolean hasTurn = true;
     private Clock.Timer poll;
     // guarded by this, so that no interrupt reaches the thread's next call
@@ -141,13 +152,24 @@ final class MethodThreads {
         return Future.failedFuture(e);
       } finally {
         runsOn(null);
+        ended.countDown();
       }
+    }
+
+    synchronized boolean isLeaving() {
+      return isGivenUp && hasWaited;
+    }
+
+    /** An interrupted {@code take} that has not woken up yet would still get the item of the next {@code put}. */
+    void awaitEnd() throws InterruptedException {
+      ended.await(INTERRUPT_MS, TimeUnit.MILLISECONDS);
+      ended.countDown();
     }
 
     private synchronized void runsOn(Thread own) {
       thread = own;
-      // Other methods do not expect an interrupt, which would close their files.
-      if (own != null && isGivenUp && (hasWaited || method.isInterruptible())) {
+      // Any other method would be left half done.
+      if (own != null && isGivenUp && hasWaited) {
         own.interrupt();
       }
     }

@@ -24,6 +24,8 @@ import io.holdfast.types.queue.QueueObject;
 import io.holdfast.types.schedule.ScheduleObject;
 import io.holdfast.types.topic.TopicObject;
 import java.util.List;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The table of the built-in types: a type is added here, beside its declaration and its class, and nowhere else. */
 public final class BuiltInTypes {
@@ -38,6 +40,17 @@ public final class BuiltInTypes {
       all = read();
     }
     return all;
+  }
+
+  /**
+   * Reads the type of a plain class. Clients choose their proxies by its name, so it gets a prefix if a built-in type
+   * has that name. A simple class keeps the name that it has had in all releases.
+   */
+  @ApiStatus.Internal
+  public static ObjectType withDistinctName(String name, Function<String, ObjectType> reader) {
+    ObjectType type = reader.apply(name);
+    return type.model().isSimpleClass() || all().stream().noneMatch(each -> each.name().equals(name)) ? type
+        : reader.apply("plain_" + name);
   }
 
   private static List<ObjectType> read() {

@@ -52,9 +52,10 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
     if (operation != null) {
       Object result = call(proxy, operation, arguments);
       return isOfJdk && result != proxy ? readOnly(result, method.getReturnType()) : result;
-    } else if (method.isBridge() || method.isDefault() && (method.getDeclaringClass() == ConcurrentMap.class
-        || isOfJdk && method.getName().equals("forEach"))) { // ConcurrentMap's are atomic, by compare-and-set
+    } else if (isOfJdk && method.isDefault() && method.getName().equals("forEach") || method.isBridge()) {
       return InvocationHandler.invokeDefault(proxy, method, arguments);
+    } else if (method.getDeclaringClass() == ConcurrentMap.class && method.isDefault()) {
+      return CompareAndSetLoop.run(this, proxy, method, arguments);
     }
     throw new NoSuchOperation(model.name() + "." + model.methods().explain(Names.snakeCase(method.getName())));
   }
@@ -83,7 +84,7 @@ record InterfaceView(TypeModel model, String name, BlockingClient.Operations ope
         : caller == null ? Future.fromCompletionStage(stage) : Future.fromCompletionStage(stage, caller);
   }
 
-  /** An interrupt goes on to the method. If that has returned meanwhile, its result counts, so no item is lost. */
+  /** An interrupt ends the method's wait. If the method returns anyway, its result counts, so no item is lost. */
   private Answer<?> interruptibly(Object proxy, OperationModel operation, Object[] arguments)
       throws InterruptedException {
     Answer.requireUninterrupted();

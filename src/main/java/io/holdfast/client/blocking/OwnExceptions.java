@@ -29,8 +29,17 @@ final class OwnExceptions {
         .filter(each -> !each.isInstance(failure)).toList();
     return Stream.concat(Stream.of(failure.type()), failure.superclasses().stream())
         .flatMap(name -> known.stream().filter(each -> each.getName().equals(name)))
-        .flatMap(each -> Stream.of(make(each, failure.getMessage()), make(each))).filter(Objects::nonNull).findFirst()
-        .map(made -> withCause(made, failure)).orElse(failure);
+        .flatMap(each -> Stream.of(withMessage(each, failure.getMessage()), make(each))).filter(Objects::nonNull)
+        .findFirst().map(made -> withCause(made, failure)).orElse(failure);
+  }
+
+  /** A constructor may put words around its argument, which the message has already. */
+  private static Throwable withMessage(Class<?> type, String message) {
+    Throwable made = make(type, message);
+    String whole = made == null ? "" : String.valueOf(made.getMessage());
+    int start = whole.indexOf(message);
+    int end = start + 2 * message.length() - whole.length();
+    return start < 0 || end < start ? made : make(type, message.substring(start, end));
   }
 
   /** Null if the class has no such constructor. */

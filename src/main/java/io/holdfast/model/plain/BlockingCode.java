@@ -8,6 +8,7 @@ import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
@@ -68,7 +69,7 @@ public final class BlockingCode {
 
   /** Whether the class exists so that threads can wait for each other, as a {@code BlockingQueue} does. */
   public boolean isSynchronizer() {
-    return !lineage.isEmpty() && isSynchronizer(lineage.get(0));
+    return !lineage.isEmpty() && isSynchronizer(lineage.get(0)) || lineage.contains(CompletableFuture.class);
   }
 
   private static boolean isSynchronizer(Class<?> type) {
@@ -88,7 +89,7 @@ public final class BlockingCode {
     }
     for (StackTraceElement frame : stack) {
       String owner = frame.getClassName();
-      if (lineage.stream().anyMatch(each -> each.getName().equals(owner))) {
+      if (lineage.stream().anyMatch(each -> (owner + "$").startsWith(each.getName() + "$"))) {
         return true;
       } else if (owner.contains("Future") || owner.endsWith("Lock")
           || !frame.isNativeMethod() && !owner.startsWith(CONCURRENT) && !owner.equals(Object.class.getName())) {

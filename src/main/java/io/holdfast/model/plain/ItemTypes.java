@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.holdfast.model.binding.Conversion;
 import io.holdfast.model.binding.Conversions;
 import io.holdfast.model.binding.MethodForm;
+import io.holdfast.schema.ValueParts;
+import io.holdfast.value.Value;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -24,6 +26,7 @@ final class ItemTypes {
   private final JavaType owner;
   private final JavaType key; // for a collection, the item
   private final JavaType value;
+  private boolean isGuessed;
 
   /** The instance is null if there is none yet. Only a subclass that names the types reveals them then. */
   ItemTypes(JavaType type, Object instance) {
@@ -44,7 +47,7 @@ final class ItemTypes {
     }
   }
 
-  private static JavaType typeOf(JavaType container, int index, Collection<?> contents) {
+  private JavaType typeOf(JavaType container, int index, Collection<?> contents) {
     JavaType declared = container == null ? TypeFactory.unknownType() : container.containedTypeOrUnknown(index);
     if (!declared.isJavaLangObject() && !declared.hasRawClass(Enum.class) && !declared.hasRawClass(Comparable.class)) {
       return declared;
@@ -52,6 +55,7 @@ final class ItemTypes {
     List<Class<?>> classes = contents.stream().limit(SAMPLE).filter(Objects::nonNull)
         .<Class<?>>map(each -> each instanceof Enum<?> constant ? constant.getDeclaringClass() : each.getClass())
         .distinct().toList();
+    isGuessed |= classes.size() == 1;
     return classes.size() == 1 ? TYPES.constructType(classes.get(0)) : TypeFactory.unknownType();
   }
 
@@ -69,8 +73,8 @@ final class ItemTypes {
         : MethodForm.resolve(owner, method, declared);
   }
 
-  /** The contents are only a hint: a {@code List<Object>} that has numbers still takes text. */
-  private static Conversion preferring(JavaType type, Conversion declared) {
+  /** The contents are only a hint: a {@code List<Object>} that has numbers still takes any value as it is. */
+  private Conversion preferring(JavaType type, Conversion declared) {
     Conversion preferred;
     try {
       preferred = new Conversions(Conversions.TypeUse.ANY).of(type);
@@ -79,10 +83,17 @@ final class ItemTypes {
     }
     return ClassNames.areIn(type) ? declared : Conversion.of(declared.expects(), given -> {
       try {
-        return preferred.toJava(given);
+        Object converted = preferred.toJava(given);
+        return !isGuessed || isSame(preferred.toValue(converted), given) ? converted : declared.toJava(given);
       } catch (IllegalArgumentException ofAnotherKind) {
         return declared.toJava(given);
       }
     }, declared::toValue);
+  }
+
+  /** A set or a tuple may stand for a list of items. */
+  private static boolean isSame(Value copy, Value given) {
+    Collection<Value> items = ValueParts.itemsOf(given);
+    return copy.equals(given) || items != null && copy.equals(Value.list(List.copyOf(items)));
   }
 }

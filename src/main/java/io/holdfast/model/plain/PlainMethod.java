@@ -34,9 +34,9 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     Value before = mayFillArray ? arraysIn(arguments) : null;
     Object result = (Object) spread.invokeExact(target, arguments);
     if (before != null && !before.equals(arraysIn(arguments))) {
-      throw new Failed("TypeError", form.name() + " has run, but it has filled an array, which is a copy of the "
-          + "caller's. The data is in the arguments of this exception. Call a method that returns its data",
-          List.of(arraysIn(arguments)), "");
+      String why = form.name() + " has run, but it has filled an array, which is a copy of the caller's. The data is "
+          + "in the arguments of this exception. Call a method that returns its data";
+      throw new Failed("TypeError", why, List.of(why, arraysIn(arguments)), "");
     }
     if (shape.future() == null) {
       return unwrap(target, result, overload);
@@ -46,6 +46,14 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     // The host orders callbacks by the very Future that the method has returned, so most are passed on as they are.
     return later == null || shape.item() == null && !shape.takesProxy() ? later
         : later.map(awaited -> unwrap(target, awaited, overload));
+  }
+
+  /** Nobody can mark the JDK's methods, and the dashboard shows only what it knows to be a read. */
+  public boolean isKnownToRead() {
+    Class<?> owner = form.method().getDeclaringClass();
+    return !isOfSimpleClass && owner.getName().startsWith("java.util.")
+        && (owner.getPackageName().endsWith(".atomic") ? form.name().matches("get|sum")
+            : form.name().matches("size|to_array|entry_set"));
   }
 
   /** The JDK promises this for its queues and semaphores. Of any other method, nobody knows. */

@@ -5,6 +5,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
+import io.holdfast.types.BuiltInTypes;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.lang.reflect.Constructor;
@@ -81,7 +82,7 @@ public final class DeployedClasses {
       if (SharedObject.class.isAssignableFrom(found)) {
         return ObjectType.of(sharedObject(found));
       }
-      return ObjectType.ofPlainClass(typeName(found), found, exposed);
+      return BuiltInTypes.withDistinctName(typeName(found), name -> ObjectType.ofPlainClass(name, found, exposed));
     } catch (IllegalArgumentException | LinkageError e) {
       throw declaration.refused("the class cannot be shared: " + e.getMessage());
     }

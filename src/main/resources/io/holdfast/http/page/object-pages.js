@@ -73,8 +73,11 @@ function containerReader({ name, type }, length) {
   };
 }
 
+const ROWS_OF_JDK = new Map([['to_array', numbered], ['entry_set', keyed]]);
+
 /**
- * Reads the fields of an object's StateForm, and the results of its read-only operations without parameters.
+ * Reads the fields of an object's StateForm, and the results of its read-only operations without parameters. A collection
+ * has no operation for a range, so it is read whole, and cut into pages here.
  *
  * @param {{name: string, operations: object[]}} object
  * @param {Set<string>} may
@@ -85,10 +88,14 @@ function instanceReader({ name, operations }, may) {
     .map(each => ({ label: `${each.name}()`, operation: each.name }));
   const answered = ({ label, operation }) => read(name, operation)
     .then(value => ({ label, value }), ({ message }) => ({ label, problem: message }));
+  const itemsOf = row => read(name, row.operation)
+    .then(all => ROWS_OF_JDK.get(row.operation)(Array.isArray(all) ? all : all.get('$set'), 0)).catch(() => [row]);
   return async offset => {
     const facts = may.has('facts') && (await read(name, 'facts', { from: 0, wait: 0 })).get('gap').get('state');
     const stored = Array.isArray(facts) && facts.find(fact => fact.get('fact') === '"state_became"');
-    const { rows, next } = pageOf([...named(stored ? stored.get('parts').get('state') : []), ...getters], offset);
+    const expanded = await Promise.all(getters.map(row => ROWS_OF_JDK.has(row.operation) ? itemsOf(row) : [row]));
+    const { rows, next } = pageOf([...named(stored ? stored.get('parts').get('state') : []), ...expanded.flat()],
+      offset);
     return { rows: await Promise.all(rows.map(row => row.operation ? answered(row) : row)), next };
   };
 }

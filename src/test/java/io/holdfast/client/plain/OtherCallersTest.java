@@ -55,7 +55,8 @@ class OtherCallersTest {
 
   private void shareFor(String caller) {
     Map.of("list", new ArrayList<>(List.of(5, 1, 0)), "text", new StringBuilder(), "bits", new BitSet(),
-        "headers", new DefaultHttpHeaders(), "booking", new OwnNamesTest.PlainBooking())
+        "headers", new DefaultHttpHeaders(), "booking", new OwnNamesTest.PlainBooking(),
+        "books", new SharedMethodsTest.Books())
         .forEach((name, instance) -> owner.deployPlain(caller + "_" + name, instance).await());
   }
 

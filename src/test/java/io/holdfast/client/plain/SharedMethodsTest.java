@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -125,6 +127,12 @@ class SharedMethodsTest extends WithHost {
     Future<String> pair(Object first, String second);
   }
 
+  public static class NoSuchBook extends Exception {
+    public NoSuchBook(String title) {
+      super("no '" + title + "' here");
+    }
+  }
+
   public interface Shelf {
     Shelf add(String title);
 
@@ -134,7 +142,7 @@ class SharedMethodsTest extends WithHost {
 
     CompletionStage<Void> burn();
 
-    String read(String title) throws IOException;
+    String read(String title) throws NoSuchBook;
 
     void onChange(Consumer<String> listener);
 
@@ -167,8 +175,8 @@ class SharedMethodsTest extends WithHost {
     }
 
     @Override
-    public String read(String title) throws IOException {
-      throw new IOException(title);
+    public String read(String title) throws NoSuchBook {
+      throw new NoSuchBook(title);
     }
 
     @Override
@@ -242,7 +250,7 @@ class SharedMethodsTest extends WithHost {
     assertThat(shelf.titles()).containsExactly("Emma", "Ulysses", "Dune").isEqualTo(await(view.titles()));
     assertThat(shelf.count().join()).isEqualTo(3);
     assertThatThrownBy(shelf.burn().toCompletableFuture()::join).hasCauseInstanceOf(IndexOutOfBoundsException.class);
-    assertThatThrownBy(() -> shelf.read("Emma")).isInstanceOf(IOException.class).hasMessage("Emma");
+    assertThatThrownBy(() -> shelf.read("Emma")).isInstanceOf(NoSuchBook.class).hasMessage("no 'Emma' here");
 
     assertThatThrownBy(() -> await(view.drop())).isInstanceOf(BadArguments.class).hasMessageContaining("'drop_'");
     assertThat(shelf.drop()).as("the streams that were closed").isEqualTo(2);
@@ -304,6 +312,49 @@ class SharedMethodsTest extends WithHost {
     assertThat(map.get(1)).isEqualTo(new Point(2, 3));
     assertThat(map.containsValue(new Point(2, 3))).isTrue();
     assertThat(map.floorEntry(9)).isEqualTo(Map.entry(1, new Point(2, 3)));
+  }
+
+  @Test
+  void theContentsOfACollectionNeverChangeAnArgument() {
+    Map.of(new Point(1, 2), Map.of("x", 3L, "y", 4L, "z", 5L), 1.5, 9_007_199_254_740_993L, Duration.ZERO, "PT5S")
+        .forEach((first, added) -> {
+          String name = share(new ArrayList<Object>(List.of(first)));
+          call(name, "add", added);
+          assertThat(call(name, "get", 1)).isEqualTo(added);
+        });
+  }
+
+  @Test
+  void computeEndsIfItsFunctionChangesTheValueOrValuesAreNeverEqual() {
+    ConcurrentMap<String, List<String>> lists = objects.blocking().existing(ConcurrentMap.class,
+        share(new ConcurrentHashMap<>()));
+    lists.put("a", List.of("x"));
+    int[] runs = {0};
+    lists.compute("a", (key, list) -> {
+      assertThat(++runs[0]).isOne();
+      list.add("y");
+      return list;
+    });
+    assertThat(lists.get("a")).containsExactly("x", "y");
+
+    ConcurrentMap<String, byte[]> bytes = objects.blocking().existing(ConcurrentMap.class,
+        share(new ConcurrentHashMap<>(Map.of("a", new byte[1]))));
+    assertThatThrownBy(() -> bytes.merge("a", new byte[2], (old, given) -> given)).hasMessageContaining("equals");
+  }
+
+  @Test
+  void aClassIsNotTakenForTheBuiltInTypeOfItsName() {
+    assertThat(detail(share(new Semaphore(1)), "type")).isEqualTo("plain_semaphore");
+  }
+
+  @Test
+  void theContentsOfTheJdksCollectionsAreReadWithoutAChange() {
+    Map.of(new ArrayList<>(), "to_array", new TreeMap<>(), "entry_set", new AtomicLong(), "get")
+        .forEach((instance, operation) -> {
+          String name = share(instance);
+          call(name, operation);
+          assertThat(detail(name, "facts")).isEqualTo(0L);
+        });
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -98,7 +99,6 @@ class WaitingMethodsTest extends WithHost {
   }
 
   private void assertNextItemArrives(String name) {
-    awaitWaiting(name, 0);
     objects.call(name, "put", "next");
     assertThat(call(name, "take")).isEqualTo("next");
   }
@@ -135,6 +135,7 @@ class WaitingMethodsTest extends WithHost {
     leaving.call(name, "take");
     awaitWaiting(name, 1);
     await(leaving.close());
+    awaitWaiting(name, 0);
     assertNextItemArrives(name);
   }
 
@@ -188,6 +189,39 @@ class WaitingMethodsTest extends WithHost {
         Duration.ofMillis(200)))).isInstanceOf(HoldfastException.Timeout.class);
     downloader.response.complete(null);
     assertThat(await(first)).isEqualTo(Value.of(1));
+  }
+
+  public static class Mover {
+    private final CompletableFuture<Void> bank = new CompletableFuture<>();
+    private int balance;
+
+    public void move() throws InterruptedException, ExecutionException {
+      balance--;
+      bank.get();
+      balance += Thread.interrupted() ? 0 : 1;
+    }
+
+    public int balance() {
+      return balance;
+    }
+  }
+
+  @Test
+  void aDeadlineDoesNotStopSuchAMethodHalfway() {
+    Mover mover = new Mover();
+    String name = share(mover);
+    assertThatThrownBy(() -> await(objects.call(name, "move", Arguments.none(), Duration.ofMillis(200))))
+        .hasMessageContaining("deadline");
+    mover.bank.complete(null);
+    assertThat(call(name, "balance")).isEqualTo(0L);
+  }
+
+  @Test
+  void anotherCallerCompletesASharedFuture() {
+    String name = share(new CompletableFuture<>());
+    Future<Value> result = objects.call(name, "get");
+    await(objects.call(name, "complete", Arguments.positional(Value.of(7)), Duration.ofSeconds(10)));
+    assertThat(await(result)).isEqualTo(Value.of(7));
   }
 
   @Test
