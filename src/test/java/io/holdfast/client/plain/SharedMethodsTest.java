@@ -128,7 +128,7 @@ class SharedMethodsTest extends WithHost {
   }
 
   public static class NoSuchBook extends Exception {
-    public NoSuchBook(String title) {
+    NoSuchBook(String title) {
       super("no '" + title + "' here");
     }
   }
