@@ -43,7 +43,8 @@ for (const type of CONTAINERS.keys()) {
 await call('till', 'add', ['19.90']);
 assert.deepEqual(await contents('till'), ['total 19.90', 'is_empty() false']);
 assert.deepEqual(await contents('till', () => false), []);
-assert.deepEqual(await contents('numbers'), []);
+assert.deepEqual(await contents('numbers'), ['size() 3', '0 1', '1 5', '2 0']);
+assert.deepEqual(await contents('sorted'), [...numbers.map((n) => `${n} ${n}.50`), 'size() 45']);
 
 const { signatures } = (await get('api/objects/numbers')).operations.find(({ name }) => name === 'remove');
 assert.deepEqual(signatures.map(({ types }) => types).sort(), ['Object', 'int']);
@@ -53,5 +54,5 @@ assert.equal(await call('numbers', 'get', [0]), 5, 'the item 1 is gone, not the 
 requests.length = 0;
 const names = (await allRows((after) => objectsAfter(after, []), '')).map(({ name }) => name);
 assert.deepEqual(names.filter((name) => name !== 'workers'),
-  [...CONTAINERS.keys(), 'till', 'numbers', ...numbers.slice(0, 10).map((n) => `list/${n}`)].sort());
+  [...CONTAINERS.keys(), 'till', 'numbers', 'sorted', ...numbers.slice(0, 10).map((n) => `list/${n}`)].sort());
 assert.ok(requests.filter((address) => address.includes('after=keeper')).length === 1, 'one jump over the actors');

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,11 +97,13 @@ class DashboardObjectsTest {
     }
     await(host.create("array", "array", DictValue.of("typecode", "i")));
     await(host.deployPlain("numbers", new ArrayList<>(List.of(1L, 5L, 0L))));
+    await(host.deployPlain("sorted", new TreeMap<>()));
     SharedObjects objects = await(SharedObjects.connect(vertx));
     for (int n = 0; n < 45; n++) {
       Value price = JavaValues.toValue(new BigDecimal(n + ".50"));
       await(objects.call("dict", "set", "k" + n, price));
       await(objects.call("namespace", "set", "k" + n, price));
+      await(objects.call("sorted", "put", n, price));
       await(objects.call("list", "append", n));
       await(objects.call("array", "append", n));
       await(objects.call("set", "add", n));
