@@ -5,11 +5,13 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.HostOperations;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
+import io.holdfast.model.JavaValues;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
@@ -126,8 +128,17 @@ final class CallMaker {
    */
   boolean canBeGivenUp(OperationModel operation, Object[] arguments, CallTerms terms) {
     int wait = operation.waitParameter();
-    return Takings.of(operation) != null && CallFutures.EXTENSIBLE && terms.onContext()
-        && (wait >= 0 && !((Wait) arguments[wait]).isNone() || path.repeats());
+    boolean mayWait = wait < 0 ? Takings.of(operation) == null : !((Wait) arguments[wait]).isNone();
+    return CallFutures.EXTENSIBLE && terms.onContext() && (mayWait || path.repeats());
+  }
+
+  /** Asks the host what this operation takes at the object. The question waits for no other call of the program. */
+  Future<Takings> takingsAt(String object, String operation) {
+    Promise<Object> found = Promise.promise();
+    send(CallTarget.of(""), CallRequest.plain("find", Arguments.positional(Value.of(object)), false,
+        new Caller(path.session(), "", Call.NOT_REPEATED, 0), Call.NO_DEADLINE, null, null, found), Call.NO_DEADLINE);
+    return found.future().map(answer -> JavaValues.toJava((Value) answer, HostOperations.Created.class))
+        .map(its -> Takings.of(new RefValue(its.name(), its.type(), its.incarnation()), operation));
   }
 
   void send(CallTarget target, CallRequest request) {

@@ -4,7 +4,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Origin;
-import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.value.Value;
 import io.vertx.core.Promise;
@@ -35,9 +34,9 @@ record CallRequest(Reference at, long order, String operation, Arguments argumen
         deadlineMs, null, origin, trace, promise);
   }
 
-  CallRequest withKey(IdempotencyKey key) {
-    return key == null ? this : new CallRequest(at, order, operation, arguments, waits, persists, holder,
-        terms.withKey(key), deadlineMs, converter, origin, trace, promise);
+  CallRequest with(CallTerms other) {
+    return other == terms ? this : new CallRequest(at, order, operation, arguments, waits, persists, holder, other,
+        deadlineMs, converter, origin, trace, promise);
   }
 
   /** Another call is made for it. See {@link Reference#begin}. */

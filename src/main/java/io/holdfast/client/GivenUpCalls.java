@@ -52,7 +52,12 @@ final class GivenUpCalls {
 
   /** Whether the request has to go through {@link #sendInTurn}. */
   boolean mayDelay(CallRequest request) {
-    return (request.persists() && !open.isEmpty() || !delayed.isEmpty()) && request.at() != null;
+    boolean isFollowUp = request.persists() && request.at() == null;
+    return (!open.isEmpty() && releases(request) || !delayed.isEmpty()) && !isFollowUp;
+  }
+
+  private static boolean releases(CallRequest request) {
+    return request.operation().startsWith("release");
   }
 
   /**
@@ -62,18 +67,18 @@ final class GivenUpCalls {
    */
   void sendInTurn(CallRequest request, Runnable send) {
     String holder = request.holder().holder();
-    Supplier<Future<?>> turn = () -> (request.persists() ? withdraw(call -> call.acquiresFor(request.holder()))
+    Supplier<Future<?>> turn = () -> (releases(request) ? withdraw(call -> call.acquiresFor(request.holder()))
         : Future.succeededFuture()).andThen(settled -> send.run());
     synchronized (this) {
       Queue<Supplier<Future<?>>> line = delayed.get(holder);
       if (line != null) {
         line.add(turn);
         return;
-      } else if (request.persists()) {
+      } else if (releases(request)) {
         delayed.put(holder, new ArrayDeque<>(List.of(turn)));
       }
     }
-    if (request.persists()) {
+    if (releases(request)) {
       sendDelayed(holder);
     } else {
       send.run();

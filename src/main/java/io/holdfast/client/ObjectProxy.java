@@ -150,11 +150,20 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     } catch (IllegalArgumentException e) {
       return Future.failedFuture(new BadArguments(model.name() + "." + operation.name() + ": " + e.getMessage()));
     }
-    if (calls.canBeGivenUp(operation, arguments, terms)) {
-      return new TakingCall(calls, operation, arguments, holder, terms, (given, itsTerms) ->
+    Takings takings = takingsOf(operation);
+    if (takings != Takings.NOTHING && calls.canBeGivenUp(operation, arguments, terms)) {
+      Supplier<Future<Takings>> lookUp = () -> reference.found().map(found -> Takings.of(found, operation.name()));
+      return new TakingCall(calls, takings, lookUp, wait, arguments, holder, terms, (given, itsTerms) ->
           send(operation, given, given == arguments ? values : stored.arguments(operation, given), itsTerms)).begin();
     }
     return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, terms));
+  }
+
+  /** Null if that depends on the object, which has not been found yet. */
+  private Takings takingsOf(OperationModel operation) {
+    Takings declared = Takings.of(operation);
+    RefValue found = declared == null ? reference.found().result() : null;
+    return found == null ? declared : Takings.of(found, operation.name());
   }
 
   private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values, CallTerms itsTerms) {

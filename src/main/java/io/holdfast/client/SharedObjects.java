@@ -476,7 +476,13 @@ public final class SharedObjects implements ProxiesWithOptions {
         new IdempotencyKey(key));
   }
 
+  @SuppressWarnings("unchecked") // a call without a converter gives a Value
   private Future<Value> call(String object, String operation, Arguments arguments, long deadline) {
+    if (Takings.mayBeIn(operation) && CallFutures.EXTENSIBLE && terms.onContext()) {
+      Future<?> taken = new TakingCall(calls, null, () -> calls.takingsAt(object, operation), -1, null, unnamed, terms,
+          (none, its) -> send(CallTarget.of(object), operation, arguments, deadline, its)).begin();
+      return (Future<Value>) taken;
+    }
     Future<Value> whole = call(CallTarget.of(object), operation, arguments, deadline, null);
     return !PagedRead.mayReplace(operation) ? whole : CallFutures.of(whole.recover(failure ->
         failure instanceof TooLarge ? inPages(object, operation, deadline, failure) : Future.failedFuture(failure)));
@@ -490,10 +496,15 @@ public final class SharedObjects implements ProxiesWithOptions {
 
   private Future<Value> call(CallTarget target, String operation, Arguments arguments, long deadline,
       IdempotencyKey key) {
-    Promise<Object> promise = calls.promise(terms);
+    return CallFutures.map(send(target, operation, arguments, deadline, key == null ? terms : terms.withKey(key)),
+        Value.class::cast);
+  }
+
+  private Future<Object> send(CallTarget target, String operation, Arguments arguments, long deadline, CallTerms its) {
+    Promise<Object> promise = calls.promise(its);
     calls.send(target, CallRequest.plain(operation, arguments, false, unnamed, deadline,
-        Origin.current(), calls.trace(null, operation, promise), promise).withKey(key));
-    return CallFutures.map(promise.future(), Value.class::cast);
+        Origin.current(), calls.trace(null, operation, promise), promise).with(its));
+    return promise.future();
   }
 
   /** The operations of the host itself: create, find and list objects, and read its status. */

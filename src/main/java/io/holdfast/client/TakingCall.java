@@ -2,16 +2,18 @@ package io.holdfast.client;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Caller;
-import io.holdfast.model.OperationModel;
 import io.holdfast.model.Origin;
 import io.holdfast.model.Wait;
 import io.holdfast.value.Value;
 import io.vertx.core.Closeable;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * A request for an item or a lock, which takes it only while the program has an {@link Interest} in it.
@@ -23,10 +25,13 @@ import java.util.function.BiFunction;
  * line, or if each answer came between two rounds. So from then on the call <em>lingers</em> before it is withdrawn,
  * for twice the program's longest absence, and keeps an answer for that time.
  *
+ * <p>A call by name may be for an object of any type. That is looked up only when the program gives up.
+ *
  * <p>Thread-safe. {@link #nextAction} decides under the lock, and the action runs outside it.
  */
 final class TakingCall implements Closeable {
   private static final long LEAST_LINGER_MS = 50;
+  private static final long LONGEST_CLOSE_MS = 1_000;
   private static final Runnable NOTHING = () -> { };
   /** Marks the context of a verticle whose waits have failed because it was undeployed. */
   private static final Object UNDEPLOYED = new Object();
@@ -45,7 +50,7 @@ final class TakingCall implements Closeable {
   }
 
   private final CallMaker calls;
-  private final Takings takings;
+  private final Supplier<Future<Takings>> lookUp;
   private final Object[] arguments;
   private final int waitParameter;
   private final Caller holder;
@@ -59,6 +64,8 @@ final class TakingCall implements Closeable {
   private final long beganMs;
 
   // guarded by this
+  private Takings takings; // null while the type of the object is unknown
+  private boolean isLookingUp;
   private TakingPhase phase = TakingPhase.SENT;
   private ClientCall call; // null until it is sent
   private Value answer;
@@ -70,16 +77,21 @@ final class TakingCall implements Closeable {
   private boolean hasCloseHook;
   private boolean undeployed;
 
-  /** @param send makes one call with these arguments and terms */
-  TakingCall(CallMaker calls, OperationModel operation, Object[] arguments, Caller holder, CallTerms terms,
-      BiFunction<Object[], CallTerms, Future<Object>> send) {
+  /**
+   * @param takings null if {@code lookUp} has to say
+   * @param waitParameter the index of the {@link Wait} among the arguments; -1 for none
+   * @param send makes one call with these arguments and terms
+   */
+  TakingCall(CallMaker calls, Takings takings, Supplier<Future<Takings>> lookUp, int waitParameter, Object[] arguments,
+      Caller holder, CallTerms terms, BiFunction<Object[], CallTerms, Future<Object>> send) {
     this.calls = calls;
     this.arguments = arguments;
     this.holder = holder;
     this.terms = terms.of(this);
     this.send = send;
-    takings = Takings.of(operation);
-    waitParameter = operation.waitParameter();
+    this.takings = takings;
+    this.lookUp = lookUp;
+    this.waitParameter = waitParameter;
     context = calls.callersContext();
     endsWithVerticle = context != null && context.isDeployment() && Origin.current() == null;
     interest = new Interest(context, this::advance);
@@ -89,6 +101,14 @@ final class TakingCall implements Closeable {
 
   Future<Object> begin() {
     if (endsWithVerticle && context.get(UNDEPLOYED) != null) {
+      if (takings == null) {
+        lookUp.get().otherwise(Takings.NOTHING).onSuccess(found -> {
+          if (found == Takings.NOTHING) {
+            lookedUp(found);
+            attempt(arguments);
+          }
+        });
+      }
       return future; // a loop that retries after a failure ends here, as it would at a timer of its verticle
     }
     attempt(arguments);
@@ -120,8 +140,8 @@ final class TakingCall implements Closeable {
     return later;
   }
 
-  boolean acquiresFor(Caller other) {
-    return takings.isHold() && holder.holder().equals(other.holder());
+  synchronized boolean acquiresFor(Caller other) {
+    return (takings == null || takings.isHold()) && holder.holder().equals(other.holder());
   }
 
   synchronized boolean isCancelled() {
@@ -133,7 +153,7 @@ final class TakingCall implements Closeable {
   /** Must be called before the call is sent. */
   synchronized void sends(ClientCall next) {
     call = next;
-    if (takings == Takings.ITEMS && !next.caller().repeatable()) {
+    if ((takings == null || takings == Takings.ITEMS) && !next.caller().repeatable()) {
       next.carry(new ArrayList<>(1));
     }
     if (isCancelled()) {
@@ -208,7 +228,7 @@ final class TakingCall implements Closeable {
     synchronized (this) {
       mayLinger &= !isAway;
       action = phase == TakingPhase.IDLE ? NOTHING : nextAction();
-      ends = isCancelled() || phase == TakingPhase.GIVING_BACK;
+      ends = isCancelled() || phase == TakingPhase.GIVING_BACK || isLookingUp;
     }
     action.run();
     return ends;
@@ -217,18 +237,50 @@ final class TakingCall implements Closeable {
   /** The verticle that has made the call is undeployed. */
   @Override
   public void close(Completable<Void> closed) {
+    boolean isUnknown;
+    synchronized (this) {
+      undeployed = phase != TakingPhase.OVER && !interest.isShared();
+      isUnknown = undeployed && takings == null;
+      isLookingUp |= isUnknown;
+    }
+    if (!isUnknown) {
+      advanceOrEndWithVerticle();
+      closed.succeed();
+      return;
+    }
+    // The verticle has to hear of the end while its context still works, or its retry would take something.
+    Promise<Void> told = Promise.promise();
+    lookUp.get().otherwise(Takings.NOTHING).onSuccess(found -> {
+      lookedUp(found);
+      context.runOnContext(told::complete);
+    });
+    told.future().timeout(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS).onComplete(over -> closed.succeed());
+  }
+
+  private void advanceOrEndWithVerticle() {
     boolean ends;
     synchronized (this) {
-      ends = phase != TakingPhase.OVER && !interest.isShared();
-      undeployed = ends;
+      ends = undeployed && takings != null && takings != Takings.NOTHING;
     }
     if (ends) {
       context.put(UNDEPLOYED, true);
-      advance();
+    }
+    advance();
+    if (ends) {
       future.settle(null, new Cancelled("the wait has ended without taking anything, because its verticle was "
           + "undeployed; to keep waiting, make the call outside the verticle"));
     }
-    closed.succeed();
+  }
+
+  private void lookedUp(Takings found) {
+    synchronized (this) {
+      takings = found;
+      isLookingUp = false;
+    }
+    advanceOrEndWithVerticle();
+    if (isWanted()) {
+      calls.givenUp().remove(this);
+    }
   }
 
   private void lingered() {
@@ -244,8 +296,8 @@ final class TakingCall implements Closeable {
     nextAction().run();
   }
 
-  private boolean isWanted() {
-    return interest.isWanted() && !undeployed;
+  private synchronized boolean isWanted() {
+    return takings == Takings.NOTHING || interest.isWanted() && !undeployed;
   }
 
   private synchronized Runnable nextAction() {
@@ -260,12 +312,24 @@ final class TakingCall implements Closeable {
       return delivery(call, answer);
     }
     interest.completing(false);
+    if (takings == null && !isWanted) {
+      return lookingUp();
+    }
     notePresence(isWanted);
     Runnable action = !isStale && (isWanted || lingers()) ? continuation() : withdrawal();
     if (isAway && phase != TakingPhase.IDLE) {
       calls.givenUp().add(this);
     }
     return action;
+  }
+
+  private Runnable lookingUp() {
+    if (isLookingUp) {
+      return NOTHING;
+    }
+    isLookingUp = true;
+    calls.givenUp().add(this);
+    return () -> lookUp.get().otherwise(Takings.NOTHING).onSuccess(this::lookedUp);
   }
 
   private void notePresence(boolean isWanted) {
@@ -317,7 +381,7 @@ final class TakingCall implements Closeable {
   }
 
   private Runnable delivery(ClientCall answered, Value result) {
-    if (takings.areIn(result)) {
+    if (takings == null || takings.areIn(result)) {
       interest.markTaken();
     }
     return () -> {

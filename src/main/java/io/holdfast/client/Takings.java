@@ -1,41 +1,77 @@
 package io.holdfast.client;
 
 import io.holdfast.model.Arguments;
+import io.holdfast.model.CallTarget;
 import io.holdfast.model.OperationModel;
+import io.holdfast.model.TypeModel;
 import io.holdfast.types.LockOperations;
 import io.holdfast.types.SemaphoreOperations;
 import io.holdfast.types.SharedLimiter;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.types.SharedRwLock;
+import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What an operation takes for its caller, and how that goes back. */
 enum Takings {
-  ITEMS, LOCK, PERMITS, LIMITER_PERMITS;
+  /** Such a call runs whether or not anybody waits for its answer. */
+  NOTHING,
+  ITEMS, LOCK, PERMITS, LIMITER_PERMITS,
+  /** Of a shared instance of the JDK's classes, which promise that an interrupted wait takes nothing. */
+  ITEM_OF_JDK, PERMITS_OF_JDK;
 
-  /** Null if the operation takes nothing. Such a call runs whether or not anybody waits for its answer. */
+  private static final Set<String> OF_BUILT_IN = Set.of("get", "get_nowait", "get_many", "drain", "lease", "lease_many",
+      "lease_read", "lease_write", "acquire", "acquire_read", "acquire_write");
+  private static final Set<String> OF_JDK_QUEUE = Set.of("take", "take_first", "take_last", "poll", "poll_first",
+      "poll_last");
+
+  /** Null if that depends on the type of the object, because the interface is the program's own. */
   static Takings of(OperationModel operation) {
     Class<?> type = operation.method().getDeclaringClass();
-    Takings ofType = type == SharedQueue.class ? ITEMS
+    if (!mayBeIn(operation.name())) {
+      return NOTHING;
+    }
+    return type == SharedQueue.class ? ITEMS
         : type == LockOperations.class || type == SharedRwLock.class ? LOCK
         : type == SemaphoreOperations.class ? PERMITS
-        : type == SharedLimiter.class ? LIMITER_PERMITS : null;
-    return ofType == null ? null : switch (operation.name()) {
-      case "get", "get_nowait", "get_many", "drain", "lease", "lease_many", "lease_read", "lease_write", "acquire",
-          "acquire_read", "acquire_write" -> ofType;
-      default -> null;
+        : type == SharedLimiter.class ? LIMITER_PERMITS : TypeModel.isBuiltIn(type) ? NOTHING : null;
+  }
+
+  /** Whether an operation of this name takes something at any type. */
+  static boolean mayBeIn(String operation) {
+    return OF_BUILT_IN.contains(operation) || OF_JDK_QUEUE.contains(operation);
+  }
+
+  static Takings of(RefValue object, String operation) {
+    if (object.incarnation() == CallTarget.ANY) {
+      return NOTHING; // an actor, whose type may have any name
+    }
+    Takings ofType = switch (object.type()) {
+      case "queue", "joinable_queue" -> ITEMS;
+      case "lock", "rlock", "rwlock", "condition" -> LOCK;
+      case "semaphore", "bounded_semaphore" -> PERMITS;
+      case "limiter" -> LIMITER_PERMITS;
+      case "plain_semaphore" -> PERMITS_OF_JDK;
+      case "array_blocking_queue", "linked_blocking_queue", "linked_blocking_deque", "linked_transfer_queue",
+          "priority_blocking_queue", "synchronous_queue" -> ITEM_OF_JDK;
+      default -> NOTHING;
     };
+    return (ofType == ITEM_OF_JDK ? OF_JDK_QUEUE : OF_BUILT_IN).contains(operation) ? ofType : NOTHING;
   }
 
   boolean isHold() {
-    return this == LOCK || this == PERMITS;
+    return this == LOCK || this == PERMITS || this == PERMITS_OF_JDK;
   }
 
   /** Whether this result leaves the program with something to work on or to release. */
   boolean areIn(Value result) {
-    return this == ITEMS || isHold() && result.truth();
+    return this == ITEMS || this == PERMITS_OF_JDK || this == ITEM_OF_JDK && result != Value.none()
+        || isHold() && result.truth();
   }
 
   /** Completes with true if the call has had no effect after all. Never fails. */
@@ -44,6 +80,11 @@ enum Takings {
       return Future.succeededFuture(false);
     } else if (this == ITEMS) {
       return call.putBack();
+    } else if (this == ITEM_OF_JDK) {
+      return calls.followUp(call, call.operation().replaceFirst("take|poll", "offer"), Arguments.positional(result))
+          .map(BoolValue.TRUE::equals).otherwise(false);
+    } else if (this == PERMITS_OF_JDK) {
+      return calls.followUp(call, "release", call.arguments()).map(true).otherwise(false);
     } else if (!calls.isSessionOf(call)) {
       return Future.succeededFuture(true);
     } else if (result instanceof DictValue grant && grant.get("lease_ms").truth()) {
@@ -56,8 +97,14 @@ enum Takings {
 
   /** A release persists, so it fails only if the hold has ended by itself. */
   private Future<Boolean> release(CallMaker calls, ClientCall call) {
-    Arguments permits = this == PERMITS ? Arguments.positional(call.arguments().value(0)) : Arguments.none();
+    Arguments permits = this == PERMITS ? permitsIn(call.arguments()) : Arguments.none();
     return calls.followUp(call, call.operation().replaceFirst("acquire|lease", "release"), permits)
         .map(true).otherwise(true);
+  }
+
+  private static Arguments permitsIn(Arguments given) {
+    return IntStream.range(0, given.size())
+        .filter(i -> given.name(i) == null ? i == 0 : given.name(i).equals("permits"))
+        .mapToObj(i -> Arguments.positional(given.value(i))).findAny().orElse(Arguments.none());
   }
 }

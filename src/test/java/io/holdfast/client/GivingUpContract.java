@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.NotOwner;
+import io.holdfast.model.Arguments;
 import io.holdfast.model.Wait;
 import io.holdfast.types.LockOperations;
 import io.holdfast.types.QueueOptions;
@@ -82,7 +83,29 @@ abstract class GivingUpContract {
     all.put("rwlock.acquireWrite", () -> rwlock(lock -> lock.acquireWrite(LONG)));
     all.put("rwlock.leaseRead", () -> rwlock(lock -> lock.leaseRead(60_000, LONG)));
     all.put("rwlock.leaseWrite", () -> rwlock(lock -> lock.leaseWrite(60_000, FOREVER)));
+    all.put("get by name", () -> queue(jobs -> objects.call(nameOf(jobs), "get")));
+    all.put("get of a view", () -> throughView(queue(SharedQueue::get), OwnView::get));
+    all.put("acquire by name", () -> lock(objects::lock, lock -> objects.call(nameOf(lock), "acquire")));
+    all.put("acquire of a view", () -> throughView(all.get("semaphore.acquire").get(), OwnView::acquire));
+    all.put("permits by name", () -> permits(name -> objects.semaphore(name, two),
+        some -> objects.call(nameOf(some), "acquire", Arguments.named(DictValue.of("permits", 2)))));
     return all;
+  }
+
+  interface OwnView {
+    Future<String> get();
+
+    Future<Boolean> acquire();
+  }
+
+  private Scarce throughView(Scarce object, Function<OwnView, Future<?>> take) {
+    OwnView view = objects.existing(OwnView.class, object.name);
+    await(objects.reference(view));
+    return new Scarce(object.name, () -> take.apply(view), object.supply, object.takeAll);
+  }
+
+  private static String nameOf(Object proxy) {
+    return ObjectProxy.behind(proxy).reference().name();
   }
 
   private Scarce queue(Function<SharedQueue<String>, Future<?>> take) {

@@ -27,9 +27,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -137,6 +140,53 @@ class WaitingMethodsTest extends WithHost {
     await(leaving.close());
     awaitWaiting(name, 0);
     assertNextItemArrives(name);
+  }
+
+  interface Takes {
+    Future<Object> take();
+
+    Future<Object> acquire();
+
+    Future<Object> get();
+  }
+
+  @Test
+  void aFutureThatTimesOutTakesNothingUntilItIsAwaitedAgain() {
+    Stream.of(new LinkedBlockingQueue<>(), new LinkedBlockingDeque<>(), new ArrayBlockingQueue<>(1), new Semaphore(0))
+        .forEach(instance -> {
+          String name = share(instance);
+          boolean isQueue = instance instanceof BlockingQueue;
+          Takes view = objects.existing(Takes.class, name);
+          Future<Object> taken = isQueue ? view.take() : view.acquire();
+          awaitWaiting(name, 1);
+          assertThatThrownBy(taken.timeout(1, TimeUnit.MILLISECONDS)::await).isInstanceOf(TimeoutException.class);
+          awaitWaiting(name, 0);
+          call(name, isQueue ? "put" : "release", 1);
+          assertThat(call(name, isQueue ? "size" : "available_permits")).isEqualTo(1L);
+          await(taken);
+          assertThat(call(name, isQueue ? "size" : "available_permits")).isEqualTo(0L);
+        });
+  }
+
+  @Test
+  void anItemThatRacesWithTheTimeoutIsReceivedOrStays() {
+    String name = share(new LinkedBlockingQueue<>());
+    for (long job = 0; job < 100; job++) {
+      call(name, "put", job);
+      Future<Value> raced = objects.call(name, "take").timeout(job * 5, TimeUnit.MICROSECONDS);
+      assertThat(await(raced.recover(late -> objects.call(name, "take")))).isEqualTo(Value.of(job));
+    }
+  }
+
+  @Test
+  void aMethodOfAnotherClassIsNotWithdrawnForItsName() {
+    String name = share(new CompletableFuture<>());
+    List<Future<?>> calls = List.of(objects.call(name, "get"), objects.existing(Takes.class, name).get());
+    calls.forEach(each -> assertThatThrownBy(each.timeout(1, TimeUnit.MILLISECONDS)::await)
+        .isInstanceOf(TimeoutException.class));
+    awaitWaiting(name, 2);
+    call(name, "complete", 7);
+    calls.forEach(each -> assertThat(await(each).toString()).isEqualTo("7"));
   }
 
   @Test
