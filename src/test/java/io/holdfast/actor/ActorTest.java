@@ -491,8 +491,8 @@ class ActorTest extends Steps {
   }
 
   @SharedType("wrong")
-  interface Describing {
-    Future<String> describe();
+  interface Dropping {
+    Future<String> drop();
   }
 
   @SharedType("Not a name")
@@ -523,9 +523,9 @@ class ActorTest extends Steps {
     }
   }
 
-  static final class DescribingActor extends Undeclared<Nothing> implements Describing {
+  static final class DroppingActor extends Undeclared<Nothing> implements Dropping {
     @Override
-    public Future<String> describe() {
+    public Future<String> drop() {
       return null;
     }
   }
@@ -548,7 +548,7 @@ class ActorTest extends Steps {
 
   @Test
   void aClassWithAWrongShapeIsRefusedWithWhatToChange() {
-    Map.of(BlockingActor.class, "Blocking.count returns int", DescribingActor.class, "Describing.describe cannot be",
+    Map.of(BlockingActor.class, "Blocking.count returns int", DroppingActor.class, "Dropping.drop cannot be",
         MisnamedActor.class, "lower-case letters", UnstorableActor.class, "component 'thread'", VagueActor.class,
         "must extend Actor<State>", LoneActor.class, "no interface marked @SharedType", WorkerActor.class,
         "executeBlocking", Scripted.class, "give a factory")

@@ -62,8 +62,15 @@ class ParameterNamesTest {
   }
 
   @Test
-  void aPlainClassWithOptionsIsRefusedToo() throws Exception {
-    Class<?> stock = compile("Stock", STOCK);
+  void aPlainClassNeedsTheNamesOfItsOptionsOnlyIfItIsDurable() throws Exception {
+    assertThat(ObjectType.ofPlainClass("stock", compile("Stock", STOCK), Set.of()).hasOption("arg0")).isTrue();
+    Class<?> stock = compile("Stock", STOCK.replace("public class Stock {", """
+        @io.holdfast.model.StateVersion(1)
+        public class Stock implements io.holdfast.model.StateForm<Stock.State> {
+          public record State() {}
+          public State state() { return new State(); }
+          public void restore(State state) {}
+        """));
     assertThatThrownBy(() -> ObjectType.ofPlainClass("stock", stock, Set.of()))
         .isInstanceOf(IllegalArgumentException.class).hasMessageStartingWith("Stock was compiled without the names");
     assertThat(ObjectType.ofPlainInstance("stock", stock, Set.of()).name()).as("needs no options").isEqualTo("stock");
