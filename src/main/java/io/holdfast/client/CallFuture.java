@@ -239,10 +239,7 @@ class CallFuture<T> extends FutureImpl<T> {
 
   @Override
   public CompletionStage<T> toCompletionStage() {
-    if (!canBeGivenUp()) {
-      return super.toCompletionStage();
-    }
-    CallStage<T> stage = new CallStage<>(context, link(Interest.NO_CODE));
+    CallStage<T> stage = new CallStage<>(context, new Interest(context, interest, Interest.NO_CODE));
     addListener(stage::settle);
     return stage;
   }

@@ -2,17 +2,24 @@ package io.holdfast.client;
 
 import io.holdfast.system.Backoff;
 import io.vertx.core.Context;
+import io.vertx.core.Promise;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** A {@link CallFuture} as a CompletableFuture, and each stage that is derived from it. */
 final class CallStage<T> extends CompletableFuture<T> {
   private static final Backoff CHECKS = new Backoff(10, 20_000);
   /** About a minute in all. The checks keep the stage in memory, so they have to end. */
   private static final int MOST_CHECKS = 13;
+  /** The stage that {@code thenCompose} is about to ask for. Its step needs to know it beforehand. */
+  private static final ThreadLocal<CallStage<?>> PREPARED = new ThreadLocal<>();
 
   private final Context context; // null for none
   private final Interest interest;
@@ -25,6 +32,7 @@ final class CallStage<T> extends CompletableFuture<T> {
   }
 
   void settle(T result, Throwable failure) {
+    interest.sourceCompleted();
     if (failure == null) {
       super.complete(result);
     } else {
@@ -34,13 +42,59 @@ final class CallStage<T> extends CompletableFuture<T> {
   }
 
   @Override
+  @SuppressWarnings("unchecked") // it was prepared for this very call
   public <U> CompletableFuture<U> newIncompleteFuture() {
+    CallStage<U> prepared = (CallStage<U>) PREPARED.get();
+    PREPARED.remove();
+    return prepared != null ? prepared : derive();
+  }
+
+  private <U> CallStage<U> derive() {
     if (super.isDone()) {
-      return super.newIncompleteFuture();
+      return new CallStage<>(context, new Interest(context, null, Interest.MAP));
     }
     derived.incrementAndGet();
     interest.listenerCame();
     return new CallStage<>(context, new Interest(context, interest, Interest.MAP));
+  }
+
+  // ---------------------------------------------------------------- steps that make another call
+
+  @Override
+  public <U> CompletableFuture<U> thenCompose(Function<? super T, ? extends CompletionStage<U>> step) {
+    return super.thenCompose(following(step));
+  }
+
+  @Override
+  public <U> CompletableFuture<U> thenComposeAsync(Function<? super T, ? extends CompletionStage<U>> step) {
+    return super.thenComposeAsync(following(step));
+  }
+
+  @Override
+  public <U> CompletableFuture<U> thenComposeAsync(Function<? super T, ? extends CompletionStage<U>> step,
+      Executor executor) {
+    Objects.requireNonNull(executor); // before a stage is prepared
+    return super.thenComposeAsync(following(step), executor);
+  }
+
+  /** Lets the next derived stage listen to the stage that the step returns. */
+  private <U> Function<T, CompletionStage<U>> following(Function<? super T, ? extends CompletionStage<U>> step) {
+    Objects.requireNonNull(step);
+    CallStage<U> next = derive();
+    PREPARED.set(next);
+    return result -> {
+      Promise<Void> running = next.interest.beginStep();
+      try {
+        CompletionStage<U> returned = step.apply(result);
+        if (returned instanceof CallStage<U> call) {
+          call.derived.incrementAndGet();
+          next.interest.follow(call.interest);
+        }
+        return returned;
+      } finally {
+        next.interest.endStep(running);
+      }
+    };
   }
 
   // ---------------------------------------------------------------- waiting and polling

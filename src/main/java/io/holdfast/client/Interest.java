@@ -232,6 +232,8 @@ final class Interest {
       Thread thread = link.completer;
       if (thread != null && thread != Thread.currentThread()) {
         return link.changed != null ? RESULT_GRACE_MS : STEP_GRACE_MS;
+      } else if (link.taken && link.isOver && link != this && ownCode == MAP) {
+        return STEP_GRACE_MS; // an asynchronous step is about to get the item
       }
     }
     return 0;

@@ -159,6 +159,13 @@ abstract class GivingUpContract {
     all.put("map.compose.timeout", call -> timeOut(call.map(String::valueOf).compose(Future::succeededFuture)));
     all.put("other steps and timeout", call -> timeOut(call.onFailure(why -> { }).expecting(result -> true).mapEmpty()
         .recover(Future::failedFuture).otherwiseEmpty().eventually(Future::succeededFuture).timeout(1_000, SECONDS)));
+    all.put("stage.thenCompose.orTimeout", call -> {
+      CompletableFuture<?> first = stage(objects.counter("steps").add(1));
+      first.join();
+      timesOut(first.thenApply(String::valueOf).thenCompose(sum -> stage(call)).orTimeout(1, MILLISECONDS)::join);
+    });
+    all.put("stage.thenComposeAsync.get", call -> timesOut(() -> stage(objects.counter("steps").add(1))
+        .thenComposeAsync(sum -> stage(call)).get(1, MILLISECONDS)));
     all.put("timeout of an outer chain", call -> timeOut(objects.counter("steps").add(1).compose(sum -> call)));
     return all;
   }
