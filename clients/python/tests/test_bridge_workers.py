@@ -255,6 +255,8 @@ class BridgeWorkersTest(unittest.TestCase):
         self.shop.notify()
         worker.until("begun")
         os.kill(frozen, signal.SIGSTOP)
+        threads = pathlib.Path("/proc/%d/task" % frozen)  # kill() returns before they have all stopped
+        self.until(lambda: all(") T " in each.read_text() for each in threads.glob("*/stat")))
         self.go()
         holdfast.within(self.shop, 30).note()
         worker.until("was frozen for 15 s")
