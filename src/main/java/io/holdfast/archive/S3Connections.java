@@ -36,6 +36,8 @@ final class S3Connections implements UrlConnectionFactory {
   private final int readMs;
 
   S3Connections(Duration longestRequest) {
+    // Otherwise the JDK reads the rest of an abandoned answer, to reuse its connection, and an abort waits for that.
+    System.getProperties().putIfAbsent("http.KeepAlive.remainingData", "0");
     readMs = (int) Math.min(SILENCE_MS, longestRequest.toMillis()); // an abort waits for the read that is under way
   }
 
