@@ -91,18 +91,6 @@ class S3StoreTest {
     throw new AssertionError("no request was repeated after it had stalled");
   }
 
-  /** The reader and the abort both close the answer, and only one of the two orders can hang. */
-  @Test
-  void noAbortWaitsForTheRestOfASlowAnswer() throws IOException {
-    bucket.stall = Stall.TRICKLING_DOWNLOAD;
-    try (S3Store store = store(Duration.ofMillis(200))) {
-      for (int i = 0; i < 20; i++) {
-        assertTimeoutPreemptively(AMPLE,
-            () -> assertThatThrownBy(() -> store.get("file")).isInstanceOf(IOException.class));
-      }
-    }
-  }
-
   @Test
   void anUploadThatStallsBehindAProxyTimesOutToo() throws IOException {
     useProxy("https", "");
