@@ -52,6 +52,8 @@ class HostedTasksTest(BuyerCase):
         super().setUp()
         self.key = secrets.token_hex(4)
         self.worker = self.start_worker()
+        # A test hears a continuation before it is committed. Cut off there, it would run again in the next test.
+        self.addCleanup(lambda: self.m.actor("buyer", self.key).drop())
 
     def start_worker(self) -> worker.ActorWorker:
         started = worker.ActorWorker(partial(worker.BridgeLink, self.m._line.settings), "buyers", CLASSES)
