@@ -268,6 +268,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- .ci/test runs tests with it -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-console</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-junit5</artifactId>
       <scope>test</scope>
@@ -487,22 +493,6 @@
                 <argument>src/assembly/DocumentedSources.java</argument>
                 <argument>${project.build.sourceDirectory}</argument>
                 <argument>${documented.sources}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>slowest-tests</id>
-            <phase>post-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>src/test/java/io/holdfast/kit/SlowestTests.java</argument>
-                <argument>${project.build.directory}</argument>
-                <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
           </execution>
