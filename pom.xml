@@ -46,6 +46,8 @@
     <it.forks>3</it.forks>
     <!-- the runs of one build keep their reports apart by this ending -->
     <test.lane/>
+    <!-- the tag of the tests that Surefire and Failsafe leave out -->
+    <excludedGroups>long</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -669,6 +671,30 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>long-tests</id>
+      <activation>
+        <property>
+          <name>holdfast.tests</name>
+          <value>long</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <id>full-tests</id>
+      <activation>
+        <property>
+          <name>holdfast.tests</name>
+          <value>full</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -Prelease package also makes the Javadoc, as a jar and in the archive -->
       <id>release</id>

@@ -113,18 +113,13 @@ class HouseRulesTest {
     assertThat(silent).as("tests that need @StartsCluster, on the class or on the method").isEmpty();
   }
 
-  /** {@code .ci/release} reads that table. */
   @Test
-  void eachReleaseTestIsListedForAPackage() throws IOException {
-    Set<String> marked = new HashSet<>();
-    for (Path file : sources()) {
-      if (LINES.get(file).stream().anyMatch(line -> line.strip().equals("@ReleaseTest"))) {
-        marked.add(file.getFileName().toString().replace(".java", ""));
-      }
-    }
-    String table = Files.readString(Path.of("CONTRIBUTING.md")).lines().filter(line -> line.startsWith("| `"))
-        .collect(Collectors.joining("\n"));
-    assertThat(matches("`(\\w+(?:Test|IT))`", table)).isNotEmpty().containsExactlyInAnyOrderElementsOf(marked);
+  void eachReleaseTestHasOneLaneAndKnownSubjects() throws IOException {
+    Set<String> known = matches("(?m)^\\| `([a-z/:]+)` \\|", Files.readString(Path.of("CONTRIBUTING.md")));
+    assertThat(sources()).filteredOn(file -> LINES.get(file).stream().map(String::strip)
+        .anyMatch("@ReleaseTest"::equals)).isNotEmpty().allSatisfy(file ->
+            assertThat(matches("@Tag\\(\"(.*?)\"\\)", Files.readString(file))).as("the tags of " + file)
+                .isSubsetOf(known).hasSizeGreaterThan(1).filteredOn(tag -> tag.startsWith("lane:")).hasSize(1));
   }
 
   @Test

@@ -20,11 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what odd but correct actors do with what the released versions did. Their directory has a README. */
 @LongTest
+@Tag("lane:objects") @Tag("actor")
 class OddActorsTest {
   private static final Path ODD = Path.of("src/test/released/odd/java");
   private static final String V03 = "2fe021ff";

@@ -15,9 +15,11 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No actor stands still unseen. */
+@Tag("lane:objects") @Tag("actor")
 class StallsTest extends Steps {
   private final Promise<Void> never = Promise.promise();
 

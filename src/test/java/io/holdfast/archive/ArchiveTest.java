@@ -51,11 +51,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a real host to a directory, with a clock that the test moves. The backup's machine is behind. */
 @LongTest
+@Tag("lane:tools") @Tag("archive")
 class ArchiveTest {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;

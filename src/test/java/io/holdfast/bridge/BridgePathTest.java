@@ -55,11 +55,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The Java client through a bridge, over a network that breaks. */
+@Tag("lane:clients") @Tag("bridge") @Tag("client")
 class BridgePathTest extends BridgeHost {
   private CuttingProxy proxy;
   private final List<SharedObjects> connected = new ArrayList<>();

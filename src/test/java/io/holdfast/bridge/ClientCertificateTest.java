@@ -18,11 +18,13 @@ import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge that wants a certificate of every client. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("bridge")
 class ClientCertificateTest extends BridgeHost {
   private static final String ANAS_KEY = "the-key-of-ana-in-these-tests";
 

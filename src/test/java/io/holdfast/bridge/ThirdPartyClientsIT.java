@@ -14,12 +14,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Programs in other languages, in processes of their own. Skipped, saying so, where their language is not installed.
  */
+@Tag("lane:clients") @Tag("bridge")
 class ThirdPartyClientsIT extends BridgeHost {
   private static final String PYTHON_PACKAGE = "vertx-eventbus-client==1.0.0";
 

@@ -24,11 +24,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every listener and client calls the actors of one served host. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor")
 class ActorClientsIT {
   @TempDir
   static Path directory;

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors that are called at another host than their first: one that was restored, or one that does not lead. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor")
 class ActorHostsIT {
   @TempDir
   Path directory;

@@ -3,7 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.overview.ActorPart;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * then meets version 1 or 2, and each part must have the texts that the word in its cell promises.
  */
 @Timeout(60)
-@ReleaseTest
+@LongTest
 class ActorPartsTest {
   /** In these, the late text replaces the early one. */
   private static final Set<ActorPart> OVERWRITTEN = Set.of(ActorPart.STATE, ActorPart.ENTRIES, ActorPart.REMINDERS);

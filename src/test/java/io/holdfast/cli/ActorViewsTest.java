@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What commands say about actors, and do with them. */
 @Timeout(60)
 @ReleaseTest
+@Tag("lane:commands") @Tag("cli")
 class ActorViewsTest {
   @TempDir
   private Path directory;

@@ -35,12 +35,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Actors on the dashboard, in a real browser. Each test has its own host, because a failure stays there for long. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor") @Tag("http")
 class ActorsPageIT {
   private static final String KEY = "the shared key of this test";
 

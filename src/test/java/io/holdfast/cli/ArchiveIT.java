@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The release archive, unpacked where its user can write nothing. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("packaging")
 class ArchiveIT {
   /** The user nobody. Only root can become another user; without root, the tests run as the user that they have. */
   private static final String OTHER_USER = "65534";

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast journal export} while the host works. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal")
 class BackupIT {
   private static final int WRITERS = 8;
 

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/backups.md, through the launcher and with a real S3 server or a mock that misbehaves. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal") @Tag("archive")
 class BackupToS3IT {
   private static final String ARCHIVE = "s3://backups/our shop/é";
 

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Flips bits in every kind of file that {@code holdfast serve} has, alone and in a cluster, running and stopped. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
+@Tag("lane:rescues") @Tag("journal") @Tag("journal/raft")
 class BitFlipIT {
   private static final int DEBTS = 100;
 

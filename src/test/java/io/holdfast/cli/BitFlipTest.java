@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single host with damaged files gives right values or errors, and repairs what it can. */
 @LongTest
+@Tag("lane:tools") @Tag("journal")
 class BitFlipTest {
   private static final String REST = "holdfast.test.scrubRestMs";
   private static final String ACTORS = "journal/scratch/actors";

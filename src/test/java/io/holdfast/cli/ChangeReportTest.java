@@ -28,11 +28,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code preflight}, {@code migrate --dry-run} and the kit give each {@link ChangeCase} its report. */
 @LongTest
+@Tag("lane:commands") @Tag("actor") @Tag("cli") @Tag("clients/python")
 class ChangeReportTest {
   private static final String ACCEPTED = "accepted.boxes@2";
 

@@ -36,12 +36,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts of a cluster, started by the commands of docs/cluster.md, as an operator and Kubernetes see them. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:guides") @Tag("host/cluster")
 class ClusterGuideIT {
   private static final Pattern SECTION = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");
   /** The guide's ports are 78, a digit for the listener, and one for the host. */

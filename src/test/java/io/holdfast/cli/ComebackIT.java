@@ -24,12 +24,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts, as an operator runs them, and one accident each time. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
+@Tag("lane:rescues") @Tag("host/cluster")
 class ComebackIT {
   private static final int JOBS = 60;
 

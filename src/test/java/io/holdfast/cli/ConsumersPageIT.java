@@ -23,11 +23,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each worker of docs/consumers.md gets SIGTERM in the middle of a job, finishes it, and ends. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("types") @Tag("client") @Tag("clients/python") @Tag("clients/node")
 class ConsumersPageIT {
   private final Vertx vertx = Vertx.vertx();
 

@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real curl and real nginx, with a token, in front of hosts that the launcher has started. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("bridge") @Tag("http")
 class CurlIT {
   private static final String KEY = "a key of all clients";
   private static final String PROXY_PASS = "proxy_pass http://127.0.0.1:7872;";

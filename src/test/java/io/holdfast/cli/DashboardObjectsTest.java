@@ -37,11 +37,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** Dicts, lists and plain objects on the dashboard. */
+@Tag("lane:commands") @Tag("http")
 class DashboardObjectsTest {
   private static final String KEY = "the shared key of this test";
   private static final String ANAS_KEY = "the-key-that-only-ana-has";

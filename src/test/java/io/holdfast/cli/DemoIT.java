@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @ReleaseTest
+@Tag("lane:commands") @Tag("cli")
 class DemoIT {
   private static final String OK = "OK 999 of 999 correct, 1 worker killed";
 

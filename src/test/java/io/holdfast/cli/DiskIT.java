@@ -25,11 +25,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A served host and its disk: full, read-only, in use, damaged. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal")
 class DiskIT {
   private static final String KEY = "abracadabra";
   private static final String CHUNK = "x".repeat(200_000);

@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast erase} on three hosts, each in a process of its own. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
+@Tag("lane:rescues") @Tag("journal") @Tag("journal/raft")
 class EraseClusterIT {
   private static final Path RELEASED = Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath();
   private static final List<String> PATIENTS = List.of("--actors", PatientActor.class.getName(), "--classpath",

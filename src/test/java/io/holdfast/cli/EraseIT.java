@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast erase} on a single host, each in a process of its own. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal")
 class EraseIT {
   @TempDir
   private Path directory;

@@ -25,11 +25,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No event loop of a host uses a file, sleeps or waits, from its start to its end: see {@link WatchedLoops}. */
 @LongTest
+@Tag("lane:guides") @Tag("actor") @Tag("journal/raft") @Tag("host/cluster")
 class EventLoopsIT {
   private static final int JOBS = 40;
 

@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples do what their READMEs say. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("examples")
 class ExamplesIT {
   private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** At whichever step a {@code HostVerticle} fails, it has the message of {@code serve} and leaves nothing behind. */
+@Tag("lane:commands") @Tag("server")
 class FailedDeploymentTest {
   /** Vert.x keeps its own threads. The others are pools of the whole JVM, which end when they are idle. */
   private static final String SHARED_THREADS = "vert\\.?x-(?!.*cluster).*|holdfast-own-.*|globalEventExecutor.*"

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.openqa.selenium.Keys;
 /** Standard tools make clients of what a host says about a Java and a Python actor, and those clients call them. */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:commands") @Tag("object") @Tag("api") @Tag("http") @Tag("clients/python") @Tag("clients/node")
 class GeneratedClientsIT {
   private static final Path REPOSITORY = Path.of("").toAbsolutePath();
   private static final long TOOL_DEADLINE_S = 600;

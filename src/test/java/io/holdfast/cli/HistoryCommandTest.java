@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code holdfast history} and {@code holdfast revert} at a running host. */
 @Timeout(120)
 @LongTest
+@Tag("lane:commands") @Tag("actor") @Tag("undo")
 class HistoryCommandTest {
   private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT[\\d:.]{12}Z";
 

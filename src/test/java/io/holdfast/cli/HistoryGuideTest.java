@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands that the guide of version 0.5 had, from a faulty deployment to 200 right accounts. */
 @Timeout(180)
 @ReleaseTest
+@Tag("lane:commands") @Tag("undo")
 class HistoryGuideTest {
   private static final String REVERT =
       "revert account/ --time 2026-12-30T09:04Z --changed-by charge_fee --archive backups";

@@ -16,12 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The history of an actor on the dashboard, in a real browser. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor") @Tag("http")
 class HistoryPageIT {
   private static final String KEY = "the shared key of this test";
   private static final String MARKUP = "<img src=x>";

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds and runs a project whose only dependency is {@code io.holdfast:holdfast-host}, as docs/java.md has it. */
+@Tag("lane:guides") @Tag("packaging")
 class HostArtifactIT {
   private static final String KEY = "the-key-of-a-project-of-its-own";
   private static final String PROGRAM = """

@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Hosts that are verticles, in clusters and in processes of their own. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 3_000) // so an election cannot pass for a hand-over
+@Tag("lane:guides") @Tag("host/network") @Tag("server")
 class HostVerticleIT {
   private final List<Vertx> instances = new ArrayList<>();
   private final List<String> members = new ArrayList<>();

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each client repeats the calls of each other one, although they write keys and arguments in their own ways. */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:commands") @Tag("actor") @Tag("client")
 class IdempotentCallsIT {
   private enum Payer { HTTP, JAVA, PYTHON, NODE, SHELL }
 

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container image runs, with nothing but its own files. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("packaging")
 class ImageIT {
   private static final Path IMAGE = Path.of("target/holdfast-image.tar").toAbsolutePath();
   /**

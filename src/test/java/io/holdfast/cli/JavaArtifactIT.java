@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application gets with the artifact {@code io.holdfast:holdfast}, and what it does not get. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("packaging")
 class JavaArtifactIT {
   static final Pattern OPTIONAL = Pattern.compile(
       "<artifactId>([^<]*)</artifactId>(?:(?!</dependency>).)*<optional>true</optional>", Pattern.DOTALL);

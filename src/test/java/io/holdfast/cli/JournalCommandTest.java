@@ -24,10 +24,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal") @Tag("cli")
 class JournalCommandTest {
   @TempDir
   Path directory;

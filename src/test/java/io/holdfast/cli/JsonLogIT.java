@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a collector gets from {@code holdfast serve}. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("server") @Tag("cli")
 class JsonLogIT {
   private static final String KEY = "the key that clients share";
   private static final String ANAS_KEY = "the-key-of-the-user-ana";

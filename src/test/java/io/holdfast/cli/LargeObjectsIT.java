@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Objects that are larger than a frame, or nearly as large as the heap. */
 @ReleaseTest
 @Timeout(300)
+@Tag("lane:commands") @Tag("types")
 class LargeObjectsIT {
   private static final String KEY = "a key for these tests";
   private static final Map<String, String> ENVIRONMENT = Map.of(AuthKey.VARIABLE, KEY);

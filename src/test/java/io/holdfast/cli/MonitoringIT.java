@@ -26,11 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus reads the metrics, and its own tool checks them. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("http") @Tag("archive")
 class MonitoringIT {
   private static final Path EXAMPLES = Path.of("examples/prometheus").toAbsolutePath();
   private static final int CALLS = 20_000;

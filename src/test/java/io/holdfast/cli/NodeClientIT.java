@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client for Node as its users have it: installed from the package that npm makes, beside a served host. */
 @LongTest
+@Tag("lane:commands") @Tag("clients/node")
 class NodeClientIT {
   private static final Path REPOSITORY = Path.of("").toAbsolutePath();
   private static final Path EXAMPLE = REPOSITORY.resolve("examples/node-client");

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/orders-in-sql}. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor") @Tag("examples")
 class OrdersInSqlIT {
   private static final Path EXAMPLE = Path.of("examples/orders-in-sql").toAbsolutePath();
 

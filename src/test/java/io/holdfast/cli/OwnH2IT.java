@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application's H2 database and Holdfast's MVStore do not disturb each other. */
+@Tag("lane:commands") @Tag("packaging")
 class OwnH2IT {
   private static final String KEY = "the key of a host beside H2";
   private static final String TEXT = "x".repeat(5_000);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -38,6 +39,7 @@ import org.openqa.selenium.Keys;
 @ReleaseTest
 @ParameterizedClass(name = "{0} pixels")
 @ValueSource(ints = {1400, 390})
+@Tag("lane:commands") @Tag("http")
 class PageIT {
   private static final String CALM = "Nothing is stuck";
   private static final int MOST_BYTES = 200_000;

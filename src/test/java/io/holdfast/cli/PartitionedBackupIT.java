@@ -8,12 +8,14 @@ import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An export is imported with another number of partitions. {@code DrillIT} makes such an export under load. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
+@Tag("lane:rescues") @Tag("journal")
 class PartitionedBackupIT {
   @TempDir
   Path directory;

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of {@code holdfast journal} with a data directory that has several partitions. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("journal")
 class PartitionedJournalTest {
   private static final int COUNT = 4;
   private static final PartitionLayout LAYOUT = new PartitionLayout(1, "n", COUNT, 3, 50,

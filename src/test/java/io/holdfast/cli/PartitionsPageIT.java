@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -36,6 +37,7 @@ import org.openqa.selenium.Keys;
 /** Two real hosts are divided, and one is lost: the commands, the metrics and the dashboard. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 3_000)
+@Tag("lane:guides") @Tag("http")
 class PartitionsPageIT {
   private static final String KEY = "the shared key of this test";
   private static final byte[] KEY_BYTES = KEY.getBytes(StandardCharsets.UTF_8);

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers of two projects share a host. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("clients/python")
 class ProjectsIT {
   private static final Path PROGRAMS = Path.of("src/test/python").toAbsolutePath();
   private static final String CLIENT = Path.of("clients/python").toAbsolutePath().toString();

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * behind them. Only the fixed ports are replaced, and the jar is this class path.
  */
 @LongTest
+@Tag("lane:commands") @Tag("examples")
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
   private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: {2,}# (.*))?");

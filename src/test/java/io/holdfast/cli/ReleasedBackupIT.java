@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of this build and of 0.5 take turns in one archive, at a host of either. */
 @ReleaseTest
+@Tag("lane:tools") @Tag("archive")
 class ReleasedBackupIT {
   private static final Path RELEASED = Path.of("src/test/released/124251ae/host.jar").toAbsolutePath();
 

@@ -32,11 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build takes over a service that a release has operated. See {@code src/test/released/add-bank}. */
+@Tag("lane:tools") @Tag("journal") @Tag("archive")
 class ReleasedBankTest {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final byte[] KEY = ServedShop.KEY.getBytes(UTF_8);

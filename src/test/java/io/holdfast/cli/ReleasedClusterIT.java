@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The clusters of released versions. See {@code src/test/released/README.md}. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:rescues") @Tag("journal") @Tag("host/network")
 class ReleasedClusterIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final String LOOPBACK = "127.0.0.1";

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What worked with a released version works: its data, its configuration, its examples, clients and commands. See
  * {@code src/test/released/README.md}.
  */
+@Tag("lane:tools") @Tag("value") @Tag("journal")
 class ReleasedIT {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
   private static final String OUTPUT = "   # ";

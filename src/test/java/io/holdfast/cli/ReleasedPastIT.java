@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classes that have changed under a release give the answers of that release. See {@code src/test/released/past}. */
 @LongTest
+@Tag("lane:tools") @Tag("actor") @Tag("object") @Tag("client") @Tag("undo") @Tag("clients/python")
 class ReleasedPastIT {
   private static final String V05 = "124251ae";
   private static final String ALL = ".*";

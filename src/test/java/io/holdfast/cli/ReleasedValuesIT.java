@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program with annotated records runs on the data of its release. See {@code src/test/released/odd/values}. */
+@Tag("lane:tools") @Tag("object")
 class ReleasedValuesIT {
   private static final Path TABLE = Path.of("src/test/released/odd/values").toAbsolutePath();
   private static final String V03 = "2fe021ff";

@@ -20,6 +20,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** SIGHUP and {@code holdfast reload} have a host read its settings again. */
 @ReleaseTest
 @DisabledOnOs(OS.WINDOWS)
+@Tag("lane:commands") @Tag("bridge") @Tag("server") @Tag("cli")
 class ReloadIT {
   @TempDir
   Path directory;

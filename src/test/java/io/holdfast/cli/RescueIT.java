@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster loses two hosts for good, and an operator follows the rescue of docs/running.md. */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 3_000)
+@Tag("lane:rescues") @Tag("journal")
 class RescueIT {
   private static final String HEADING = "The quorum is lost for good";
   private static final String DIVIDED = "--partitions 12 --hosts 4";

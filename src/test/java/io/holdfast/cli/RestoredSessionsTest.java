@@ -39,12 +39,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every way back to an earlier time ends the sessions of clients, and a planned move ends none. */
+@Tag("lane:tools") @Tag("journal")
 class RestoredSessionsTest {
   private static final long LEASE_MS = 600_000; // so that no session ends by itself
   /** The types that can be held, and the operation that waits for one and gives a fencing token. */

@@ -56,6 +56,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@code holdfast revert} and {@code holdfast free-keys} do beyond states and entries, on actors in use. */
 @Timeout(120)
 @LongTest
+@Tag("lane:commands") @Tag("undo")
 class RevertCommandTest {
   private static final String FAULTY = "--changed-by bad --before-first ";
   private static final String HOUR = " 3600000";

@@ -44,10 +44,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @LongTest
+@Tag("lane:commands") @Tag("server") @Tag("cli")
 class ServeIT {
   private static final int CONNECTING = 4;
 

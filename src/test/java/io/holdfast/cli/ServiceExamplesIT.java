@@ -17,11 +17,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the workers and backups of the examples for systemd and Kubernetes, each with only the files that it gets. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("examples")
 class ServiceExamplesIT {
   @TempDir
   Path directory;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The one command of {@code examples/java-actors} prints what its README shows. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:guides") @Tag("actor") @Tag("examples")
 class ShopExampleIT {
   @TempDir
   private Path directory;

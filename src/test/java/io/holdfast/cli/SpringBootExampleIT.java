@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds and runs examples/spring-boot as its README says. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("server") @Tag("examples") @Tag("packaging")
 class SpringBootExampleIT {
   private static final Path EXAMPLE = Path.of("examples/spring-boot");
   private static final String JAR = "-jar target/shop-1.0.jar";

@@ -10,11 +10,13 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast state} at a host that the launcher has started. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("cli")
 class StateCommandIT {
   @Test
   void aStateIsShownFoundMendedAndDeleted(@TempDir Path directory) throws Exception {

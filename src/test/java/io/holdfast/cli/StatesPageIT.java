@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -36,6 +37,7 @@ import org.openqa.selenium.WebElement;
 
 /** The states of actors on the dashboard, in a real browser. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("http")
 class StatesPageIT {
   private static final String KEY = "the shared key of this test";
   private static final String MARKUP = "<img src=x>";

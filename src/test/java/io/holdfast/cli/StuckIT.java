@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast top} explains why real programs hang. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("http")
 class StuckIT {
   private static final String KEY = "a key for these tests";
 

@@ -17,11 +17,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to a host whose actors are at work. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("actor") @Tag("cli")
 class TaskOperationsIT {
   private static final Semaphore APPROVALS = new Semaphore(0); // in the host's process
 

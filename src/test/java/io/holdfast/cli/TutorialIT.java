@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A reader saves the files of docs/tutorial.md, types its commands into bash, and sees what the page shows. */
 @LongTest
 @StartsCluster // also one host takes its ports from those of the guides, which only one test at a time may do
+@Tag("lane:guides") @Tag("cli")
 class TutorialIT {
   /** A block, after the paragraph that introduces it. Without one, it belongs to the block before. */
   private static final Pattern STEP = Pattern.compile("(?m)((?:^.+\n)*)\n```(\\w+)\n((?s:.*?))\n```$");

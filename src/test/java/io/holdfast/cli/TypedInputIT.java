@@ -30,6 +30,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Crosses each type with right, convertible and wrong input, at every listener, for a Java and a Python actor. */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:commands") @Tag("object") @Tag("cli")
 class TypedInputIT {
   private static final String SAME = "same";
   private static final String REFUSED = "refused";

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host whose file of users is unusable. ChecklistIT has hosts with users at work. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("bridge") @Tag("cli")
 class UsersIT {
   @TempDir
   Path directory;

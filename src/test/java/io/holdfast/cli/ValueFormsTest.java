@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code HOLDFAST_VALUE_FORMS} makes of a stored state that lacks some fields. */
+@Tag("lane:commands") @Tag("object")
 class ValueFormsTest {
   /** Also runs on versions 0.4 and 0.5, whose output the test expects. */
   public static final class OldState {

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the same happens backwards.
  */
 @LongTest
+@Tag("lane:tools") @Tag("actor") @Tag("clients/python")
 class VersionChangesIT {
   private static final List<String> WAITING = List.of("message", "reminder", "task", "outcome", "continuation");
   private static final int PYTHON_PARTS = 5;

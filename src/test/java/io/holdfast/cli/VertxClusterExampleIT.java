@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The one command of {@code examples/vertx-cluster} prints what its README shows. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:guides") @Tag("host/network") @Tag("server") @Tag("examples")
 class VertxClusterExampleIT {
   private static final Path EXAMPLE = Path.of("examples/vertx-cluster").toAbsolutePath();
 

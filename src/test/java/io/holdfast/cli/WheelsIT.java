@@ -18,11 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both wheels on a machine without Java, as clients/python/README.md says. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("clients/python") @Tag("packaging")
 class WheelsIT {
   private static final Path SCRIPT = Path.of("examples/python-manager/moving/install-and-run.sh").toAbsolutePath();
   private static final long DEADLINE_S = 300;

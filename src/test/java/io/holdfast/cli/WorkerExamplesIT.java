@@ -23,11 +23,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Java, in Python and on the command line use the example's workers, each in a process of its own. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("examples")
 class WorkerExamplesIT {
   private static final Path EXAMPLE = Path.of("examples/thermometers").toAbsolutePath();
 

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command that runs workers, as an operator uses it. */
 @ReleaseTest
+@Tag("lane:commands") @Tag("cli") @Tag("clients/python")
 class WorkerIT {
   private static final long DEADLINE_S = 60;
 

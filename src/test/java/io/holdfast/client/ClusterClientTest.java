@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program that is a node of a cluster and calls the objects of another node. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("client")
 class ClusterClientTest {
   private static LocalCluster cluster;
   private static Host owner;

@@ -47,9 +47,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects that live in a worker and have a name in the host. */
+@Tag("lane:clients") @Tag("host")
 class HostedObjectsTest {
   private static final DictValue FIFTY = DictValue.of("args", List.of("bob", 50));
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:clusters") @Tag("actor")
 class ActorsInClusterIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
   private static final String SECOND_STOCK = """

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hosts from the launcher, with default settings, hold a queue that is larger than their heap. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:heaps") @Tag("types") @Tag("journal")
 class BacklogIT {
   private static final int JOB_BYTES = 10_000;
   /** With the optimizing compiler, which pays for so many bytes. */

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:clusters") @Tag("journal/raft") @Tag("host/cluster")
 class ClusterAccidentsIT {
   private static final int ROUNDS = Integer.getInteger("holdfast.crash.rounds", 2);
   private static final long PAUSE_MS = 1_500;

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hosts from the launcher hold one actor that is more than twice as large as their heap. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:heaps") @Tag("actor")
 class EntriesIT {
   private static final int POST_BYTES = 4_000;
   private static final int POSTS = 70_000;

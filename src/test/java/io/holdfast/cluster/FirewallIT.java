@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:clusters") @Tag("host/network")
 class FirewallIT {
   private static final int HOSTS = 3;
   private static final int CLUSTER = 7880;

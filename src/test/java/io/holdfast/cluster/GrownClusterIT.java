@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:upgrades") @Tag("journal/raft") @Tag("host/cluster")
 class GrownClusterIT {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/journal/970a4f76/host");
   private static final int LONG = (1 << 20) + 100; // characters of an item of the golden journal

@@ -26,6 +26,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The answers for idempotency keys in the files of real hosts, whose heap could not hold them. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:heaps") @Tag("actor")
 class KeptAnswersIT {
   private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", TestExtent.of(250_000, 1_000_000));
   private static final int IN_FLIGHT = 256;

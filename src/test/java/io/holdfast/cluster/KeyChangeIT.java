@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:upgrades") @Tag("host/network") @Tag("bridge")
 class KeyChangeIT {
   private static final String OLD = "the old key of all clients";
   private static final String NEW = "the new key of all clients";

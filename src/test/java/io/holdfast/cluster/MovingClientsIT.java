@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(HostLogs.class)
 @StartsCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:clusters") @Tag("bridge") @Tag("client") @Tag("clients/python") @Tag("clients/node")
 class MovingClientsIT {
   private static final int HOSTS = 3;
   private static final int CLUSTER = 7880;

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:clusters") @Tag("actor") @Tag("host/cluster")
 class PartitionedShopIT {
   private static final int PARTITIONS = 12;
   /** Six hosts share the processors. So they wait longer before an election, and the customers take their time. */

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Actors whose code is in Python workers, on one host and on a cluster with partitions. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:clusters") @Tag("actor") @Tag("clients/python")
 class PythonActorsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
   private static final long DEADLINE_S = 400;

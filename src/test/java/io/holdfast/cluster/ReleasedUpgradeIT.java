@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:upgrades") @Tag("host/cluster")
 class ReleasedUpgradeIT {
   private static final String FORMER_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in 0.2
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();

@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:heaps") @Tag("actor") @Tag("types") @Tag("journal")
 class RestartHeapIT {
   private static final String JAVA = "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Dholdfast.test.electionTimeoutMs=3000 -D"
       + Hoard.PAUSE_SECONDS + "=5 ";

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:upgrades") @Tag("host/cluster")
 class RollingUpgradeIT {
   @TempDir
   private Path directory;

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every call to a host that stops is answered, and only a call that did not run is said not to have run. */
+@Tag("lane:clusters") @Tag("host")
 class StoppingHostTest {
   private static final int CALLS = 1_000;
 

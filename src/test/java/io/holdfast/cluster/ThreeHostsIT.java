@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(HostLogs.class)
 @StartsCluster
+@Tag("lane:clusters") @Tag("journal/raft") @Tag("host/cluster")
 class ThreeHostsIT {
   /** An election takes 1 to 2 s. This allows for machines that are busy with other tests. */
   private static final long LONGEST_CHANGE_MS = 15_000;

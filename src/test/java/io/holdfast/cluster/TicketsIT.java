@@ -9,11 +9,13 @@ import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script of {@code examples/tickets}. {@code DrillIT} runs its classes on a cluster. */
 @ReleaseTest
+@Tag("lane:clusters") @Tag("examples")
 class TicketsIT {
   @TempDir
   private Path directory;

@@ -45,11 +45,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two JVMs. The one that is killed has no vote, but an object in its memory, and sessions. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:clusters") @Tag("host/network")
 class TwoNodesIT {
   private static final String QUEUE = "of-the-other";
   private static final byte[] KEY = {1, 2, 3};

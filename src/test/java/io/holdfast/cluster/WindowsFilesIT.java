@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs durable hosts and their tools on a file system with {@link WindowsRules}. */
 @ReleaseTest
 @ExtendWith(HostLogs.class)
+@Tag("lane:upgrades") @Tag("journal")
 class WindowsFilesIT {
   private static final String CLASS_PATH =
       Path.of("target/test-classes").toAbsolutePath() + File.pathSeparator + HostJvm.CLASS_PATH;

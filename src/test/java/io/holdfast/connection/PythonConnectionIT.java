@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Against {@code multiprocessing.connection} of every Python on this machine, with all its digests. */
 @LongTest
+@Tag("lane:clients") @Tag("python")
 class PythonConnectionIT {
   private static final Path SCRIPT = Path.of("src", "test", "python", "connection_peer.py");
   private static final String KEY = "golden key";

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestFactory;
  * by their titles, such as {@code java kit, tasks: …}.
  */
 @LongTest
+@Tag("lane:clients") @Tag("actor") @Tag("clients/python")
 class ActorContractTest {
   /** A case on a host waits most of the time, so several run at once. */
   private final ExecutorService threads = Executors.newFixedThreadPool(4);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @StartsCluster(electionTimeoutMs = 3_000) // an election would repeat reads, which some cases cannot bear
+@Tag("lane:faults") @Tag("object") @Tag("host/cluster")
 class ClusterContractTest {
   private static final byte[] KEY = {1, 2, 3};
   private static final int PARTITIONS = 4;

@@ -11,6 +11,7 @@ import io.holdfast.kit.TestExtent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * -Dholdfast.lossy.seconds=600} runs longer.
  */
 @LongTest
+@Tag("lane:clients") @Tag("bridge") @Tag("clients/node")
 class NodeContractIT extends ContractHost {
   private static final int SECONDS = Integer.getInteger("holdfast.lossy.seconds", TestExtent.of(0, 5));
 

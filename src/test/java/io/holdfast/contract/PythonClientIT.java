@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * They start hosts of their own, too, and kill them.
  */
 @LongTest
+@Tag("lane:clients") @Tag("actor") @Tag("api") @Tag("clients/python")
 class PythonClientIT extends ContractHost {
   private static final int OLDEST = 9;
   private static final int SECONDS = 300; // for each test

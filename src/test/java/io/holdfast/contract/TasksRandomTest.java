@@ -23,10 +23,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Draws what happens to the tasks of an actor, and compares both kits with {@link TaskModel} after every step. */
 @LongTest
+@Tag("lane:clients") @Tag("clients/python")
 class TasksRandomTest {
   private static final String ACTOR = "puppet/a";
   private static final int SEQUENCES = 30;

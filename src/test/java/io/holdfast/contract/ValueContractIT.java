@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the cases of {@code clients/contract/values}. {@code -Dholdfast.cases=REGEX} selects some by their names. */
 @LongTest
+@Tag("lane:clients") @Tag("object") @Tag("clients/python")
 class ValueContractIT {
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)

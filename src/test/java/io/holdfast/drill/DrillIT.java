@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
 @ExtendWith(HostLogs.class)
+@Tag("lane:faults") @Tag("actor") @Tag("journal") @Tag("journal/raft") @Tag("host/cluster") @Tag("undo")
+@Tag("archive") @Tag("clients/python") @Tag("examples")
 class DrillIT {
   private static final long SEED = Long.getLong("holdfast.drill.seed", Seeds.of(1));
   private static final String CHOSEN = System.getProperty("holdfast.drill.acts", "");

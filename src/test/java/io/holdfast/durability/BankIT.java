@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("object") @Tag("host/cluster")
 class BankIT {
   private static final int ACCOUNTS = 100;
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(10, 60));

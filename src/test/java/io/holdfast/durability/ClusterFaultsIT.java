@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code holdfast.crash.faults}, such as {@code FULL,KILLED}, instead of all.
  */
 @StartsCluster
+@Tag("lane:faults") @Tag("host/cluster") @Tag("host/network")
 class ClusterFaultsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(30, 360));
   private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code holdfast.crash.serve}, further arguments of {@code serve}, separated by blanks.
  */
 @LongTest
+@Tag("lane:objects") @Tag("object") @Tag("journal")
 class CrashIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", TestExtent.of(12, 60));
   private static final long SEED = Long.getLong("holdfast.crash.seed", Seeds.of(1_000));

@@ -8,11 +8,13 @@ import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Node go on by themselves when their host is killed. Nothing acknowledged is lost or runs twice. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("clients/node")
 class NodeCrashIT {
   private static final int KILLS = Integer.getInteger("holdfast.node.kills", TestExtent.of(1, 2));
 

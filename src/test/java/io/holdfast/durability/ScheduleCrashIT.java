@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several programs plan the same job. Its host is killed whenever the job runs, and still it runs once each time. */
+@Tag("lane:objects") @Tag("types")
 class ScheduleCrashIT {
   private static final int KILLS = TestExtent.of(3, 20);
   private static final int PROGRAMS = 3;

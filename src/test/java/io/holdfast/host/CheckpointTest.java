@@ -45,6 +45,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.slf4j.LoggerFactory;
 
 /** A host whose queues and actors are on disk starts from its checkpoint, or else from its whole journal. */
 @LongTest
+@Tag("lane:objects") @Tag("journal")
 class CheckpointTest {
   private static final Session.Attachment CLIENT = Future::succeededFuture;
   private static final String READ = "read the checkpoint";

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Hosts that find each other, but do not belong together. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/network")
 class ClusterMembersTest {
   private static final List<Vertx> STARTED = new ArrayList<>();
   private static String seed;

@@ -25,11 +25,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts without a log, as {@code serve --cluster FILE} starts them. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/network")
 class FormerHostsTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KEY = "the key";

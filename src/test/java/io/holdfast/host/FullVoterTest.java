@@ -8,11 +8,13 @@ import io.holdfast.kit.StartsCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A voter without room on its disk does not claim to be a copy. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("journal/raft")
 class FullVoterTest {
   @Test
   void itIsNotReadyUntilItHasRoomAgain() {

@@ -6,9 +6,11 @@ import io.holdfast.kit.ReleaseTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ReleaseTest
+@Tag("lane:objects") @Tag("host")
 class HeapGuardIT {
 
   @Test

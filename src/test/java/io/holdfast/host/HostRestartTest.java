@@ -16,7 +16,7 @@ import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.LogFiles;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is there again after a host was stopped and started on the same journal. */
-@ReleaseTest
+@LongTest
 class HostRestartTest {
   private static final Session.Attachment CLIENT = () -> Future.succeededFuture();
 

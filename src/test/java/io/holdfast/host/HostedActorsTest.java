@@ -47,11 +47,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors on a host with a journal, among its other objects. */
 @LongTest
+@Tag("lane:objects") @Tag("actor")
 class HostedActorsTest {
   private static final Actors SHOP = Actors.of(CartActor.class, StockActor.class);
 

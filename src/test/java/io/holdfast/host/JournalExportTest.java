@@ -30,11 +30,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is exported and imported is an equal host; what is no export is refused as a whole. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("journal")
 class JournalExportTest {
   @TempDir
   Path directory;

@@ -32,11 +32,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects of plain classes over restarts of their host, with a journal on the disk. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("object")
 class KeptPlainClassTest {
 
   /** The class as it was first written. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @ReleaseTest
 @StartsCluster
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lane:faults") @Tag("host/cluster")
 class LeaderChangeTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final AtomicLong ROOM_OF_SECOND = new AtomicLong(1L << 40);

@@ -35,11 +35,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three voters, whose objects move from one to another, and a node without a vote. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/cluster")
 class OwnerChangeTest {
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final List<Host> VOTERS = new ArrayList<>();

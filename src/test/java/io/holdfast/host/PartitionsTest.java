@@ -22,11 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Partitions with real logs: they share a port, and their files come and go with their votes. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/cluster")
 class PartitionsTest {
   private static final int PARTITIONS = 4;
   private static final Duration MOVES = Duration.ofSeconds(55);

@@ -27,6 +27,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /** Hosts that verticles start on clustered Vert.x instances which know nothing of Holdfast. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/network")
 class PlainVertxClusterTest {
   private final PlainNodes nodes = new PlainNodes();
 

@@ -58,10 +58,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @ReleaseTest
+@Tag("lane:objects") @Tag("actor") @Tag("host")
 class TracingIT {
   private static final String KEY = "the key of traced clients";
   private static final String TRACE = "0123456789abcdef0123456789abcdef";

@@ -19,11 +19,13 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The entrance for other machines: with TLS, behind a proxy, and in the web server of an application. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("http")
 class BeyondLoopbackTest extends HttpHost {
   @TempDir static Path directory;
 

@@ -53,6 +53,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -61,6 +62,7 @@ import org.slf4j.LoggerFactory;
 /** Several voters in one JVM, without hosts around them. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("journal/raft")
 class ClusterJournalTest {
   private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 10;

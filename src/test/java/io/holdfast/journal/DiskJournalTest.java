@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @LongTest
+@Tag("lane:objects") @Tag("journal")
 class DiskJournalTest extends JournalOnDisk {
   @Test
   void whatWasKeptComesBackInOrder() {

@@ -9,7 +9,7 @@ import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.files.VoterFiles;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.StoredRecord;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a journal makes of files that are not as it left them. */
-@ReleaseTest
+@LongTest
 class JournalDamageTest extends JournalOnDisk {
   private Path lastSegment() throws IOException {
     List<Path> segments = files("log_inprogress_.*");

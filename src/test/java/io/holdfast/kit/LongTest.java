@@ -5,16 +5,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A test, or a class of them, that takes long, installs packages or starts a cluster. {@code mvn verify} leaves it out,
- * and {@code .ci/run} runs it afterwards.
+ * and {@code .ci/run} runs it afterwards. So does Maven with {@code -Dholdfast.tests=long}.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("long")
-@EnabledIfSystemProperty(named = "holdfast.tests", matches = "long|full",
-    disabledReason = "takes long; -Dholdfast.tests=long includes it")
 public @interface LongTest {
 }

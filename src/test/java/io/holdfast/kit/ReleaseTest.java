@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A long test, or a class of them, for which {@code .ci/run} has no time. {@code .ci/release} runs it. Name its class
- * in the table of CONTRIBUTING.md, beside the packages that it tests.
+ * A long test, or a class of them, that only {@code .ci/release} runs. The tags of its class name its lane and its
+ * subjects, as CONTRIBUTING.md describes. The test of a fixed leak, loss or double effect never gets this mark.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

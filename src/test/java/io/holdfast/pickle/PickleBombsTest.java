@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small pickles that stand for much: what they stand for is refused, or kept as small as it came. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("value")
 class PickleBombsTest {
   private static final int A_MILLION = 1_000_000;
   private static final Duration SOON = Duration.ofMinutes(1);

@@ -18,11 +18,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** More than seventy varied objects of every Python here, through values and back: Python finds them equal. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("value")
 class RoundTripTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "pickles.py");
   private static final Pattern TOTAL = Pattern.compile("\\d+ of (\\d+) came back equal");

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * run uses all of them, and spawn with those two.
  */
 @LongTest
+@Tag("lane:clients") @Tag("python") @Tag("clients/python")
 class ConformanceIT {
   private static final String RUNNER = Path.of("src/test/python/conformance/run.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 400;

@@ -13,11 +13,13 @@ import io.holdfast.python.StockClient.Answer;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stock Python clients of a host that the rest of its cluster took for lost. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/cluster")
 class CutOffClientTest {
   @Test
   void aClientWhoseSessionTheClusterHasEndedIsDisconnectedAndCanConnectAgain() throws Exception {

@@ -8,11 +8,13 @@ import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock programs use iterators, numpy's numbers, pandas' series and proxies of proxies as with CPython's server. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("value")
 class EverydayValuesIT {
   private static final String SCRIPT = Path.of("src/test/python/everyday_values.py").toAbsolutePath().toString();
   private static final long DEADLINE_S = 120;

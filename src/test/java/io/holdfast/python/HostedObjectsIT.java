@@ -30,11 +30,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of every kind meet the same object, which lives in a Python worker. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class HostedObjectsIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

@@ -25,11 +25,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several clients fill a small heap with large values, through both entrances, and then take all of them out. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("value") @Tag("python")
 class LargeValuesIT {
   /** Another one: {@code -Dholdfast.large.heap=200m}. */
   private static final String HEAP = System.getProperty("holdfast.large.heap", "100m");

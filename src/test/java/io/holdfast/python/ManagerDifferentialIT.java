@@ -9,12 +9,14 @@ import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random operations of stock proxies on a served host and on CPython's own server have the same outcomes. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class ManagerDifferentialIT {
   private static final String SCRIPT = Path.of("src/test/python/manager_differential.py").toAbsolutePath().toString();
   /** The same every time, so that a red build is somebody's doing; other seeds by hand. */

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of "Moving a program over" in docs/python-entrance.md. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class MovingIT {
   private static final Path EXAMPLE = Path.of("examples/python-manager/moving").toAbsolutePath();
   private static final Path PROXYTYPES = Path.of("src/test/python/proxytypes.py").toAbsolutePath();

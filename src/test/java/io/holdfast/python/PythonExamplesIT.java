@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples with stock clients do what their READMEs say: the commands are read from there. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python") @Tag("examples")
 class PythonExamplesIT {
   private static final Path EXAMPLES = Path.of("examples/python-manager");
   private static final Pattern SERVE = Pattern.compile("\\./holdfast serve (.*)");

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Varied objects of every Python go through lists, dicts, queues and more of a served host and come back equal. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("value")
 class RoundTripIT {
   private static final String SCRIPT = Path.of("src/test/python/round_trip.py").toAbsolutePath().toString();
   private static final Pattern EQUAL = Pattern.compile("(\\d+) of \\1 objects equal, nested proxies right");

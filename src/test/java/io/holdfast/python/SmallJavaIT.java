@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java runtime that has only what every Java SE has, as some packages bring it. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class SmallJavaIT {
   @TempDir
   Path directory;

@@ -6,11 +6,13 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code --declare} and {@code --deploy} mean for Python clients. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class TypeidsIT {
   @TempDir
   Path directory;

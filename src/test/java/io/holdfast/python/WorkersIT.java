@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Python clients use classes and functions that attached workers have. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("python")
 class WorkersIT {
   private static final Path EXAMPLE = Path.of("examples/employees").toAbsolutePath();
   private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

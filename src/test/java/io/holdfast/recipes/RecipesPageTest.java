@@ -59,12 +59,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java of {@code docs/recipes.md}. Its clients call a host in this process, and kits play what takes time. */
 @Timeout(60)
+@Tag("lane:objects") @Tag("examples")
 class RecipesPageTest {
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
   private static final Path HERE = Path.of("src/test/java/io/holdfast/recipes");

@@ -36,10 +36,12 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an operator sees of a cluster with partitions, and quotas that span them. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("host/cluster")
 class OperatorScriptsTest {
   private static final int PARTITIONS = 6;
   private static final List<Integer> THREE = List.of(0, 1, 2);

@@ -29,6 +29,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Votes that are given too early lie below it: {@code RatisBehaviourTest} finds those.
  */
 @ReleaseTest
+@Tag("lane:objects") @Tag("host/cluster")
 class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
   /** These need races that are too rare for the seeds of the continuous build, which must find the others. */

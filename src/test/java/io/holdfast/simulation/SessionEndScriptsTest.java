@@ -11,6 +11,7 @@ import io.holdfast.value.Value;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The end of a session crosses logs. Each script is run with a crash between each two of its messages and entries. */
 @LongTest
+@Tag("lane:objects") @Tag("host/cluster")
 class SessionEndScriptsTest {
   private static final int PARTITIONS = 4;
   private static final int OF_QUEUE = 1;

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:objects") @Tag("types")
 class CoordinationAgainstPythonTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "coordination_sequences.py");
   private static final byte[] KEY = {1, 2, 3};

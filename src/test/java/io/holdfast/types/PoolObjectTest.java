@@ -33,9 +33,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Workers are sessions w1, w2 …; their ids are made of these names. */
+@Tag("lane:objects") @Tag("types")
 class PoolObjectTest {
   private static final ObjectType TYPE = ObjectType.inMemory(PoolObject.class);
 

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000) // the leader must stay until its turn
+@Tag("lane:guides") @Tag("bridge") @Tag("server") @Tag("cli")
 class ChecklistIT {
   private static final String BRIDGES = "db-1:7870,db-2:7870,db-3:7870";
   private static final String CALM = "Nothing is stuck.";

@@ -19,10 +19,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The views over the bridge, where an answer can be on its way for long. */
 @ReleaseTest
+@Tag("lane:clients") @Tag("client")
 class BridgeViewsTest extends ViewContract {
   private static final byte[] KEY = {1, 2, 3};
 

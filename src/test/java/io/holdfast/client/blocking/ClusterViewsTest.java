@@ -7,10 +7,12 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The views on a node of a cluster whose leader is another node. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("client")
 class ClusterViewsTest extends ViewContract {
   private final LocalCluster cluster = new LocalCluster();
 

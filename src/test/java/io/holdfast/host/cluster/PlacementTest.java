@@ -19,9 +19,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The moves of a placement, carried out until there is none. */
+@Tag("lane:objects") @Tag("host/cluster")
 class PlacementTest {
   private static final int COPIES = 3;
 

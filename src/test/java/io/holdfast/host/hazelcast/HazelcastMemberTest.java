@@ -48,12 +48,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a node joins Hazelcast, where its event bus listens, and how that reaches the links of other nodes. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("host/network")
 class HazelcastMemberTest {
   private final List<Vertx> started = new ArrayList<>();
   private final List<HazelcastInstance> members = new ArrayList<>();

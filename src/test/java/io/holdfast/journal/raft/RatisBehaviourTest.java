@@ -36,12 +36,14 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the journal of a cluster expects of Ratis. None of it is promised, so another version may behave otherwise. */
 @ReleaseTest
 @StartsCluster
+@Tag("lane:faults") @Tag("journal/raft")
 class RatisBehaviourTest {
   private static final long DEADLINE_S = 60;
   private static final long LOOK_EVERY_MS = 5;

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The judges find what is wrong, and nothing wrong with what is right. Failures name their seed. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("journal")
 class HistoryTest {
   private static final long SEEDS = TestExtent.of(30, 300);
 

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random calls on a set, an array and a namespace beside Java's own collections; the kit checks replay and undo. */
 @ReleaseTest
+@Tag("lane:objects") @Tag("types")
 class CollectionsRandomTest {
   private static final int STEPS = 150;
 

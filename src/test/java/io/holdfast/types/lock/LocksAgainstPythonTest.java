@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("lane:objects") @Tag("types")
 class LocksAgainstPythonTest {
   private static final Path SCRIPT = Path.of("src", "test", "python", "lock_sequences.py");
   private static final byte[] KEY = {1, 2, 3};
