@@ -287,7 +287,6 @@ class ArchiveTest {
   }
 
   @Test
-  @ReleaseTest
   void aGapSpoilsNoBackupAndIsNamed() throws IOException {
     Archive.Summary before = backUp(1);
     await(operations.backupForget(location.toString()));
@@ -447,7 +446,6 @@ class ArchiveTest {
   }
 
   @Test
-  @ReleaseTest
   void aWriterWithoutATimeToKeepTakesThatOfTheArchive() throws IOException {
     backUp(1);
     writer = writer(new Plan(MINUTE, 1_000 * HOUR, false, false, null));
@@ -460,7 +458,6 @@ class ArchiveTest {
   }
 
   @Test
-  @ReleaseTest
   void aDiskThatIsUnmountedIsNotReplacedByTheOneBelowIt() throws IOException {
     backUp(1);
     Files.move(location, directory.resolve("elsewhere"));
@@ -635,7 +632,6 @@ class ArchiveTest {
   }
 
   @Test
-  @ReleaseTest
   void aRestoredHostGoesOnInTheArchiveOnlyWithConsentAndThenTheOldOneCannot() throws IOException {
     Archive.Summary first = backUp(1);
     Path old = data;
@@ -659,7 +655,6 @@ class ArchiveTest {
   }
 
   @Test
-  @ReleaseTest
   void aHostThatGoesOnFromAnOldCopyOfItsDiskIsRefused() throws IOException {
     backUp(1);
     host.close();

@@ -14,17 +14,15 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge that wants a certificate of every client. */
-@ReleaseTest
-@Tag("lane:clients") @Tag("bridge")
+@LongTest
 class ClientCertificateTest extends BridgeHost {
   private static final String ANAS_KEY = "the-key-of-ana-in-these-tests";
 

@@ -333,7 +333,6 @@ class BitFlipTest {
     assertThat(objectsIn(export())).isEqualTo(exported);
   }
 
-  @ReleaseTest
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theLostEndOfTheLogIsReplaced(boolean withItsFile) throws Exception {
@@ -349,7 +348,6 @@ class BitFlipTest {
     assertJournalIsWhole();
   }
 
-  @ReleaseTest
   @Test
   void aStopRepairsWhatTheNextStartCouldNotRead() throws Exception {
     start();
@@ -378,7 +376,6 @@ class BitFlipTest {
     assertWholeOrRefused("scratch");
   }
 
-  @ReleaseTest
   @Test
   void theCheckpointStaysWhenItIsTheLastGoodCopy() throws Exception {
     BitFlips.anywhere(files(SNAPSHOT).get(0), random);

@@ -7,19 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.files.LogFiles;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast erase} on a single host, each in a process of its own. */
-@ReleaseTest
-@Tag("lane:tools") @Tag("journal")
+@LongTest
 class EraseIT {
   @TempDir
   private Path directory;

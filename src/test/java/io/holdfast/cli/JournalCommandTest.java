@@ -9,6 +9,7 @@ import io.holdfast.host.KeptHost;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@ReleaseTest
+@LongTest
 @Tag("lane:tools") @Tag("journal") @Tag("cli")
 class JournalCommandTest {
   @TempDir
@@ -93,6 +94,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void aFlippedBitIsFoundNamedAndGoneBackBehind() throws Exception {
     count();
     assertThat(done("check").onlyError()).contains("1 objects, 20 facts, 0 sessions").contains("no problems");
@@ -144,6 +146,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void whereALogCannotBeCutIsSaid() throws Exception {
     count();
     assertThat(refused("recover", "--to", "1000")).contains("Choose --to 0 to ");
@@ -165,6 +168,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void whatIsThereIsShownWithoutSecrets() throws Exception {
     Session session;
     try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
@@ -183,6 +187,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void changedOptionsAndIdleTimesOutliveARestartAndAnExport() throws Exception {
     DictValue first = DictValue.of("limit", 1, "ttl_ms", 3_600_000, "ttl_idle", true);
     try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
@@ -206,6 +211,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @ReleaseTest
   void anExportGoesThroughAFileOrAPipe() throws Exception {
     try (KeptHost host = KeptHost.start(directory.resolve("data"))) {
       EveryType.fill(host);

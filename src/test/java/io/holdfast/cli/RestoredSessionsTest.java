@@ -162,7 +162,7 @@ class RestoredSessionsTest {
     goBack(Way.RESTORE);
   }
 
-  @ReleaseTest
+  @LongTest
   @ParameterizedTest
   @EnumSource(names = "RESTORE", mode = EnumSource.Mode.EXCLUDE)
   void theOtherWaysBackDoTheSame(Way way) throws Exception {

@@ -17,7 +17,6 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.kit.LongTest;
-import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -45,7 +44,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +52,6 @@ import org.slf4j.LoggerFactory;
 
 /** A host whose queues and actors are on disk starts from its checkpoint, or else from its whole journal. */
 @LongTest
-@Tag("lane:objects") @Tag("journal")
 class CheckpointTest {
   private static final Session.Attachment CLIENT = Future::succeededFuture;
   private static final String READ = "read the checkpoint";
@@ -248,7 +245,6 @@ class CheckpointTest {
   }
 
   @Test
-  @ReleaseTest
   void aCheckpointThatCannotBeTrustedIsDeletedWithOneLine() throws IOException {
     fill();
     stop();
@@ -345,7 +341,6 @@ class CheckpointTest {
     return IntStream.range(0, TestExtent.of(1, 2, 20));
   }
 
-  @ReleaseTest
   @ParameterizedTest
   @MethodSource("seeds")
   void checkpointsThatAreWrittenAmidCallsGiveWhatAWholeReplayGives(int seed) throws IOException {

@@ -11,7 +11,7 @@ import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Default;
@@ -32,13 +32,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Objects of plain classes over restarts of their host, with a journal on the disk. */
-@ReleaseTest
-@Tag("lane:objects") @Tag("object")
+@LongTest
 class KeptPlainClassTest {
 
   /** The class as it was first written. */

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** What a host keeps, answers and reports when it becomes the leader or a follower. */
-@ReleaseTest
 @StartsCluster
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("lane:faults") @Tag("host/cluster")
@@ -50,6 +49,7 @@ class LeaderChangeTest {
 
   @Order(1)
   @Test
+  @ReleaseTest
   void aFollowerReportsItsOwnDisk() {
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     second.metrics().bindTo(metrics);
@@ -61,6 +61,7 @@ class LeaderChangeTest {
   /** The router asks the directory after it has found no object that may run, and a term may begin in between. */
   @Order(2)
   @Test
+  @ReleaseTest
   void aCallThatMissedItsObjectJustBeforeTheTermBeganIsNotToldThatThereIsNone() throws Exception {
     await(first.create("counter", "hits", DictValue.of()), "a counter");
     await(first.handOver(), "a hand-over");

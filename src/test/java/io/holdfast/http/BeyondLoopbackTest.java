@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.http.Program.Answer;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -19,13 +19,11 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The entrance for other machines: with TLS, behind a proxy, and in the web server of an application. */
-@ReleaseTest
-@Tag("lane:objects") @Tag("http")
+@LongTest
 class BeyondLoopbackTest extends HttpHost {
   @TempDir static Path directory;
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.kit.LongTest;
-import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +14,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @LongTest
-@Tag("lane:objects") @Tag("journal")
 class DiskJournalTest extends JournalOnDisk {
   @Test
   void whatWasKeptComesBackInOrder() {
@@ -59,7 +56,6 @@ class DiskJournalTest extends JournalOnDisk {
     assertThat(back.diaries.get(1L).said).containsExactly("ann 1", long5, "after");
   }
 
-  @ReleaseTest
   @Test
   void numbersGoOnAboveAllThatWereGivenThoughTheClockIsSetBack() {
     DiskJournal journal = start(new MemoryReplica());
@@ -145,7 +141,6 @@ class DiskJournalTest extends JournalOnDisk {
         + "that it has not shortened itself").isEqualTo(diary.factNumber);
   }
 
-  @ReleaseTest
   @Test
   void whatAnEarlierRunDidNotGetRoundToDeletingIsDeleted() throws IOException {
     MemoryReplica replica = new MemoryReplica();
@@ -309,7 +304,6 @@ class DiskJournalTest extends JournalOnDisk {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made))).isEqualTo("rwx------");
   }
 
-  @ReleaseTest
   @Test
   void manyShortRunsMakeNoLogWithoutEnd() throws IOException {
     JournalOptions small = options().setSnapshotBytes(100_000).setSnapshotRecords(1_000_000);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import com.fasterxml.jackson.core.JsonParser;
 import com.sun.management.ThreadMXBean;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.ForeignValue;
 import io.holdfast.value.Hashing;
@@ -25,12 +25,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small pickles that stand for much: what they stand for is refused, or kept as small as it came. */
-@ReleaseTest
-@Tag("lane:clients") @Tag("value")
+@LongTest
 class PickleBombsTest {
   private static final int A_MILLION = 1_000_000;
   private static final Duration SOON = Duration.ofMinutes(1);

@@ -18,7 +18,7 @@ import io.holdfast.host.Quota;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.write.VoterIds;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
@@ -36,12 +36,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an operator sees of a cluster with partitions, and quotas that span them. */
-@ReleaseTest
-@Tag("lane:objects") @Tag("host/cluster")
+@LongTest
 class OperatorScriptsTest {
   private static final int PARTITIONS = 6;
   private static final List<Integer> THREE = List.of(0, 1, 2);

@@ -3,7 +3,6 @@ package io.holdfast.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.LongTest;
-import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Caller;
 import io.holdfast.value.IntValue;
@@ -11,7 +10,6 @@ import io.holdfast.value.Value;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The end of a session crosses logs. Each script is run with a crash between each two of its messages and entries. */
 @LongTest
-@Tag("lane:objects") @Tag("host/cluster")
 class SessionEndScriptsTest {
   private static final int PARTITIONS = 4;
   private static final int OF_QUEUE = 1;
@@ -85,7 +82,6 @@ class SessionEndScriptsTest {
     return steps[0];
   }
 
-  @ReleaseTest
   @ParameterizedTest
   @CsvSource({"true, 0", "true, 1", "true, 2", "false, 0", "false, 1", "false, 2"})
   void anItemComesBackOnlyIfItWasNotConfirmedWheneverALeaderDies(boolean confirms, int ofVictim) {

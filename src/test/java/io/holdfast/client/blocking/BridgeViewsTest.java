@@ -10,7 +10,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.vertx.core.Vertx;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
@@ -19,12 +19,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The views over the bridge, where an answer can be on its way for long. */
-@ReleaseTest
-@Tag("lane:clients") @Tag("client")
+@LongTest
 class BridgeViewsTest extends ViewContract {
   private static final byte[] KEY = {1, 2, 3};
 
