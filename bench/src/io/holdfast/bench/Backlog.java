@@ -5,8 +5,8 @@ import io.holdfast.bench.journal.Tally;
 import io.holdfast.bench.journal.TallyActor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.cluster.NumberedJobs;
+import io.holdfast.kit.TestHost;
 import io.holdfast.overview.TaskUse;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
@@ -39,7 +39,7 @@ public final class Backlog {
   }
 
   private final Vertx vertx = Vertx.vertx();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private final NumberedJobs jobs = new NumberedJobs(JOB_BYTES);
   private final int count;
   private final Path directory;
@@ -51,7 +51,7 @@ public final class Backlog {
   }
 
   public static void main(String[] arguments) throws Exception {
-    System.setProperty(HostProcess.START_SECONDS, "900");
+    System.setProperty(TestHost.START_SECONDS, "900");
     for (String row : List.of("actors", "cluster", "single", "tasks")) {
       if (arguments[0].equals("all") || arguments[0].equals(row)) {
         System.out.println("-- " + row);
@@ -72,8 +72,8 @@ public final class Backlog {
       hosts.forEach(host -> System.err.println(host.log()));
       throw e;
     } finally {
-      hosts.forEach(HostProcess::close);
-      hosts.forEach(HostProcess::awaitEnd);
+      hosts.forEach(TestHost::close);
+      hosts.forEach(TestHost::awaitEnd);
       await(vertx.close());
     }
   }
@@ -81,7 +81,7 @@ public final class Backlog {
   // ---------------------------------------------------------------- a long queue
 
   private void single() throws Exception {
-    HostProcess host = startSingle();
+    TestHost host = startSingle();
     fill(host);
     print("heap after a collection: %,d MB", usedHeap(host) / 1_000_000); // this pause could depose a leader
     restart(host);
@@ -95,7 +95,7 @@ public final class Backlog {
     client = cluster.connect(vertx, cluster.owner());
     fill(cluster.owner());
 
-    HostProcess leader = cluster.owner();
+    TestHost leader = cluster.owner();
     await(client.close());
     client = cluster.connect(vertx, cluster.others().get(0));
     jobs.take(queue(), 1);
@@ -113,7 +113,7 @@ public final class Backlog {
     return client.queue("jobs", String.class);
   }
 
-  private void fill(HostProcess host) throws Exception {
+  private void fill(TestHost host) throws Exception {
     long before = writtenBytes(host);
     for (int wanted : new int[] {count / 10, count}) {
       int more = wanted - jobs.waiting();
@@ -149,7 +149,7 @@ public final class Backlog {
   private void actors() throws Exception {
     String classes = Path.of(TallyActor.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
     Path settings = Files.writeString(directory.resolve("settings.json"), "{\"limits\": {\"objects\": 10000000}}");
-    HostProcess host = startSingle("--config", settings.toString(), "--classpath", classes, "--actors",
+    TestHost host = startSingle("--config", settings.toString(), "--classpath", classes, "--actors",
         TallyActor.class.getName());
     for (int first : new int[] {0, count / 2}) {
       double took = seconds(() -> NumberedJobs.call(count / 2, 256, key -> tally(first + key).addAndRemind(1)));
@@ -187,7 +187,7 @@ public final class Backlog {
     Path settings = Files.writeString(directory.resolve("settings.json"), "{\"limits\": {\"objects\": 10000000}}");
     List<String> arguments = new ArrayList<>(Hoard.deployment());
     arguments.addAll(List.of("--config", settings.toString(), "--bridge", "127.0.0.1:0", "--python", "off"));
-    HostProcess host = new HostProcess(directory, arguments).byLauncher(JAVA_OPTIONS + " -D" + Hoard.MAIL + "=hangs");
+    TestHost host = new TestHost(directory, arguments).byLauncher(JAVA_OPTIONS + " -D" + Hoard.MAIL + "=hangs");
     hosts.add(host);
     connect(host.start());
     for (int first : new int[] {0, all / 2}) {
@@ -222,20 +222,20 @@ public final class Backlog {
 
   // ---------------------------------------------------------------- hosts
 
-  private HostProcess startSingle(String... more) throws Exception {
+  private TestHost startSingle(String... more) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("--bridge", "127.0.0.1:0", "--python", "off"));
     arguments.addAll(List.of(more));
-    HostProcess host = new HostProcess(directory, arguments).byLauncher(JAVA_OPTIONS);
+    TestHost host = new TestHost(directory, arguments).byLauncher(JAVA_OPTIONS);
     hosts.add(host);
     connect(host.start());
     return host;
   }
 
-  private void connect(HostProcess host) throws Exception {
-    client = await(SharedObjects.connect(vertx, host.awaitReady().getString("bridge"), HostProcess.KEY));
+  private void connect(TestHost host) throws Exception {
+    client = await(SharedObjects.connect(vertx, host.awaitReady().getString("bridge"), TestHost.KEY));
   }
 
-  private void restart(HostProcess host) throws Exception {
+  private void restart(TestHost host) throws Exception {
     await(client.close());
     host.kill();
     print("after a kill, from the start to READY: %.1f s", seconds(() -> host.start().awaitReady()));
@@ -243,12 +243,12 @@ public final class Backlog {
   }
 
   /** What the process has made Linux write to disks. */
-  private static long writtenBytes(HostProcess host) throws Exception {
+  private static long writtenBytes(TestHost host) throws Exception {
     return Files.readAllLines(Path.of("/proc", Long.toString(host.pid()), "io")).stream()
         .filter(line -> line.startsWith("write_bytes")).mapToLong(Backlog::lastNumber).sum();
   }
 
-  private static long usedHeap(HostProcess host) throws Exception {
+  private static long usedHeap(TestHost host) throws Exception {
     Process histogram = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
         Long.toString(host.pid()), "GC.class_histogram").start();
     return histogram.inputReader().lines().filter(line -> line.startsWith("Total")).mapToLong(Backlog::lastNumber)

@@ -2,10 +2,10 @@ package io.holdfast.bench;
 
 import io.holdfast.bench.peers.Build;
 import io.holdfast.bench.peers.Ratios;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.cluster.NumberedJobs;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +36,11 @@ public final class BackupCost {
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[3]).toAbsolutePath();
     Vertx vertx = Vertx.vertx();
-    HostProcess host = new HostProcess(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off"))
+    TestHost host = new TestHost(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off"))
         .byLauncher("-Xmx512m");
     try {
       String at = host.start().awaitReady().getString("bridge");
-      SharedObjects client = SharedObjects.connect(vertx, at, HostProcess.KEY).await();
+      SharedObjects client = SharedObjects.connect(vertx, at, TestHost.KEY).await();
       new NumberedJobs(1_000).put(client.queue("jobs", String.class), Integer.parseInt(arguments[0]));
       new BackupCost(directory, client, at).run(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
     } finally {
@@ -52,7 +52,7 @@ public final class BackupCost {
   private void run(int rounds, int calls) throws Exception {
     rate(calls);
     long began = System.nanoTime();
-    try (HoldfastProcess backup = start("-Xmx128m", "run", "archive", "--every", "1s", "--at", at)) {
+    try (CommandRun backup = start("-Xmx128m", "run", "archive", "--every", "1s", "--at", at)) {
       backup.awaitLine("20", LONGEST_S);
       print("the first backup: %,d MB in %.0f s", bytesIn("archive") / 1_000_000, secondsSince(began));
       double[] with = new double[rounds];
@@ -84,15 +84,15 @@ public final class BackupCost {
     return calls / secondsSince(began);
   }
 
-  private HoldfastProcess start(String heap, String... arguments) throws IOException {
-    return HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY, "HOLDFAST_JAVA_OPTS",
+  private CommandRun start(String heap, String... arguments) throws IOException {
+    return CommandRun.program(directory, Map.of("HOLDFAST_AUTHKEY", TestHost.KEY, "HOLDFAST_JAVA_OPTS",
         heap), Stream.concat(Stream.of(Build.OWN.launcher().toString(), "backup"), Stream.of(arguments)).toList());
   }
 
   /** Returns the seconds that the command has taken. */
   private double finish(String heap, String... arguments) throws Exception {
     long began = System.nanoTime();
-    try (HoldfastProcess command = start(heap, arguments)) {
+    try (CommandRun command = start(heap, arguments)) {
       if (!command.endsWithin(LONGEST_S * 1_000L) || command.ended().code() != 0) {
         throw new IllegalStateException(command.ended().toString());
       }

@@ -1,6 +1,7 @@
 package io.holdfast.bench;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
@@ -22,8 +23,8 @@ public final class CrossNode {
     try (LocalCluster cluster = new LocalCluster()) {
       Host owner = cluster.host(new HostOptions());
       Host caller = cluster.host(new HostOptions());
-      await(LocalCluster.until(owner.vertx(), "both see each other", Duration.ofSeconds(20),
-          () -> owner.otherHosts().size() == 1 && caller.otherHosts().size() == 1), "membership");
+      until("both see each other", Duration.ofSeconds(20),
+          () -> owner.otherHosts().size() == 1 && caller.otherHosts().size() == 1);
       await(owner.create("counter", "called", DictValue.of()), "create");
       for (int round = 0; round < 5; round++) {
         rate("counter.add from the other node, 64 in flight", 200_000, 64,
@@ -44,7 +45,7 @@ public final class CrossNode {
     for (int i = 0; i < inFlight; i++) {
       step(count, next, left, operation, done);
     }
-    LocalCluster.await(done.future(), what);
+    await(done.future(), what);
     System.out.printf("%-50s %8.0f/s%n", what, count * 1e9 / (System.nanoTime() - began));
   }
 

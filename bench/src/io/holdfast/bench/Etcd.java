@@ -1,6 +1,6 @@
 package io.holdfast.bench;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.cluster.ClusterOfHosts;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package io.holdfast.bench;
 import io.holdfast.bench.peers.Build;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedDict;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ public final class Failovers {
       long[] failovers = new long[kills];
       long[] returns = new long[kills];
       for (int i = 0; i < kills; i++) {
-        HostProcess leader = cluster.owner();
+        TestHost leader = cluster.owner();
         SharedObjects client = cluster.connect(vertx, cluster.others().get(i % 2));
         SharedCounter counter = client.counter(ThreeHosts.COUNTER);
         ThreeHosts.Load before = new ThreeHosts.Load(counter::add, 1);

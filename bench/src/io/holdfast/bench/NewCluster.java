@@ -1,12 +1,12 @@
 package io.holdfast.bench;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.bench.peers.Build;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class NewCluster {
           SharedObjects client = cluster.connect(vertx, cluster.owner());
           changes(client.counter(ThreeHosts.COUNTER), rounds, millis);
           await(client.close(), "the end of the client");
-          HostProcess follower = cluster.others().get(0);
+          TestHost follower = cluster.others().get(0);
           follower.stop();
           start(build.name() + ", a host that comes back", cluster, List.of(follower));
         }
@@ -58,10 +58,10 @@ public final class NewCluster {
 
   /** Otherwise the first calls would measure this JVM, too. */
   private static void warmClient(Vertx vertx, Path directory, long millis) throws Exception {
-    HostProcess host = ThreeHosts.alone(directory);
+    TestHost host = ThreeHosts.alone(directory);
     try {
       SharedObjects client = await(SharedObjects.connect(vertx,
-          BridgeAddress.of(host.start().awaitReady().getString("bridge"), HostProcess.KEY)), "a connection");
+          BridgeAddress.of(host.start().awaitReady().getString("bridge"), TestHost.KEY)), "a connection");
       ThreeHosts.rate(client.counter(ThreeHosts.COUNTER)::add, 4, millis);
       await(client.close(), "the end of the client");
     } finally {
@@ -69,7 +69,7 @@ public final class NewCluster {
     }
   }
 
-  private static void start(String what, ClusterOfHosts cluster, List<HostProcess> starting) throws Exception {
+  private static void start(String what, ClusterOfHosts cluster, List<TestHost> starting) throws Exception {
     long began = System.nanoTime();
     cluster.startAll();
     System.out.printf(Locale.ROOT, "%s: READY after %.1f s, with %.1f s of processor time each%n", what,

@@ -1,12 +1,13 @@
 package io.holdfast.bench;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.bench.journal.Tally;
 import io.holdfast.bench.journal.TallyActor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.cluster.NumberedJobs;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,7 +37,7 @@ public final class Restarts {
   }
 
   private final Vertx vertx = Vertx.vertx();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private final NumberedJobs jobs = new NumberedJobs(1_000);
   private final boolean ofActors;
   private final Path directory;
@@ -48,7 +49,7 @@ public final class Restarts {
   }
 
   public static void main(String[] arguments) throws Exception {
-    System.setProperty(HostProcess.START_SECONDS, "900");
+    System.setProperty(TestHost.START_SECONDS, "900");
     int count = Integer.parseInt(arguments[1]);
     Path other = AGAINST.isEmpty() ? null : Path.of(AGAINST, "holdfast").toAbsolutePath();
     for (int run = 0; run < 2; run++) {
@@ -63,8 +64,8 @@ public final class Restarts {
         bench.hosts.forEach(host -> System.err.println(host.log()));
         throw e;
       } finally {
-        bench.hosts.forEach(HostProcess::close);
-        bench.hosts.forEach(HostProcess::awaitEnd);
+        bench.hosts.forEach(TestHost::close);
+        bench.hosts.forEach(TestHost::awaitEnd);
         await(bench.vertx.close());
       }
     }
@@ -73,7 +74,7 @@ public final class Restarts {
   private void restart(int count, Path other) throws Exception {
     String what = String.format(Locale.ROOT, "%,d %s", count, ofActors ? "actors" : "jobs");
     Path settings = Files.writeString(directory.resolve("settings.json"), "{\"limits\": {\"objects\": 10000000}}");
-    HostProcess host = new HostProcess(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off", "--config",
+    TestHost host = new TestHost(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off", "--config",
         settings.toString(), "--classpath", Path.of("target/bench").toAbsolutePath().toString(), "--actors",
         TallyActor.class.getName()));
     hosts.add(host);
@@ -96,15 +97,15 @@ public final class Restarts {
     }
   }
 
-  private SharedObjects connect(HostProcess host) throws Exception {
-    return await(SharedObjects.connect(vertx, host.awaitReady().getString("bridge"), HostProcess.KEY));
+  private SharedObjects connect(TestHost host) throws Exception {
+    return await(SharedObjects.connect(vertx, host.awaitReady().getString("bridge"), TestHost.KEY));
   }
 
   private static Tally tally(SharedObjects client, int key) {
     return client.actor(Tally.class, Integer.toString(key));
   }
 
-  private void fill(HostProcess host, int upTo) throws Exception {
+  private void fill(TestHost host, int upTo) throws Exception {
     SharedObjects client = connect(host);
     int first = filled;
     if (ofActors) {
@@ -121,7 +122,7 @@ public final class Restarts {
     List<ClusterOfHosts.Place> places = cluster.add(3, "--expect", "3");
     places.forEach(place -> hosts.add(place.host().byLauncher(launcher, JAVA_OPTIONS)));
     cluster.startAll();
-    HostProcess first = cluster.owner();
+    TestHost first = cluster.owner();
     SharedObjects client = cluster.connect(vertx, first);
     SharedQueue<String> queue = client.within(client.queue("jobs", String.class), Duration.ofMinutes(10));
     jobs.put(queue, count);
@@ -132,8 +133,8 @@ public final class Restarts {
     });
     print("%,d jobs, %s build: %.1f s to hand over, %.1f s until the same host serves again", count,
         launcher == OWN ? "this" : "the other", away, seconds(() -> {
-          Events.until(() -> client.host().clusterMove(Optional.of(address)).map(true).otherwise(false).await(),
-              "the move back");
+          until("the move back",
+              () -> client.host().clusterMove(Optional.of(address)).map(true).otherwise(false).await());
           jobs.take(queue, 1);
         }));
   }

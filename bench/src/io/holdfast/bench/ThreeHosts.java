@@ -5,7 +5,7 @@ import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,7 +39,7 @@ public final class ThreeHosts {
 
   /** What happens to the owner. */
   private interface Strike {
-    void on(HostProcess owner) throws Exception;
+    void on(TestHost owner) throws Exception;
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -48,7 +48,7 @@ public final class ThreeHosts {
     int strikes = Integer.parseInt(arguments[2]);
     Path directory = Path.of(arguments[3]);
     Vertx vertx = Vertx.vertx();
-    HostProcess alone = alone(directory);
+    TestHost alone = alone(directory);
     try (ClusterOfHosts cluster = of(Build.OWN, HEAP_MB, directory)) {
       cluster.startAll();
       if (Build.other().isPresent()) {
@@ -62,7 +62,7 @@ public final class ThreeHosts {
       String aloneAt = alone.start().awaitReady().getString("bridge");
       SharedCounter owner = cluster.connect(vertx, cluster.owner()).counter(COUNTER);
       SharedCounter other = cluster.connect(vertx, cluster.others().get(0)).counter(COUNTER);
-      SharedCounter single = SharedObjects.connect(vertx, BridgeAddress.of(aloneAt, HostProcess.KEY))
+      SharedCounter single = SharedObjects.connect(vertx, BridgeAddress.of(aloneAt, TestHost.KEY))
           .toCompletionStage().toCompletableFuture().get().counter(COUNTER);
       rate(other::add, 1, 6 * millis * rounds); // four compilers share the processors
       compare("add, 1 in flight: another host / the owner", other::add, owner::add, 1, rounds, millis);
@@ -71,8 +71,8 @@ public final class ThreeHosts {
       compare("add, 256 in flight: the owner / a host alone", owner::add, single::add, 256, rounds, millis);
       compare("get, 256 in flight: the owner / a host alone", owner::get, single::get, 256, rounds, millis);
       alone.close();
-      pauses("the owner is killed", HostProcess::kill, cluster, vertx, strikes);
-      pauses("the owner is stopped", HostProcess::stop, cluster, vertx, strikes);
+      pauses("the owner is killed", TestHost::kill, cluster, vertx, strikes);
+      pauses("the owner is stopped", TestHost::stop, cluster, vertx, strikes);
     } finally {
       alone.close();
       vertx.close().toCompletionStage().toCompletableFuture().get();
@@ -88,8 +88,8 @@ public final class ThreeHosts {
   }
 
   /** The same without a cluster. */
-  static HostProcess alone(Path directory) {
-    return new HostProcess(directory.resolve("alone"),
+  static TestHost alone(Path directory) {
+    return new TestHost(directory.resolve("alone"),
         List.of("--bridge", "127.0.0.1:0", "--python", "off", "--declare", COUNTER + "=counter"))
         .byLauncher(Build.OWN.javaOptions(HEAP_MB));
   }
@@ -122,7 +122,7 @@ public final class ThreeHosts {
     compare(whose + "get, 1 in flight: another host / the owner", other::get, owner::get, 1, rounds, millis);
   }
 
-  private static void idle(List<HostProcess> hosts, long millis) {
+  private static void idle(List<TestHost> hosts, long millis) {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis)); // their start is over
     Duration before = used(hosts);
     long began = System.nanoTime();
@@ -131,8 +131,8 @@ public final class ThreeHosts {
         (double) used(hosts).minus(before).toNanos() / (System.nanoTime() - began));
   }
 
-  static Duration used(List<HostProcess> hosts) {
-    return hosts.stream().map(HostProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
+  static Duration used(List<TestHost> hosts) {
+    return hosts.stream().map(TestHost::processorTime).reduce(Duration.ZERO, Duration::plus);
   }
 
   private static void compare(String what, Supplier<Future<Long>> one, Supplier<Future<Long>> two, int inFlight,
@@ -206,7 +206,7 @@ public final class ThreeHosts {
       throws Exception {
     long[] longest = new long[strikes];
     for (int i = 0; i < strikes; i++) {
-      HostProcess owner = cluster.owner();
+      TestHost owner = cluster.owner();
       SharedObjects client = cluster.connect(vertx, cluster.others().get(i % 2));
       SharedCounter counter = client.counter(COUNTER);
       Load load = new Load(counter::add, 1);

@@ -1,9 +1,10 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class IdleActors {
         Fill.run(vertx, wanted - first, IN_FLIGHT,
             key -> objects.actor(Tally.class, Integer.toString(first + key)).addAndRemind(1));
         double rate = (wanted - first) * 1e9 / (System.nanoTime() - began);
-        Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
+        until("all actors being unloaded", () -> host.actors().get(0).loaded() == 0);
         long used = Heap.usedHeap();
         System.out.printf(Locale.ROOT, "%,d idle actors with a reminder: %,d bytes of heap each, %,.0f MB in all; "
             + "%,.0f made a second%n", host.size(), (used - before) / (wanted - 1), used / 1e6, rate);

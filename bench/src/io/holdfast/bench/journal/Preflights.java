@@ -1,12 +1,13 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.Main;
 import io.holdfast.actor.Actors;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.server.settings.AuthKey;
 import io.vertx.core.Vertx;
@@ -49,7 +50,7 @@ public final class Preflights {
           made = Math.min(wanted, first + CALLS_OF_ROUND);
           Fill.run(vertx, made - first, IN_FLIGHT, each -> objects.actor(Tally.class, "n" + (first + each)).add(1));
         }
-        Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
+        until("all actors being unloaded", () -> host.actors().get(0).loaded() == 0);
         measure(bridge.port(), key, wanted);
       }
       host.stop().await();

@@ -1,12 +1,13 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.model.Internal;
 import io.holdfast.model.SharedType;
@@ -141,7 +142,7 @@ public final class RequestsAndTasks {
     long began = System.nanoTime();
     Fill.run(vertx, calls, IN_FLIGHT, number -> call.apply(objects.actor(Purchase.class, "" + number % ACTORS),
         "" + (number + ACTORS / 2) % ACTORS));
-    Events.until(() -> host.actors().get(0).waiting() == 0, "the delivery of all messages");
+    until("the delivery of all messages", () -> host.actors().get(0).waiting() == 0);
     host.actors().get(0).lastFailure().ifPresent(failure -> {
       throw new IllegalStateException(failure.text());
     });
@@ -149,11 +150,11 @@ public final class RequestsAndTasks {
   }
 
   private void pause(int orders) {
-    Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
+    until("all actors being unloaded", () -> host.actors().get(0).loaded() == 0);
     long before = Heap.usedHeap();
     Fill.run(vertx, orders, IN_FLIGHT, number -> objects.actor(Purchase.class, "order-" + number).pay());
-    Events.until(() -> host.actors().get(0).tasks().get(0).retrying() == orders && host.actors().get(0).loaded() == 0,
-        "all tasks pausing");
+    until("all tasks pausing",
+        () -> host.actors().get(0).tasks().get(0).retrying() == orders && host.actors().get(0).loaded() == 0);
     long used = Heap.usedHeap();
     System.out.printf(Locale.ROOT, "%,d orders whose tasks pause: %,d bytes of heap each, %,.0f of %,.0f MB in all%n",
         orders, (used - before) / orders, used / 1e6, Runtime.getRuntime().maxMemory() / 1e6);

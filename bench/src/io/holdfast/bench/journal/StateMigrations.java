@@ -1,5 +1,7 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
@@ -10,7 +12,6 @@ import io.holdfast.cli.commands.TypeMigration.MigrationCounts;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -107,7 +108,7 @@ public final class StateMigrations {
       for (int done = 0; done < entries; done += AT_ONCE) {
         objects.actor(Purse.class, "0").fill(done, Math.min(AT_ONCE, entries - done)).await();
       }
-      Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
+      until("all actors being unloaded", () -> host.actors().get(0).loaded() == 0);
       vertx.deployVerticle(Actors.of(SecondPurse.class)).await();
 
       long began = System.nanoTime();

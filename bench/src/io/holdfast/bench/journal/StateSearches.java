@@ -1,5 +1,7 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Strict;
@@ -7,7 +9,6 @@ import io.holdfast.bench.peers.Ratios;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
@@ -97,7 +98,7 @@ public final class StateSearches {
       Fill.run(vertx, Math.min(CALLS_OF_ROUND, count - done), IN_FLIGHT,
           key -> objects.actor(Tally.class, keys.apply(first + key)).add(1));
     }
-    Events.until(() -> host.actors().get(0).loaded() == 0, "all actors being unloaded");
+    until("all actors being unloaded", () -> host.actors().get(0).loaded() == 0);
   }
 
   private void search(String keys, String prefix, int count) {

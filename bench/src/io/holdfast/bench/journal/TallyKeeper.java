@@ -1,9 +1,10 @@
 package io.holdfast.bench.journal;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Context;
@@ -77,7 +78,7 @@ final class TallyKeeper implements Keeper {
   @Override
   public void finishRound() {
     if (host.actors().get(0).waiting() > 0) {
-      Events.until(() -> host.actors().get(0).waiting() == 0, "the delivery of all messages");
+      until("the delivery of all messages", () -> host.actors().get(0).waiting() == 0);
     }
     host.actors().get(0).lastFailure().ifPresent(failure -> {
       throw new IllegalStateException(failure.text());

@@ -1,11 +1,11 @@
 package io.holdfast.bench.scale;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.EvenPartitions;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedDict;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,7 +41,7 @@ final class DividedCluster implements AutoCloseable {
           + System.getenv().getOrDefault("HOLDFAST_JAVA_OPTS", "")));
       cluster.startAll();
     }
-    for (HostProcess host : hosts()) {
+    for (TestHost host : hosts()) {
       clients.add(cluster.connect(vertx, host));
     }
     await(clients.get(0).host().clusterPartitions(PARTITIONS), "the division");
@@ -52,7 +52,7 @@ final class DividedCluster implements AutoCloseable {
     EvenPartitions.await(clients.get(0).host(), PARTITIONS, hosts().size());
   }
 
-  List<HostProcess> hosts() {
+  List<TestHost> hosts() {
     return cluster.hosts();
   }
 
@@ -74,7 +74,7 @@ final class DividedCluster implements AutoCloseable {
   @Override
   public void close() {
     cluster.close();
-    hosts().forEach(HostProcess::awaitEnd);
+    hosts().forEach(TestHost::awaitEnd);
     await(vertx.close(), "the end of the clients");
   }
 }

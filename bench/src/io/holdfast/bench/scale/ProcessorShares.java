@@ -1,6 +1,6 @@
 package io.holdfast.bench.scale;
 
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +18,13 @@ final class ProcessorShares implements AutoCloseable {
   private static final long PERIOD_MICROS = 20_000;
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
 
-  private final Map<Path, HostProcess> groups = new LinkedHashMap<>();
+  private final Map<Path, TestHost> groups = new LinkedHashMap<>();
 
   /** @throws IOException if this system or this user cannot make such groups */
-  void limit(List<HostProcess> hosts, double processors) throws IOException {
+  void limit(List<TestHost> hosts, double processors) throws IOException {
     Path own = ownGroup();
     long quota = Math.round(processors * PERIOD_MICROS);
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       Path group = Files.createDirectory(own.resolve("holdfast-bench-" + host.pid()));
       groups.put(group, host);
       if (Files.exists(group.resolve("cpu.cfs_quota_us"))) {
@@ -57,7 +57,7 @@ final class ProcessorShares implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (Map.Entry<Path, HostProcess> group : groups.entrySet()) {
+    for (Map.Entry<Path, TestHost> group : groups.entrySet()) {
       if (!Files.readString(group.getKey().resolve("cgroup.procs")).isBlank()) {
         write(group.getKey().resolveSibling("cgroup.procs"), group.getValue().pid());
       }

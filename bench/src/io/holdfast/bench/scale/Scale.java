@@ -1,8 +1,8 @@
 package io.holdfast.bench.scale;
 
 import io.holdfast.bench.peers.Ratios;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.TestHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,7 +143,7 @@ public final class Scale {
   }
 
   private static long[] usedNanos(DividedCluster cluster) {
-    return cluster.hosts().stream().map(HostProcess::processorTime).mapToLong(Duration::toNanos).toArray();
+    return cluster.hosts().stream().map(TestHost::processorTime).mapToLong(Duration::toNanos).toArray();
   }
 
   private static long mostSince(long[] before, DividedCluster cluster) {

@@ -1,11 +1,11 @@
 package io.holdfast.access;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,20 +57,6 @@ class UsersReloadTest {
     vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
-  private void eventually(String what, BooleanSupplier isSo) throws Exception {
-    Promise<Void> so = Promise.promise();
-    vertx.setPeriodic(5, tick -> {
-      if (isSo.getAsBoolean()) {
-        so.tryComplete();
-      }
-    });
-    try {
-      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.TimeoutException e) {
-      throw new AssertionError("still missing after 10 s: " + what, e);
-    }
-  }
-
   private static Permission everything() {
     return new Permission(List.of(new NamePattern("*")), List.of(), List.of(Permission.ALL));
   }
@@ -80,7 +65,7 @@ class UsersReloadTest {
   void changedPermissionsApplyToTheNextCallOfAConnectionThatStays() throws Exception {
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.DENIED);
     UsersFile.EMPTY.with(ana.withPermissions(List.of(everything()))).with(bob).write(file);
-    eventually("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);
+    until("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);
     assertThat(users.size()).isEqualTo(2);
     assertThat(anaRevoked).hasValue(0);
   }
@@ -88,7 +73,7 @@ class UsersReloadTest {
   @Test
   void theConnectionsOfAUserWhoIsTakenOutAreTold() throws Exception {
     UsersFile.EMPTY.with(bob).write(file);
-    eventually("ana being told", () -> anaRevoked.get() == 1);
+    until("ana being told", () -> anaRevoked.get() == 1);
     assertThat(users.claim("ana").proved(Optional.empty(), "here", () -> { })).isEmpty();
   }
 
@@ -96,7 +81,7 @@ class UsersReloadTest {
   void aUserWithANewKeyHasToProveIt() throws Exception {
     Users.UserClaim withOldKey = users.claim("ana");
     UsersFile.EMPTY.with(UserEntry.of("ana", new UserKey("another-key-of-ana"), Optional.empty())).write(file);
-    eventually("ana being told", () -> anaRevoked.get() == 1);
+    until("ana being told", () -> anaRevoked.get() == 1);
     assertThat(withOldKey.proved(Optional.empty(), "here", () -> { })).isEmpty();
     assertThat(users.claim("ana").key()).isEqualTo("another-key-of-ana".getBytes());
   }
@@ -119,27 +104,27 @@ class UsersReloadTest {
     List<Integer> sizes = new java.util.concurrent.CopyOnWriteArrayList<>();
     reload.watch(version -> sizes.add(version.users().size()));
     UsersFile.EMPTY.with(ana).with(bob).write(file);
-    eventually("both versions", () -> sizes.containsAll(List.of(1, 2)));
+    until("both versions", () -> sizes.containsAll(List.of(1, 2)));
   }
 
   @Test
   void aFileThatCannotBeUsedChangesNothing() throws Exception {
     UsersFile.EMPTY.with(ana.withPermissions(List.of(everything()))).write(file);
-    eventually("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);
+    until("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);
     Files.writeString(file, "{\"users\": {");
-    eventually("the log saying where it breaks off", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
+    until("the log saying where it breaks off", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
         .anyMatch(line -> line.contains("users are as before") && line.contains("line 1")));
     UsersFile later = UsersFile.EMPTY.with(ana).with(bob);
     Path open = directory.resolve("open.json");
     later.write(open);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
     Files.move(open, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    eventually("the log saying what is wrong", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
+    until("the log saying what is wrong", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
         .anyMatch(line -> line.contains("users are as before") && line.contains("rw-r--r--")));
     assertThat(users.size()).isEqualTo(1);
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.ALLOWED);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")); // now it is as it should be
-    eventually("the file that has been mended", () -> users.size() == 2);
+    until("the file that has been mended", () -> users.size() == 2);
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.DENIED);
     assertThat(anaRevoked).hasValue(0);
   }

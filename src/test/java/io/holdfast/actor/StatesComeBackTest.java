@@ -1,5 +1,6 @@
 package io.holdfast.actor;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +39,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -272,7 +272,7 @@ class StatesComeBackTest {
             .isEqualTo(draw.isLossy);
       }
       assertThatThrownBy(() -> await(objects.actor(Keeper.class, "1")
-          .put(Things.of(new TreeSet<>(Comparator.reverseOrder()))))).hasCauseInstanceOf(BadArguments.class);
+          .put(Things.of(new TreeSet<>(Comparator.reverseOrder()))))).isInstanceOf(BadArguments.class);
     }
     try (KeptHost kept = KeptHost.start(data)) {
       SharedObjects objects = connect(kept);
@@ -287,9 +287,5 @@ class StatesComeBackTest {
   private SharedObjects connect(KeptHost kept) throws Exception {
     await(kept.host().vertx().deployVerticle(actors));
     return await(SharedObjects.connect(kept.host().vertx()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
   }
 }

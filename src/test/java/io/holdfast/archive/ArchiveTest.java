@@ -1,6 +1,7 @@
 package io.holdfast.archive;
 
 import static io.holdfast.archive.HostFiles.await;
+import static io.holdfast.kit.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,6 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.KeptHost;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.LogRetention;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.PastEntries;
@@ -152,7 +152,7 @@ class ArchiveTest {
   private void snapshot() {
     Path before = latestSnapshot();
     LogRetention retention = host.journal().retention().orElseThrow();
-    host.eventually("a snapshot", () -> {
+    until("a snapshot", () -> {
       boolean isWritten = !Objects.equals(before, latestSnapshot());
       retention.wantSnapshot(!isWritten); // a wish during the end of the snapshot before has no effect
       return isWritten && isShortened();
@@ -259,7 +259,7 @@ class ArchiveTest {
   @Test
   void theHostKeepsItsLogUntilItIsCopiedAlsoThroughARestart() throws IOException {
     backUp(1);
-    host.eventually("the note", () -> Files.exists(data.resolve("journal/backups.json")));
+    until("the note", () -> Files.exists(data.resolve("journal/backups.json")));
     startHost(data);
     assertThat(statuses()).extracting(BackupStatus::archive)
         .containsExactly(location.toString());
@@ -267,7 +267,7 @@ class ArchiveTest {
     snapshot();
     assertThat(retained()).hasSizeGreaterThan(1);
     assertThat(backUp(2).gap()).isFalse();
-    host.eventually("the end of the copied segments", () -> retained().length == 0);
+    until("the end of the copied segments", () -> retained().length == 0);
     List<Long> entries = past(0);
     assertThat(entries).hasSizeGreaterThan(36).allMatch(index -> index > 0).isSorted().doesNotHaveDuplicates();
     assertThat(past(Long.MAX_VALUE)).hasSizeLessThan(10).first().matches(index -> index < 0, "a snapshot");
@@ -279,10 +279,10 @@ class ArchiveTest {
     backUp(1);
     host.call("d", "set", "number", 2);
     String id = await(operations.erase()).id();
-    Events.until(() -> await(operations.eraseStatus(id)).hosts().get(0).detail().contains("next backup"), "the wait");
+    until("the wait", () -> await(operations.eraseStatus(id)).hosts().get(0).detail().contains("next backup"));
     assertThat(retained()).isNotEmpty();
     assertThat(round().orElseThrow().gap()).isFalse();
-    Events.until(() -> await(operations.eraseStatus(id)).hosts().get(0).state().equals(HostErasure.ERASED), "the end");
+    until("the end", () -> await(operations.eraseStatus(id)).hosts().get(0).state().equals(HostErasure.ERASED));
     assertThat(retained()).isEmpty();
   }
 
@@ -430,7 +430,7 @@ class ArchiveTest {
     backUp(2);
     now.addAndGet(HOUR);
     assertThat(round()).isEmpty(); // but it asks for a snapshot, because the log begins too long ago
-    host.eventually("the snapshot", () -> latestSnapshot() != null);
+    until("the snapshot", () -> latestSnapshot() != null);
     Archive.Summary renewed = round().orElseThrow();
     assertThat(check().good()).extracting(RoundName::number).containsExactly(2L, 3L);
 

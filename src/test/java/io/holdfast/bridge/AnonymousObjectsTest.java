@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
@@ -30,7 +31,7 @@ class AnonymousObjectsTest extends BridgeHost {
     RawClient leaves = client();
     String dropped = make(leaves);
     leaves.ask("holdfast.auth", new JsonObject().put("op", "close"));
-    eventually("the end of the object whose maker has left", () -> !host().has(dropped));
+    until("the end of the object whose maker has left", () -> !host().has(dropped));
     assertThat(stays.call(kept, new JsonObject().put("op", "add"))).isEqualTo(1);
   }
 }

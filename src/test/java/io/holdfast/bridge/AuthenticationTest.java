@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
@@ -155,7 +156,7 @@ class AuthenticationTest extends BridgeHost {
     });
     RawClient waiting = stranger();
     waiting.send(proveResuming(waiting, session));
-    eventually("the first resume", displaced.future()::isComplete);
+    until("the first resume", displaced.future()::isComplete);
 
     host().sessions().resume(session.id(), session.secret(), Future::succeededFuture);
     assertThat(waiting.read().getString("message")).startsWith("Unavailable: another connection has resumed");

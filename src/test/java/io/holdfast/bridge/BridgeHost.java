@@ -1,17 +1,15 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.bridge.PermittedOptions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,26 +60,7 @@ abstract class BridgeHost {
       client.close();
     }
     clients.clear();
-    eventually("the bridge noticing that all clients have gone", () -> bridge.connections() == 0);
-  }
-
-  /** Waits until something is so. */
-  void eventually(String what, BooleanSupplier isSo) {
-    Promise<Void> so = Promise.promise();
-    long timer = vertx.setPeriodic(5, tick -> {
-      if (isSo.getAsBoolean()) {
-        so.tryComplete();
-      }
-    });
-    try {
-      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      throw new AssertionError("still missing after 10 s: " + what, e);
-    } catch (InterruptedException | ExecutionException e) {
-      throw new AssertionError(e);
-    } finally {
-      vertx.cancelTimer(timer);
-    }
+    until("the bridge noticing that all clients have gone", () -> bridge.connections() == 0);
   }
 
   Vertx vertx() {
@@ -108,20 +87,5 @@ abstract class BridgeHost {
   <T extends AutoCloseable> T closing(T client) {
     clients.add(client);
     return client;
-  }
-
-  static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException e) {
-      throw new AssertionError("nothing came of it within a minute", e);
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
   }
 }

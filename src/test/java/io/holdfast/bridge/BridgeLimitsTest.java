@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -229,7 +231,7 @@ class BridgeLimitsTest extends BridgeHost {
     RawClient other = client();
     assertThat(other.ask("holdfast.objects", status()).getString("type")).as("others are not disturbed")
         .isEqualTo("message");
-    whileTimePasses(() -> eventually("the cut", () -> bridge().connections() == 0)); // the other one for its silence
+    whileTimePasses(() -> until("the cut", () -> bridge().connections() == 0)); // the other one for its silence
     assertThat(blob.textCalls()).isLessThan(500);
   }
 

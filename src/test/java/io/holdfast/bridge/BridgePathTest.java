@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +26,7 @@ import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.Await;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -96,11 +99,7 @@ class BridgePathTest extends BridgeHost {
   }
 
   private static HoldfastException failureOf(Future<?> future) {
-    try {
-      throw new AssertionError("the call should have failed, but gave " + await(future));
-    } catch (HoldfastException failure) {
-      return failure;
-    }
+    return (HoldfastException) Await.failureOf(future);
   }
 
   @Test
@@ -220,7 +219,7 @@ class BridgePathTest extends BridgeHost {
       }
       if (lost) { // the host has run them, the answers are gone
         int expected = (round + 1) * 10;
-        eventually("the calls of round " + round + " to run", () -> valueOf("once") >= expected);
+        until("the calls of round " + round + " to run", () -> valueOf("once") >= expected);
       }
       proxy.cut();
       proxy.swallow(false);
@@ -239,7 +238,7 @@ class BridgePathTest extends BridgeHost {
     TestCall add = new TestCall("unnumbered", "add", new Caller(path.session(), "", Call.NOT_REPEATED, 0),
         Call.NO_DEADLINE, 77);
     path.call(add);
-    eventually("the add to run", () -> valueOf("unnumbered") == 77);
+    until("the add to run", () -> valueOf("unnumbered") == 77);
     proxy.cut();
     proxy.swallow(false);
     assertThat(failureOf(add.answer())).isInstanceOf(Unknown.class).hasMessageContaining("it may have run");
@@ -327,8 +326,8 @@ class BridgePathTest extends BridgeHost {
     String session = path.session();
     proxy.cut();
     assertThat(failureOf(waiting)).isInstanceOf(Unknown.class);
-    eventually("the loss to be told", () -> lost.get() == 1);
-    eventually("a new session", () -> !path.session().equals(session));
+    until("the loss to be told", () -> lost.get() == 1);
+    until("a new session", () -> !path.session().equals(session));
     await(queue.put("kept", Wait.none()));
     assertThat(await(queue.get(Wait.none()))).as("the parked call of the old session took nothing").isEqualTo("kept");
   }
@@ -346,13 +345,13 @@ class BridgePathTest extends BridgeHost {
     proxy.cut();
     Future<Long> early = counter.add();
     assertThat(failureOf(early)).isInstanceOfAny(Unavailable.class, Unknown.class);
-    eventually("the loss to be told", () -> lost.get() == 1);
+    until("the loss to be told", () -> lost.get() == 1);
     assertThat(failureOf(counter.add())).isInstanceOf(Unavailable.class).hasMessageContaining("trying again");
     SharedCounter madeOffline = objects.counter("made-offline");
     assertThat(failureOf(madeOffline.add())).isInstanceOf(Unavailable.class);
     String session = path.session();
     proxy.refuse(false);
-    eventually("a new session", () -> !path.session().equals(session));
+    until("a new session", () -> !path.session().equals(session));
     assertThat(await(counter.add())).as("the early one may have run").isBetween(1L, 2L);
     assertThat(await(madeOffline.add())).isEqualTo(1);
   }
@@ -370,13 +369,13 @@ class BridgePathTest extends BridgeHost {
     assertThat(await(queue.size())).isZero();
     proxy.swallow(true);
     Future<Long> run = counter.add();
-    eventually("the add to run", () -> valueOf("away") == 1);
+    until("the add to run", () -> valueOf("away") == 1);
     int refusedBefore = proxy.refused();
     proxy.refuse(true);
     proxy.cut();
     proxy.swallow(false);
     Future<Long> unsent = counter.add();
-    eventually("some attempts to fail", () -> proxy.refused() >= refusedBefore + 4);
+    until("some attempts to fail", () -> proxy.refused() >= refusedBefore + 4);
     assertThat(Future.any(run, unsent, waiting).isComplete()).isFalse();
     proxy.refuse(false);
     assertThat(await(run)).isEqualTo(1);
@@ -412,17 +411,17 @@ class BridgePathTest extends BridgeHost {
     Watch watch = objects.watch(hits, 0);
     List<Long> lives = new CopyOnWriteArrayList<>();
     watch.handler(event -> lives.add(watch.incarnation()));
-    eventually("the first event", () -> lives.size() == 1);
+    until("the first event", () -> lives.size() == 1);
     Vertx another = Vertx.vertx();
     Bridge next = await(Host.start(another, new HostOptions()).compose(host -> Bridge.start(host, options())));
     String session = path.session();
     proxy.target(next.port());
     proxy.cut();
-    eventually("the session to be lost", () -> !path.session().equals(session)); // nobody knows of a call sent before
+    until("the session to be lost", () -> !path.session().equals(session)); // nobody knows of a call sent before
     assertThat(await(hits.add())).isEqualTo(1);
     assertThat(await(hits.add())).isEqualTo(2);
     assertThat(failureOf(pinned.get())).isInstanceOf(ObjectGone.class);
-    eventually("the watch to go on at the next object", () -> lives.stream().distinct().count() == 2);
+    until("the watch to go on at the next object", () -> lives.stream().distinct().count() == 2);
     proxy.target(bridge().port());
     await(next.stop());
     await(another.close());
@@ -440,13 +439,13 @@ class BridgePathTest extends BridgeHost {
     int refusedBefore = proxy.refused();
     proxy.refuse(true);
     proxy.cut();
-    eventually("the connection to break", () -> proxy.refused() > refusedBefore);
+    until("the connection to break", () -> proxy.refused() > refusedBefore);
     Future<Integer> unsent = queue.size();
     proxy.target(other.port());
     proxy.refuse(false);
     assertThat(failureOf(sent)).isInstanceOf(Unknown.class).hasMessageContaining("it may have run")
         .hasMessageContaining(why);
-    eventually("the loss to be told", () -> lost.get() == 1);
+    until("the loss to be told", () -> lost.get() == 1);
     proxy.target(bridge().port());
     assertThat(await(unsent)).as("it did not rely on the lost session").isZero();
     await(other.stop());
@@ -463,10 +462,10 @@ class BridgePathTest extends BridgeHost {
     String session = path.session();
     proxy.hold(true);
     proxy.cut();
-    eventually("the host to resume the session", () -> proxy.held() > 0);
-    eventually("the loss to be told", () -> lost.get() == 1);
+    until("the host to resume the session", () -> proxy.held() > 0);
+    until("the loss to be told", () -> lost.get() == 1);
     proxy.hold(false);
-    eventually("a new session", () -> !path.session().equals(session));
+    until("a new session", () -> !path.session().equals(session));
     SharedLock others = objects(path(10_000)).lock("told");
     assertThat(await(others.acquire(Wait.ofMillis(5_000)))).as("the lost session gave back what it had").isTrue();
     assertThat(host().sessions().find(session)).isNull();
@@ -486,9 +485,9 @@ class BridgePathTest extends BridgeHost {
       int times = i;
       String session = path.session();
       proxy.cut();
-      eventually("a new session", () -> !path.session().equals(session));
+      until("a new session", () -> !path.session().equals(session));
       assertThat(await(counter.add())).isEqualTo(i);
-      eventually("the loss to be told", () -> lost.get() == times);
+      until("the loss to be told", () -> lost.get() == times);
     }
   }
 
@@ -500,7 +499,7 @@ class BridgePathTest extends BridgeHost {
     int refusedBefore = proxy.refused();
     proxy.refuse(true);
     proxy.cut();
-    eventually("the connection to break", () -> proxy.refused() > refusedBefore);
+    until("the connection to break", () -> proxy.refused() > refusedBefore);
     List<Future<Long>> calls = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       calls.add(counter.add());
@@ -616,7 +615,7 @@ class BridgePathTest extends BridgeHost {
       int refusals = proxy.refused();
       proxy.cut();
       if (noticed) {
-        eventually("an attempt to reconnect", () -> proxy.refused() > refusals);
+        until("an attempt to reconnect", () -> proxy.refused() > refusals);
       }
       proxy.refuse(false);
       await(path.close());
@@ -660,7 +659,7 @@ class BridgePathTest extends BridgeHost {
       SharedObjects objects = SharedObjects.over(vertx(), path(10_000));
       await(objects.counter("quiet").add());
       await(objects.close());
-      eventually("the host to end the connection", () -> bridge().connections() == 0);
+      until("the host to end the connection", () -> bridge().connections() == 0);
       assertThat(errors).isEmpty();
     } finally {
       root.detachAppender(appender);
@@ -684,7 +683,7 @@ class BridgePathTest extends BridgeHost {
       assertThatThrownBy(() -> path(10_000)).isInstanceOf(Unavailable.class);
       proxy.refuse(false);
     }
-    eventually("nothing to be left", () -> closeHooks(closeFuture) <= before);
+    until("nothing to be left", () -> closeHooks(closeFuture) <= before);
   }
 
   /** What Vert.x keeps to close it with itself; it has no public way to tell. */

@@ -1,12 +1,12 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview;
@@ -133,7 +133,7 @@ class CertificateRenewalTest {
     assertThat(gauge("expiring.certificates")).isEqualTo(2);
 
     install("new");
-    Events.until(() -> gauge("expiring.certificates") == 0, "the renewal");
+    until("the renewal", () -> gauge("expiring.certificates") == 0);
     assertThat(findings()).isEmpty();
     assertThat(ports).allMatch(port -> serves(port, "new"));
   }

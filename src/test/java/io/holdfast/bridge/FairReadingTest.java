@@ -1,10 +1,10 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
@@ -82,9 +82,5 @@ class FairReadingTest {
   private static JsonObject call(String object, String operation, JsonArray args) {
     return new JsonObject().put("type", "send").put("address", "holdfast.object." + object)
         .put("body", new JsonObject().put("op", operation).put("args", args));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -196,7 +198,7 @@ class JavaWorkersTest extends BridgeHost {
     assertThatThrownBy(() -> await(invoke(bob, "fly"))).hasMessageContaining("it has").hasMessageContaining("raise");
     assertThatThrownBy(() -> make("Employee", "eve", -1)).hasMessageContaining("nobody pays");
     await(caller.call("workers", "forget", bob));
-    eventually("the object being closed", () -> CLOSED.remove("bob"));
+    until("the object being closed", () -> CLOSED.remove("bob"));
     assertThatThrownBy(() -> await(invoke(bob, "raise_salary", 1))).hasMessageContaining("no object");
   }
 
@@ -285,7 +287,7 @@ class JavaWorkersTest extends BridgeHost {
       return go.future().map("done");
     }));
     List<Future<Value>> calls = IntStream.range(0, 5).mapToObj(i -> call("wait")).toList();
-    eventually("two calls running", () -> running.size() == 2);
+    until("two calls running", () -> running.size() == 2);
     assertThat(await(caller.describe("workers")).get("waiting_calls")).isEqualTo(Value.of(3));
     go.complete();
     calls.forEach(call -> assertThat(await(call)).isEqualTo(Value.of("done")));
@@ -304,7 +306,7 @@ class JavaWorkersTest extends BridgeHost {
       return result.future();
     }));
     Future<Value> call = call("wait");
-    eventually("the call running", () -> began.getCount() == 0);
+    until("the call running", () -> began.getCount() == 0);
     Future<Void> closed = workers.close();
     assertThat(closed.isComplete()).isFalse();
     result.complete("last");
@@ -324,7 +326,7 @@ class JavaWorkersTest extends BridgeHost {
       await(workers.offer("square", (Integer n) -> n * n));
       String bob = make("Employee", "bob", 1);
       network.cut();
-      eventually("the object being gone with its worker", () -> CLOSED.remove("bob"));
+      until("the object being gone with its worker", () -> CLOSED.remove("bob"));
       assertThatThrownBy(() -> await(invoke(bob, "raise_salary", 1))).isInstanceOf(ObjectGone.class);
       assertThat(await(call("square", 5))).isEqualTo(Value.of(25)); // waits for the worker to come back
       assertThat(await(invoke(make("Employee", "eve", 100), "raise_salary", 1))).isEqualTo(Value.of(101.0));

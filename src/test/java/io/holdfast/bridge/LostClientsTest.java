@@ -1,15 +1,16 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.KeptHost;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,14 +41,6 @@ class LostClientsTest extends BridgeHost {
     return ((JsonObject) client.call(object, new JsonObject().put("op", "describe"))).getValue("waiting");
   }
 
-  /** Asks the host until it is so. */
-  private static void until(String what, BooleanSupplier isSo) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    while (!isSo.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("still missing after 10 s: " + what).isLessThan(end);
-    }
-  }
-
   @Test
   void aKilledClientThatWaitedGetsNothingAndHoldsNobodyBack() {
     RawClient other = client();
@@ -57,9 +50,10 @@ class LostClientsTest extends BridgeHost {
     RawClient killed = client(LONG_MS, false);
     killed.send(RawClient.send("holdfast.object.killed", "1", op("get", 1)));
     killed.send(RawClient.send("holdfast.object.killed-lock", "2", op("acquire", 2)));
-    until("both calls wait", () -> waiting(other, "killed").equals(1) && waiting(other, "killed-lock").equals(1));
+    until("both calls wait", Duration.ofSeconds(10),
+        () -> waiting(other, "killed").equals(1) && waiting(other, "killed-lock").equals(1));
     killed.close();
-    eventually("the bridge noticing that it has gone", () -> bridge().connections() == 1);
+    until("the bridge noticing that it has gone", () -> bridge().connections() == 1);
     put(other, "killed", "item");
     assertThat(size(other, "killed")).isEqualTo(1);
     other.call("killed-lock", new JsonObject().put("op", "release"));
@@ -81,7 +75,7 @@ class LostClientsTest extends BridgeHost {
     killed.send(RawClient.send("holdfast.received", null, new JsonObject().put("call", 1)));
     killed.ask("holdfast.object.unread", op("size", 3)); // the host has read it by now
     killed.close();
-    until("the item is back", () -> size(other, "unread").equals(1));
+    until("the item is back", Duration.ofSeconds(10), () -> size(other, "unread").equals(1));
     assertThat(other.call("unread", new JsonObject().put("op", "get"))).isEqualTo("b");
   }
 
@@ -104,7 +98,7 @@ class LostClientsTest extends BridgeHost {
     killed.send(RawClient.send("holdfast.received", null, new JsonObject().put("call", 1)));
     killed.close();
     for (String queue : queues) {
-      until("the item is back", () -> size(other, queue).equals(1));
+      until("the item is back", Duration.ofSeconds(10), () -> size(other, queue).equals(1));
       assertThat(other.call(queue, new JsonObject().put("op", "get"))).isEqualTo("second");
     }
   }
@@ -195,7 +189,7 @@ class LostClientsTest extends BridgeHost {
       client.send(RawClient.send("holdfast.object.jobs", "numbered", op("get", 1)));
       client.send(new JsonObject().put("type", "register").put("address", "holdfast.watch.jobs"));
       assertThat(client.read().getString("address")).isEqualTo("holdfast.watch.jobs");
-      until("both calls and the watch wait", () -> waiting(client, "jobs").equals(2));
+      until("both calls and the watch wait", Duration.ofSeconds(10), () -> waiting(client, "jobs").equals(2));
       await(bridge.stop());
       JsonObject unnumbered = client.read();
       assertThat(unnumbered.getString("address")).isEqualTo("unnumbered");

@@ -1,14 +1,15 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.model.JavaValues;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -39,8 +40,8 @@ class NodeWorkersIT extends BridgeHost {
     caller = await(SharedObjects.connect(vertx()));
   }
 
-  private HoldfastProcess worker(int port) throws Exception {
-    HoldfastProcess worker = closing(NodeProgram.start(Path.of("."), "src/test/node/worker_cases.mjs",
+  private CommandRun worker(int port) throws Exception {
+    CommandRun worker = closing(NodeProgram.start(Path.of("."), "src/test/node/worker_cases.mjs",
         "127.0.0.1:" + port, HexFormat.of().formatHex(RawClient.KEY)));
     worker.awaitLine("ATTACHED");
     return worker;
@@ -143,7 +144,7 @@ class NodeWorkersIT extends BridgeHost {
 
   @Test
   void closingFinishesWhatRunsAndEndsTheProcess() throws Exception {
-    HoldfastProcess worker = worker(bridge().port());
+    CommandRun worker = worker(bridge().port());
     assertThat(await(call("close"))).isEqualTo(Value.of("last"));
     worker.awaitLine("CLOSED");
     assertThat(worker.ended().code()).isZero();

@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.BridgeAddress;
@@ -23,17 +25,13 @@ class OrderlyRestartTest {
   @TempDir
   private Path data;
 
-  private static <T> T await(Future<T> future) {
-    return BridgeHost.await(future);
-  }
-
   private static Bridge bridge(KeptHost host) {
     return await(Bridge.start(host.host(), new BridgeOptions(RawClient.KEY).setAddress("127.0.0.1", 0)));
   }
 
   private static void untilWaiting(KeptHost host, String object, int calls) {
     AtomicReference<Value> waiting = new AtomicReference<>();
-    host.eventually(calls + " calls wait in " + object, () -> {
+    until(calls + " calls wait in " + object, () -> {
       TestCall.call(host.host(), object, "describe").onSuccess(told -> waiting.set(((DictValue) told).get("waiting")));
       return Value.of(calls).equals(waiting.get());
     });

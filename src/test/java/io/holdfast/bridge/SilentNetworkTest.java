@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.BridgeAddress;
@@ -93,7 +95,7 @@ class SilentNetworkTest extends BridgeHost {
     await(paused.future());
     int passed = proxy.passed();
     await(other.queue(name + "-items", String.class).put("item"));
-    eventually("the answer to reach the paused client", () -> proxy.passed() > passed);
+    until("the answer to reach the paused client", () -> proxy.passed() > passed);
     if (silent) {
       proxy.silence();
     }
@@ -101,7 +103,7 @@ class SilentNetworkTest extends BridgeHost {
     assertThat(order).isEmpty();
     goOn.countDown();
     await(lost);
-    eventually("the answer", item::isComplete);
+    until("the answer", item::isComplete);
     assertThat(order).containsExactly("told", "answer");
   }
 

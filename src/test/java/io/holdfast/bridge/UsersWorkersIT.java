@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,12 +10,12 @@ import io.holdfast.access.UserEntry;
 import io.holdfast.access.UserKey;
 import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -67,7 +68,7 @@ class UsersWorkersIT extends BridgeHost {
     return workers;
   }
 
-  private HoldfastProcess node(String user) throws Exception {
+  private CommandRun node(String user) throws Exception {
     return closing(NodeProgram.start(Path.of("."), "src/test/node/worker_cases.mjs", "localhost:" + bridge().port(),
         HexFormat.of().formatHex(key(user).getBytes(StandardCharsets.UTF_8)), user, certificates.certificate("host")));
   }
@@ -87,7 +88,7 @@ class UsersWorkersIT extends BridgeHost {
   void aUserWithThePermissionsAttachesAWorkerInNode() throws Exception {
     node("worker").awaitLine("ATTACHED");
     assertThat(call("echo", 3)).isEqualTo(Value.of(3));
-    HoldfastProcess.Ended refused = node("reader").ended();
+    CommandRun.Ended refused = node("reader").ended();
     assertThat(refused.code()).isNotZero();
     assertThat(refused.err()).anyMatch(line -> line.contains("Denied") && line.contains("attach"));
   }

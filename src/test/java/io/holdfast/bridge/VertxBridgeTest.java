@@ -1,5 +1,7 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -184,7 +186,7 @@ class VertxBridgeTest extends BridgeHost {
     connected.create("counter", "kept");
     await(first.close());
     connected.expectClosed();
-    eventually("the port being free", () -> isFree(first.port())); // the selector lets go of it in its next round
+    until("the port being free", () -> isFree(first.port())); // the selector lets go of it in its next round
 
     VertxBridge second = await(VertxBridge.start(host(), first.port()));
     closing(() -> await(second.close()));

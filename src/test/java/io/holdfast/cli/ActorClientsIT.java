@@ -1,16 +1,20 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
 import io.holdfast.client.WatchEvent;
 import io.holdfast.http.Program;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +40,7 @@ class ActorClientsIT {
   static Path directory;
 
   private static Vertx vertx;
-  private static ServedShop shop;
+  private static TestHost shop;
 
   @BeforeAll
   static void serve() throws Exception {
@@ -47,8 +51,8 @@ class ActorClientsIT {
     allow("typed", "*", "*", "--type", "cart");
     Files.writeString(directory.resolve("conf.json"), """
         {"access": {"users": "conf/users.json"}, "limits": {"python": {"graceMs": 2000}}}""");
-    shop = ServedShop.start(directory, "--http", "127.0.0.1:0", "--config", "conf.json", "--declare",
-        "get_cart({0})=cart", "--declare", "get_shelf({row},{column})=cart");
+    shop = ServedShop.host(directory, "--http", "127.0.0.1:0", "--config", "conf.json",
+        "--declare", "get_cart({0})=cart", "--declare", "get_shelf({row},{column})=cart").start();
     vertx = Vertx.vertx();
   }
 
@@ -62,10 +66,10 @@ class ActorClientsIT {
   @AfterAll
   static void stop() {
     shop.close();
-    Program.await(vertx.close());
+    await(vertx.close());
   }
 
-  private static void runs(HoldfastProcess program) throws Exception {
+  private static void runs(CommandRun program) throws Exception {
     try (program) {
       succeeded(program.ended());
     }
@@ -73,41 +77,42 @@ class ActorClientsIT {
 
   @Test
   void pythonCallsThemWithThreadsAndWithAsyncio() throws Exception {
-    runs(shop.python("actors.py", "bridge", "calls"));
+    runs(ServedShop.python(shop, "actors.py", "bridge", "calls"));
   }
 
   @Test
   void nodeCallsThem() throws Exception {
-    runs(shop.node("calls"));
+    runs(ServedShop.node(shop, "calls"));
   }
 
   @Test
   void nodeReadsSearchesMendsAndFollowsTheirStates() throws Exception {
-    runs(shop.node("states"));
+    runs(ServedShop.node(shop, "states"));
   }
 
   @Test
   void theStandardLibraryCallsThemByTheirType() throws Exception {
-    runs(shop.python("stock_actors.py", "python", "calls"));
+    runs(ServedShop.python(shop, "stock_actors.py", "python", "calls"));
     assertThat(shop.call("cart/stock/o%27hara%2A", "items")).isEqualTo("{\"tea\":1}");
   }
 
   @Test
   void aDeclarationGivesThemAnotherTypeid() throws Exception {
-    runs(shop.python("stock_actors.py", "python", "declared"));
+    runs(ServedShop.python(shop, "stock_actors.py", "python", "declared"));
   }
 
   @Test
   void aDeclarationWithoutAKeyOrWithOptionsStopsTheStart() throws Exception {
-    try (ServedShop refused = ServedShop.start(directory, "--data", "other", "--declare", "Cart()=cart", "--declare",
-        "main=cart", "--declare", "get({0})=cart,size=3")) {
-      assertThat(refused.ended().err()).hasSize(3).allSatisfy(line -> assertThat(line).contains("get_cart({0})=cart"));
+    try (TestHost refused = ServedShop.host(directory, "--data", "other", "--declare", "Cart()=cart",
+        "--declare", "main=cart", "--declare", "get({0})=cart,size=3").start()) {
+      assertThat(refused.command().ended().out()).hasSize(3).allSatisfy(line -> assertThat(line)
+          .contains("get_cart({0})=cart"));
     }
   }
 
   @Test
   void theShellCallsListsAndWatchesThem() throws Exception {
-    try (HoldfastProcess watch = HoldfastProcess.start(directory, ServedShop.WITH_KEY, "watch", "--at",
+    try (CommandRun watch = CommandRun.start(directory, TestHost.WITH_KEY, "watch", "--at",
         shop.at("bridge"), "cart/shell")) {
       watch.awaitLine("0 (state)");
       assertThat(shop.run("ls", "cart/shell").out()).noneMatch(line -> line.startsWith("cart/"));
@@ -116,10 +121,10 @@ class ActorClientsIT {
       assertThat(shop.run("ls", "cart/shell", "--type", "cart").out()).last().asString().matches("cart/shell +cart .*");
       assertThat(succeeded(shop.run("who", "cart/shell")).out()).contains("Nobody holds it.");
       shop.call("cart/shell", "abandon");
-      ServedShop.until("the watch shows the deletion", () -> watch.awaitLine("").endsWith(" deleted"));
+      until("the watch shows the deletion", () -> watch.awaitLine("").endsWith(" deleted"));
       shop.call("cart/shell", "drop");
       assertThat(shop.call("cart/shell", "add", "milk", "1")).isEqualTo("1");
-      ServedShop.until("the watch shows the next cart", () -> watch.awaitLine("").contains("{\"milk\":1}"));
+      until("the watch shows the next cart", () -> watch.awaitLine("").contains("{\"milk\":1}"));
     }
     assertThat(shop.run("call", "kart/1", "items").onlyError()).contains("cart, counter, stock");
     assertThat(shop.run("call", "cart/100%", "items").onlyError()).contains("'cart/100%25'");
@@ -177,7 +182,7 @@ class ActorClientsIT {
         "items"));
     assertThat(shop.run("ls", "--user", "one", "--authkey-file", "one.key").out()).hasSize(2).last().asString()
         .startsWith("cart/500 ");
-    ServedShop.until("the messages have arrived, which no user could send",
+    until("the messages have arrived, which no user could send",
         () -> shop.call("stock/salt", "reserved").equals("10"));
   }
 
@@ -209,42 +214,41 @@ class ActorClientsIT {
   /** A watch that waits keeps its actor. These pause, so they meet another actor, whose facts begin at 1 again. */
   @Test
   void proxiesAndWatchesGoOnAtTheNextActorOfTheName(@TempDir Path own) throws Exception {
-    try (ServedShop empty = ServedShop.start(own)) { // the carts of other tests would stay loaded for minutes
+    try (TestHost empty = ServedShop.host(own).start()) { // the carts of other tests would stay loaded for minutes
       removeWatchedCart(empty);
     }
   }
 
-  private static void removeWatchedCart(ServedShop shop) throws Exception {
+  private static void removeWatchedCart(TestHost shop) throws Exception {
     shop.call("cart/removed", "add", "tea", "1");
-    SharedObjects java = Program.await(SharedObjects.connect(vertx, BridgeAddress.of(shop.at("bridge"),
-        ServedShop.KEY)));
+    SharedObjects java = await(SharedObjects.connect(vertx, BridgeAddress.of(shop.at("bridge"), TestHost.KEY)));
     BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
     Watch watch = java.watch("cart/removed", 0).pause().handler(events::add).fetch(1);
     assertThat(events.poll(60, TimeUnit.SECONDS).toString()).contains("tea");
     long first = watch.incarnation();
-    try (HoldfastProcess python = shop.python("actors.py", "bridge", "removal");
-        HoldfastProcess node = shop.node("removal");
-        HoldfastProcess stock = shop.python("stock_actors.py", "python", "later")) {
+    try (CommandRun python = ServedShop.python(shop, "actors.py", "bridge", "removal");
+        CommandRun node = ServedShop.node(shop, "removal");
+        CommandRun stock = ServedShop.python(shop, "stock_actors.py", "python", "later")) {
       python.awaitLine("WATCHING");
       node.awaitLine("WATCHING");
       assertThat(stock.awaitLine("HAS")).isEqualTo("HAS {'tea': 1}");
       shop.call("cart/removed", "abandon");
       python.awaitLine("DELETED");
       node.awaitLine("DELETED");
-      ServedShop.until("no cart is loaded", () -> new JsonObject(shop.call("", "overview")).getJsonArray("actors")
+      until("no cart is loaded", () -> new JsonObject(shop.call("", "overview")).getJsonArray("actors")
           .stream().map(JsonObject.class::cast)
           .noneMatch(use -> use.getString("type").equals("cart") && use.getLong("loaded") > 0));
       shop.call("cart/removed", "add", "milk", "1");
       watch.resume();
       assertThat(events.poll(60, TimeUnit.SECONDS)).isInstanceOf(WatchEvent.Gap.class).asString().contains("milk");
       assertThat(watch.incarnation()).isGreaterThan(first);
-      for (HoldfastProcess program : List.of(python, node, stock)) {
+      for (CommandRun program : List.of(python, node, stock)) {
         program.type("go on");
         succeeded(program.ended());
       }
       assertThat(stock.awaitLine("HAS")).isEqualTo("HAS {'milk': 1}");
     } finally {
-      Program.await(java.close());
+      await(java.close());
     }
   }
 }

@@ -1,11 +1,14 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +32,15 @@ class ActorHostsIT {
 
   @Test
   void anImportedJournalDeliversEachMessageOnceAndOldProxiesGoOn() throws Exception {
-    try (ServedShop first = ServedShop.start(directory, "--declare", "full=queue,maxsize=1");
-        HoldfastProcess stock = first.python("stock_actors.py", "python", "later")) {
+    try (TestHost first = ServedShop.host(directory, "--declare", "full=queue,maxsize=1").start();
+        CommandRun stock = ServedShop.python(first, "stock_actors.py", "python", "later")) {
       stock.awaitLine("HAS {}");
       first.call("full", "put", "first");
       first.call("cart/waits", "tell", "full", "put", "second", "1");
       first.call("cart/failed", "tell", "full", "no_such_operation", "1", "1");
-      ServedShop.until("a failure", () -> first.call("cart/failed", "describe").contains("\"failed\":1"));
+      until("a failure", () -> first.call("cart/failed", "describe").contains("\"failed\":1"));
       first.call("cart/removed", "add", "tea", "2");
-      ServedShop.until("the sender has stored the delivery",
+      until("the sender has stored the delivery",
           () -> first.call("cart/removed", "facts", "0").matches("(?!.*message_sent).*state_set.*"));
       first.stop();
       forgetDelivery("cart/removed");
@@ -51,12 +54,12 @@ class ActorHostsIT {
       assertThat(journal("export", "--data", "restored", "--without-sessions", "-").stream().skip(1))
           .containsExactlyElementsOf(exported.subList(1, exported.size()));
 
-      try (ServedShop second = ServedShop.start(directory, "--data", "restored", "--python", first.at("python"))) {
+      try (TestHost second = ServedShop.host(directory, "--data", "restored", "--python", first.at("python")).start()) {
         assertThat(second.call("", "failed_messages", "cart/failed")).contains("no operation 'no_such_operation'");
         assertThat(second.call("full", "get")).contains("first");
         assertThat(second.call("full", "get")).contains("second");
         second.call("cart/removed", "add", "tea", "100"); // its message arrives after the old one
-        ServedShop.until("the stock has it", () -> Integer.parseInt(second.call("stock/tea", "reserved")) >= 100);
+        until("the stock has it", () -> Integer.parseInt(second.call("stock/tea", "reserved")) >= 100);
         assertThat(second.call("stock/tea", "reserved")).isEqualTo("102");
         assertThat(second.call("full", "size")).isEqualTo("0");
         stock.type("go on");
@@ -79,15 +82,15 @@ class ActorHostsIT {
   void clientsCallThemAtAHostThatDoesNotLeadAndHasNoClasses() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     String address = ClusterOfHosts.freeAddress();
-    try (ServedShop leader = ServedShop.start(directory, "--data", "leader", "--cluster", address, "--expect", "1",
-        "--cluster-secret-file", "secret", "--http", "127.0.0.1:0")) {
+    try (TestHost leader = ServedShop.host(directory, "--data", "leader", "--cluster", address, "--expect", "1",
+        "--cluster-secret-file", "secret", "--http", "127.0.0.1:0").start()) {
       assertThat(leader.at("http")).isNotNull();
-      try (ServedShop other = ServedShop.withoutClasses(directory, "--in-memory", "--data", "other", "--cluster",
-          ClusterOfHosts.freeAddress(), "--join", address, "--cluster-secret-file", "secret");
-          HoldfastProcess stock = other.python("stock_actors.py", "python", "calls");
-          HoldfastProcess python = other.python("actors.py", "bridge", "calls");
-          HoldfastProcess node = other.node("calls")) {
-        for (HoldfastProcess program : List.of(stock, python, node)) {
+      try (TestHost other = new TestHost(directory, List.of("--in-memory", "--data", "other",
+          "--cluster", ClusterOfHosts.freeAddress(), "--join", address, "--cluster-secret-file", "secret")).start();
+          CommandRun stock = ServedShop.python(other, "stock_actors.py", "python", "calls");
+          CommandRun python = ServedShop.python(other, "actors.py", "bridge", "calls");
+          CommandRun node = ServedShop.node(other, "calls")) {
+        for (CommandRun program : List.of(stock, python, node)) {
           succeeded(program.ended());
         }
         assertThat(leader.call("cart/200", "items")).isEqualTo("{\"tea\":23}");

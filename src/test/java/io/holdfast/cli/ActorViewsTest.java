@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +18,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Overview.Thresholds;
 import io.holdfast.server.settings.AuthKey;
@@ -33,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -79,10 +80,6 @@ class ActorViewsTest {
   private void makeStock(int count) {
     await(Future.all(IntStream.range(0, count).mapToObj(key -> objects.actor(Stock.class, "" + key).reserve("", 1))
         .toList()));
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 
   @Test
@@ -224,7 +221,7 @@ class ActorViewsTest {
     assertThat(discard.err()).anyMatch(line -> line.contains("cart/42 was left out"));
     assertThat(discard.code()).isEqualTo(ExitCode.FAILED);
     assertThat(host.run("abort", "cart/42").out()).containsExactly("Aborted abandon of cart/42. It had no effect.");
-    assertThatThrownBy(() -> await(hung)).hasCauseInstanceOf(Cancelled.class);
+    assertThatThrownBy(() -> await(hung)).isInstanceOf(Cancelled.class);
     assertThat(await(next)).isEqualTo(2);
     assertThat(host.run("abort", "cart/42").code()).isEqualTo(ExitCode.FAILED);
   }

@@ -1,5 +1,7 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.access.Permission;
 import io.holdfast.access.UserEntry;
 import io.holdfast.access.UserKey;
@@ -7,11 +9,12 @@ import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.AuthKey;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -48,10 +51,6 @@ final class AnasHost implements AutoCloseable {
         .setAddress("127.0.0.1", 0).setUsers(new Users(UsersFile.EMPTY.with(ana)));
     bridge = await(Host.start(vertx, settings).compose(host -> Bridge.start(host, options)));
     Files.writeString(directory.resolve("ana.key"), ANAS_KEY);
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   Vertx vertx() {

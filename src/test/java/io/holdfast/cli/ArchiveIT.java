@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
@@ -77,11 +78,11 @@ class ArchiveIT {
   }
 
   private void run(List<String> command) throws Exception {
-    Ended ended = HoldfastProcess.startCommand(directory, Map.of(), command).ended();
+    Ended ended = CommandRun.program(directory, Map.of(), command).ended();
     assertThat(ended.code()).as("%s: %s", command, ended).isZero();
   }
 
-  private HoldfastProcess holdfast(Map<String, String> more, String... arguments) throws IOException {
+  private CommandRun holdfast(Map<String, String> more, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(ROOT
         ? List.of("setpriv", "--reuid=" + OTHER_USER, "--regid=" + OTHER_USER, "--clear-groups") : List.of());
     command.add(release.resolve("holdfast").toString());
@@ -89,7 +90,7 @@ class ArchiveIT {
     Map<String, String> environment = new HashMap<>(Map.of("HOME", home.toString(), "XDG_CACHE_HOME", "", "JAVA_HOME",
         System.getProperty("java.home")));
     environment.putAll(more);
-    return HoldfastProcess.startCommand(home, environment, command);
+    return CommandRun.program(home, environment, command);
   }
 
   /** Also proves that the class archive of the first start is used, and that a damaged one does no harm. */
@@ -101,7 +102,7 @@ class ArchiveIT {
     Map<String, String> asService = Map.of("NOTIFY_SOCKET", "/run/systemd/notify", "PATH",
         tools + ":" + System.getenv("PATH"));
     try (NewFiles inHome = new NewFiles(home); NewFiles inCache = new NewFiles(home.resolve(".cache/holdfast"));
-        HoldfastProcess host = holdfast(asService, "serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0",
+        CommandRun host = holdfast(asService, "serve", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0",
             "--http", "127.0.0.1:0")) {
       String bridge = host.awaitBridge();
       assertThat(inHome.await("told")).isNotNull();
@@ -193,7 +194,7 @@ class ArchiveIT {
     assertThat(unit).containsAnyOf("ExecStart=/opt/holdfast/holdfast ", "python3 -m holdfast.worker ");
     Path installed = Files.writeString(directory.resolve(name),
         unit.replace("/opt/holdfast/", release + "/"));
-    Ended ended = HoldfastProcess.startCommand(directory, Map.of(), List.of("systemd-analyze", "verify",
+    Ended ended = CommandRun.program(directory, Map.of(), List.of("systemd-analyze", "verify",
         installed.toString())).ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.err()).isEmpty();

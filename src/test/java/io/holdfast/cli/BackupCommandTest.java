@@ -7,10 +7,12 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.KeptHost;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -94,11 +96,11 @@ class BackupCommandTest {
   @Test
   void historyAndRevertCountBackFromTheClustersTime() throws Exception {
     try (KeptHost host = new KeptHost(directory, Instant.parse("2100-01-01T09:00:00Z").toEpochMilli())) {
-      String at = "--at=127.0.0.1:" + Bridge.start(host.host(), new BridgeOptions(ServedShop.KEY.getBytes(UTF_8))
+      String at = "--at=127.0.0.1:" + Bridge.start(host.host(), new BridgeOptions(TestHost.KEY.getBytes(UTF_8))
           .setAddress("127.0.0.1", 0)).await().port();
-      assertThat(CommandRun.run(directory, ServedShop.WITH_KEY, "history", "account/", "--since=10m ago", at).out())
+      assertThat(CommandRun.run(directory, TestHost.WITH_KEY, "history", "account/", "--since=10m ago", at).out())
           .anyMatch(line -> line.contains("after 2100-01-01T08:50"));
-      assertThat(CommandRun.run(directory, ServedShop.WITH_KEY, "revert", "account/", "--time=2100-01-01T08:50Z", at)
+      assertThat(CommandRun.run(directory, TestHost.WITH_KEY, "revert", "account/", "--time=2100-01-01T08:50Z", at)
           .code()).isZero();
     }
   }

@@ -1,12 +1,15 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.KeptHost;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -20,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,10 +64,6 @@ class BackupIT {
     }
   }
 
-  private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
-
   @Test
   void aBackupUnderLoadHasOneMomentOfAllObjects() throws Exception {
     // small snapshots, so that the journal replaces its files while they are read
@@ -76,17 +74,16 @@ class BackupIT {
       assertThat(run("users", "allow", user[0], "", user[1]).code()).isZero();
     }
     Vertx vertx = Vertx.vertx();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--config", "conf.json")) {
-      String at = host.awaitBridge();
-      SharedObjects objects = get(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1",
+    try (TestHost host = TestHost.serve(directory, "--config", "conf.json")) {
+      String at = host.at("bridge");
+      SharedObjects objects = await(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1",
           Integer.parseInt(at.substring(at.indexOf(':') + 1)),
           AuthKey.read(directory.resolve("data/authkey"), "test"))));
       List<Writer> writers = new ArrayList<>();
       List<Future<Void>> ends = new ArrayList<>();
       for (int i = 0; i < WRITERS; i++) {
-        get(objects.host().create("counter", Optional.of("first/" + i), DictValue.of()));
-        get(objects.host().create("counter", Optional.of("second/" + i), DictValue.of()));
+        await(objects.host().create("counter", Optional.of("first/" + i), DictValue.of()));
+        await(objects.host().create("counter", Optional.of("second/" + i), DictValue.of()));
         writers.add(new Writer(objects, i));
       }
       writers.forEach(writer -> ends.add(writer.write()));
@@ -95,12 +92,12 @@ class BackupIT {
       assertThat(exported.code()).as("%s", exported).isZero();
       assertThat(exported.onlyError()).contains("exported " + 2 * WRITERS + " objects");
       writers.forEach(writer -> writer.stopped = true);
-      get(Future.all(ends));
+      await(Future.all(ends));
       assertThat(writers).allMatch(writer -> writer.answered > 0);
       hasOneMoment(before);
       refusals(at);
     } finally {
-      get(vertx.close());
+      await(vertx.close());
     }
   }
 

@@ -1,14 +1,16 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.KeptHost;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.Value;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ class BackupToS3IT {
   private Path directory;
 
   private Ended run(Map<String, String> environment, int code, String... arguments) throws Exception {
-    Ended ended = HoldfastProcess.start(directory, environment, arguments).ended();
+    Ended ended = CommandRun.fork(directory, environment, arguments).ended();
     assertThat(ended.code()).as("%s", ended).isEqualTo(code);
     assertThat(ended.toString()).doesNotContain(S3Server.KEY_ID, S3Server.SECRET, "another secret");
     return ended;
@@ -49,12 +51,11 @@ class BackupToS3IT {
   void aHostIsBackedUpAndRestoredAndGoesOnWhenTheBucketIsGone() throws Exception {
     assumeTrue(Terminal.ofProcess().program("weed").isPresent(), "SeaweedFS is not installed");
     try (S3Server s3 = new S3Server(directory.resolve("s3"));
-        HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-            "--declare", "hits=counter")) {
-      String at = host.awaitBridge();
+        TestHost host = TestHost.serve(directory, "--declare", "hits=counter")) {
+      String at = host.at("bridge");
       s3.awaitBucket();
       Map<String, String> keys = s3.environment();
-      try (HoldfastProcess backup = HoldfastProcess.start(directory, keys, "backup", "run", ARCHIVE, "--every", "200ms",
+      try (CommandRun backup = CommandRun.fork(directory, keys, "backup", "run", ARCHIVE, "--every", "200ms",
           "--at", at)) {
         String first = backup.awaitLine("20").split(" ")[0];
         run(keys, 0, "call", "--at", at, "hits", "add", "7");
@@ -75,7 +76,7 @@ class BackupToS3IT {
         assertThat(backup.awaitLine("20")).as("the service goes on").contains("backup 4 added");
 
         s3.close();
-        Events.until(() -> top(at).contains("The latest attempt failed"), "the failure in top");
+        until("the failure in top", () -> top(at).contains("The latest attempt failed"));
         assertThat(run(keys, 0, "call", "--at", at, "hits", "add", "1").out()).containsExactly("9");
         Ended stopped = backup.terminate().ended();
         assertThat(stopped.code()).isZero();
@@ -97,7 +98,7 @@ class BackupToS3IT {
     try (MockBucket bucket = bucketWithABackup()) {
       bucket.refusal = "503 SlowDown";
       bucket.breaksDownloads = true;
-      try (HoldfastProcess restore = HoldfastProcess.start(directory, bucket.environment(), "backup", "restore",
+      try (CommandRun restore = CommandRun.fork(directory, bucket.environment(), "backup", "restore",
           "s3://bucket", "--data", "restored")) {
         assertThat(restore.awaitError("SlowDown")).contains("trying again");
         bucket.refusal = null;
@@ -146,9 +147,9 @@ class BackupToS3IT {
       pod.forEach((name, value) -> list.add(name + "=" + value));
       list.addAll(HostJvm.command());
       list.addAll(List.of("backup", "list", "s3://bucket"));
-      assertThat(HoldfastProcess.startCommand(directory, Map.of(), list).ended().onlyError()).contains("1 backup");
+      assertThat(CommandRun.program(directory, Map.of(), list).ended().onlyError()).contains("1 backup");
       Files.writeString(token, "another secret");
-      assertThat(HoldfastProcess.startCommand(directory, Map.of(), list).ended().onlyError())
+      assertThat(CommandRun.program(directory, Map.of(), list).ended().onlyError())
           .contains("AWS_WEB_IDENTITY_TOKEN_FILE", "trust policy").doesNotContain("another secret");
     }
   }

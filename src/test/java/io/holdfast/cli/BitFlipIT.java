@@ -1,18 +1,20 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.BitFlips;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -50,10 +52,10 @@ class BitFlipIT {
     private final String cluster = ClusterOfHosts.freeAddress();
     private final String bridge = ClusterOfHosts.freeAddress();
     private final Path data = Files.createDirectory(directory.resolve("host" + hosts.size()));
-    private HoldfastProcess process;
+    private CommandRun process;
 
     DamagedHost() throws Exception {
-      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), ServedShop.KEY),
+      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), TestHost.KEY),
           PosixFilePermissions.fromString("rw-------"));
     }
 
@@ -65,17 +67,17 @@ class BitFlipIT {
         serve.addAll(List.of("--cluster", cluster, "--cluster-secret-file", "secret", "--expect", "3", "--join",
             hosts.stream().map(each -> each.cluster).collect(Collectors.joining(","))));
       }
-      process = HoldfastProcess.start(directory, Map.of("JAVA_TOOL_OPTIONS", "-Dholdfast.test.scrubRestMs=1"),
+      process = CommandRun.fork(directory, Map.of("JAVA_TOOL_OPTIONS", "-Dholdfast.test.scrubRestMs=1"),
           serve.toArray(String[]::new));
     }
 
     Ended run(String command) throws Exception {
-      return CommandRun.run(directory, ServedShop.WITH_KEY, (command + " --at " + bridge).split(" "));
+      return CommandRun.run(directory, TestHost.WITH_KEY, (command + " --at " + bridge).split(" "));
     }
 
     /** Returns whether all reads were answered. Each answer must be right. */
     boolean readsAll() throws Exception {
-      Future<SharedObjects> client = SharedObjects.connect(vertx, bridge, ServedShop.KEY);
+      Future<SharedObjects> client = SharedObjects.connect(vertx, bridge, TestHost.KEY);
       List<Future<String>> reads = IntStream.range(0, DEBTS)
           .mapToObj(key -> client.compose(objects -> objects.actor(Debt.class, "" + key).read())).toList();
       Future.join(reads).eventually(() -> client.compose(SharedObjects::close)).otherwiseEmpty().await();
@@ -137,7 +139,7 @@ class BitFlipIT {
     }
     startAll();
     DamagedHost first = hosts.get(0);
-    SharedObjects client = SharedObjects.connect(vertx, first.bridge, ServedShop.KEY).await();
+    SharedObjects client = SharedObjects.connect(vertx, first.bridge, TestHost.KEY).await();
     for (int key = 0; key < DEBTS; key++) {
       client.actor(Debt.class, "" + key).write(key + " owes 1000").await();
       client.queue("jobs", String.class).put("job " + key + " owes 1000").await();

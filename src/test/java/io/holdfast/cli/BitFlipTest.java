@@ -1,20 +1,22 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.BitFlips;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
@@ -34,8 +36,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
@@ -79,7 +79,7 @@ class BitFlipTest {
       await(host.create("queue", "jobs", DictValue.of()));
       await(Future.all(JOBS.stream().map(job -> TestCall.call(host, "jobs", "put", job)).toList()));
       debts.forEach((key, text) -> await(call(key, "write", text)));
-      Events.until(() -> !files(SNAPSHOT).isEmpty(), "a snapshot");
+      until("a snapshot", () -> !files(SNAPSHOT).isEmpty());
       stop();
       LogFiles.deleteAll(data().resolve("journal/checkpoint"));
       start();
@@ -95,10 +95,6 @@ class BitFlipTest {
   void end() {
     System.clearProperty(REST);
     stop();
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 
   private Path data() {
@@ -191,7 +187,7 @@ class BitFlipTest {
   }
 
   private void awaitRepair() {
-    Events.until(() -> metric("damage") > 0 && metric("damaged.files") == 0, "the repair");
+    until("the repair", () -> metric("damage") > 0 && metric("damaged.files") == 0);
   }
 
   private void assertJournalIsWhole() throws Exception {
@@ -235,8 +231,7 @@ class BitFlipTest {
   private void assertWholeOrRefused(String kind) throws Exception {
     try {
       start();
-    } catch (BadJournal | ExecutionException refused) {
-      assertThat(refused instanceof BadJournal ? refused : refused.getCause()).as(kind).isInstanceOf(BadJournal.class);
+    } catch (BadJournal refused) {
       assertThat(kind).as("%s", refused).doesNotContain("scratch", "checkpoint", "lock");
       return;
     }
@@ -271,9 +266,9 @@ class BitFlipTest {
     System.setProperty(REST, "1");
     start(30_000);
     for (int round = 0; round < TestExtent.of(2, 2, 60); round++) {
-      Events.until(() -> files(ACTORS).size() == 1, "the deletion of the damaged file");
+      until("the deletion of the damaged file", () -> files(ACTORS).size() == 1);
       Path file = files(ACTORS).get(0);
-      Events.until(() -> {
+      until("a new file", () -> {
         try {
           BitFlips.anywhere(file, random); // again and again, because the block may be overwritten unread
         } catch (IOException replaced) {
@@ -281,7 +276,7 @@ class BitFlipTest {
         }
         await(Future.all(random.ints(0, 2 * DEBTS).distinct().limit(20).mapToObj(this::change).toList()));
         return false;
-      }, "a new file");
+      });
       assertThat(failedReads()).isZero();
     }
     stop();
@@ -322,7 +317,7 @@ class BitFlipTest {
           last.getIndex() + later))));
     }
     assertThat(export().onlyError()).contains("damaged", "holdfast top").doesNotContain("journal check");
-    Events.until(() -> metric("failed.snapshots") > 0, "a snapshot that fails");
+    until("a snapshot that fails", () -> metric("failed.snapshots") > 0);
     assertThat(metric("damaged.files")).isOne();
     assertThat(top()).contains("The journal is damaged", "so the log keeps growing");
     for (Path obstacle : obstacles) {
@@ -371,7 +366,7 @@ class BitFlipTest {
     System.setProperty(REST, "1");
     start();
     BitFlips.anywhere(files("journal/scratch/facts").get(3), random);
-    Events.until(() -> journal.health().problems().toString().contains("Restart this host"), "the advice");
+    until("the advice", () -> journal.health().problems().toString().contains("Restart this host"));
     stop();
     assertWholeOrRefused("scratch");
   }
@@ -382,7 +377,7 @@ class BitFlipTest {
     start();
     BitFlips.inText(files(ACTORS).get(0), "owes 1");
     assertThat(failedReads()).isPositive();
-    Events.until(() -> journal.health().problems().toString().contains("cannot be replaced"), "the advice");
+    until("the advice", () -> journal.health().problems().toString().contains("cannot be replaced"));
     stop();
     room = 1_000;
     assertThatThrownBy(this::start).hasMessageContaining("snapshot");

@@ -1,6 +1,6 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -8,7 +8,8 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.ActorKit;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.PreflightReport;
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.StatePage;
@@ -66,7 +67,7 @@ class ChangeReportTest {
 
   @Test
   void pythonsKitGivesTheSame() throws Exception {
-    try (HoldfastProcess driver = startPython("kits", ACCEPTED)) {
+    try (CommandRun driver = startPython("kits", ACCEPTED)) {
       driver.awaitLine("DONE");
     }
     assertAll(cases.stream().map(each -> () -> checkKit(each, Files.readString(directory.resolve(each.name())))));
@@ -85,7 +86,7 @@ class ChangeReportTest {
   @Test
   void theCommandsGiveThemForPython() throws Exception {
     try (PreflightHost host = new PreflightHost(directory, new JsonObject());
-        HoldfastProcess driver = startPython("workers", host.address)) {
+        CommandRun driver = startPython("workers", host.address)) {
       checkCommands(host, release -> {
         driver.type("" + release);
         driver.awaitLine("DONE");
@@ -109,7 +110,7 @@ class ChangeReportTest {
     return new URLClassLoader(new URL[] {directory.toUri().toURL()});
   }
 
-  private HoldfastProcess startPython(String function, String argument) throws IOException {
+  private CommandRun startPython(String function, String argument) throws IOException {
     cases = ChangeCase.all(false);
     for (int release = 0; release < 3; release++) {
       Files.writeString(directory.resolve("release" + release + ".py"), """
@@ -120,7 +121,7 @@ class ChangeReportTest {
           """ + sources("actor.py.txt", release));
     }
     Files.copy(ChangeCase.FILES.resolve("driver.py"), directory.resolve("driver.py"));
-    return HoldfastProcess.startCommand(directory, PreflightHost.environment(),
+    return CommandRun.program(directory, PreflightHost.environment(),
         List.of(PreflightHost.python(), "-c", "import driver; driver." + function + "('" + argument + "')"));
   }
 

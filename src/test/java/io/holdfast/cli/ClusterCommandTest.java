@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun.Ended;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -3,8 +3,9 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -77,7 +78,7 @@ class ClusterGuideIT {
     assertThat(blocks).hasSize(2);
     Map<String, String> key = Map.of("HOLDFAST_AUTHKEY", blocks.get(0).replaceAll("(?s).*AUTHKEY=(\\S+).*", "$1"));
     writeLauncher();
-    try (HoldfastProcess shell = HoldfastProcess.startCommand(directory, Map.of(), List.of("bash"))) {
+    try (CommandRun shell = CommandRun.program(directory, Map.of(), List.of("bash"))) {
       try {
         shell.type("mkfifo third");
         shell.type(blocks.get(0));
@@ -106,7 +107,7 @@ class ClusterGuideIT {
   @Test
   void aHostWithTheSettingsOfTheKubernetesExampleAnswersProbesAndPrometheusWhileItWaits() throws Exception {
     Files.writeString(directory.resolve("holdfast.json"), KubernetesManifest.settingsWithoutSecrets());
-    try (HoldfastProcess host = oneOfThree("--config", "holdfast.json", "--http", address(HTTP, 1))) {
+    try (CommandRun host = oneOfThree("--config", "holdfast.json", "--http", address(HTTP, 1))) {
       assertWaits(address(HTTP, 1));
       assertThat(host.kill().ended().out()).isEmpty();
     }
@@ -115,7 +116,7 @@ class ClusterGuideIT {
   @Test
   void aHostThatCannotOpenItsHttpPortDoesNotStart() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        HoldfastProcess host = oneOfThree("--http", "127.0.0.1:" + taken.getLocalPort())) {
+        CommandRun host = oneOfThree("--http", "127.0.0.1:" + taken.getLocalPort())) {
       Ended ended = host.ended();
       assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
       assertThat(ended.out()).isEmpty();
@@ -135,17 +136,17 @@ class ClusterGuideIT {
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
   }
 
-  private HoldfastProcess oneOfThree(String... more) throws IOException {
+  private CommandRun oneOfThree(String... more) throws IOException {
     Files.writeString(directory.resolve("secret"), "a secret that only hosts have");
     List<String> arguments = new ArrayList<>(List.of("serve", "--cluster", ClusterOfHosts.freeAddress(), "--expect",
         "3", "--cluster-secret-file", "secret", "--bridge", "127.0.0.1:0"));
     arguments.addAll(List.of(more));
-    return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "a key of all clients"),
+    return CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", "a key of all clients"),
         arguments.toArray(String[]::new));
   }
 
   /** Types the commands, and expects what stands behind them. */
-  private static void run(HoldfastProcess shell, String commands) throws Exception {
+  private static void run(CommandRun shell, String commands) throws Exception {
     for (String line : commands.split("\n")) {
       shell.type(line);
       if (line.contains("  # ")) {
@@ -166,12 +167,12 @@ class ClusterGuideIT {
   }
 
   /** A host that says that it is ready must take clients at once, because Kubernetes sends them there. */
-  private void awaitReadyLines(HoldfastProcess shell) throws Exception {
+  private void awaitReadyLines(CommandRun shell) throws Exception {
     await(address(HTTP, 1), KubernetesManifest.path("readinessProbe"), page -> page.statusCode() == 200);
     new Socket(InetAddress.getLoopbackAddress(), ports + PYTHON + 1).close();
     List<JsonObject> lines = new ArrayList<>();
     while (lines.size() < 3) {
-      lines.add(new JsonObject(shell.awaitLine("READY ").substring("READY ".length())));
+      lines.add(shell.awaitReady());
     }
     lines.sort(Comparator.comparing(line -> line.getString("data")));
     for (int host = 1; host <= 3; host++) {
@@ -198,7 +199,7 @@ class ClusterGuideIT {
     Ended status = CommandRun.run(directory, key, "cluster", "status", "--at", address(BRIDGE, host));
     assertThat(String.join("\n", status.out())).contains(address(CLUSTER, 1), address(CLUSTER, 2), address(CLUSTER, 3));
 
-    Ended popped = HoldfastProcess.startCommand(directory, key, List.of(
+    Ended popped = CommandRun.program(directory, key, List.of(
         PythonScript.newest().orElseThrow().program().toString(), "-c", PYTHON_CLIENT, address(PYTHON, host))).ended();
     assertThat(popped.out()).as("%s", popped).containsExactly("2");
   }

@@ -1,14 +1,16 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Shop;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.system.WorkDirectory;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -46,13 +48,13 @@ class ComebackIT {
     private final String bridge = ClusterOfHosts.freeAddress();
     private final String http = ClusterOfHosts.freeAddress();
     private final Path data = directory.resolve("host" + machines.size());
-    private HoldfastProcess process;
+    private CommandRun process;
 
     Machine() throws IOException {
       machines.add(this);
     }
 
-    HoldfastProcess start(boolean withActors) throws IOException {
+    CommandRun start(boolean withActors) throws IOException {
       List<String> serve = new ArrayList<>(List.of("serve", "--config", "settings.json", "--data", data.toString(),
           "--cluster", cluster, "--bridge", bridge, "--http", http, "--expect", "3", "--cluster-secret-file", "secret",
           "--join", machines.stream().map(each -> each.cluster).collect(Collectors.joining(",")),
@@ -61,12 +63,12 @@ class ComebackIT {
         serve.addAll(List.of("--classpath", Path.of("target/test-classes").toAbsolutePath().toString(), "--actors",
             Shop.StockActor.class.getName()));
       }
-      process = HoldfastProcess.start(directory, ServedShop.WITH_KEY, serve.toArray(String[]::new));
+      process = CommandRun.fork(directory, TestHost.WITH_KEY, serve.toArray(String[]::new));
       return process;
     }
 
     Ended run(String command, String... arguments) throws Exception {
-      return CommandRun.run(directory, ServedShop.WITH_KEY, Stream.of(command.split(" "), new String[] {"--at", bridge},
+      return CommandRun.run(directory, TestHost.WITH_KEY, Stream.of(command.split(" "), new String[] {"--at", bridge},
           arguments).flatMap(Stream::of).toArray(String[]::new));
     }
 

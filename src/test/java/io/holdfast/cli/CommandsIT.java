@@ -2,8 +2,10 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.json.JsonObject;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -22,14 +24,13 @@ class CommandsIT {
   @TempDir
   static Path directory;
 
-  private static HoldfastProcess host;
+  private static TestHost host;
   private static String bridge;
 
   @BeforeAll
   static void serve() throws Exception {
-    host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0", "--declare", "ls/b=queue",
-        "--declare", "ls/a=counter", "--declare", "ls/c=queue");
-    bridge = host.awaitBridge();
+    host = TestHost.serve(directory, "--declare", "ls/b=queue", "--declare", "ls/a=counter", "--declare", "ls/c=queue");
+    bridge = host.at("bridge");
   }
 
   @AfterAll
@@ -50,15 +51,15 @@ class CommandsIT {
 
   @Test
   void aRealProcessCallsWithTheKeyOfTheDataDirectory() throws Exception {
-    Ended ended = HoldfastProcess.run(directory, "call", "--at", bridge, "--create", "queue", "jobs", "put",
-        "{\"a\": 1}");
+    Ended ended = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "--create", "queue", "jobs", "put",
+        "{\"a\": 1}").ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).isEmpty();
-    ended = HoldfastProcess.run(directory, "call", "--at", bridge, "jobs", "get");
+    ended = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "jobs", "get").ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).containsExactly("{\"a\":1}");
     assertThat(ended.err()).isEmpty();
-    ended = HoldfastProcess.run(directory, "call", "--at", bridge, "jobs", "get", "wait=0");
+    ended = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "jobs", "get", "wait=0").ended();
     assertThat(ended.code()).as("%s", ended).isEqualTo(1);
     assertThat(ended.onlyError()).startsWith("holdfast: Empty: ");
   }
@@ -115,7 +116,7 @@ class CommandsIT {
   @Test
   void aCommandThatIsEndedWhileItWaitsTakesNothing() throws Exception {
     call("--create", "queue", "left", "size");
-    try (HoldfastProcess waiting = HoldfastProcess.start(directory, Map.of(), "call", "--at", bridge, "left", "get")) {
+    try (CommandRun waiting = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "left", "get")) {
       awaitWaiting("left", 1);
       waiting.terminate().ended();
       awaitWaiting("left", 0);
@@ -139,9 +140,8 @@ class CommandsIT {
   @Test
   void watchPrintsTheStateAndThenEveryFactUntilItIsStopped() throws Exception {
     call("--create", "counter", "watched", "add", "5");
-    try (HoldfastProcess watching = HoldfastProcess.start(directory, Map.of(), "watch", "--at", bridge, "watched");
-        HoldfastProcess json = HoldfastProcess.start(directory, Map.of(), "watch", "--at", bridge, "watched",
-            "--json")) {
+    try (CommandRun watching = CommandRun.fork(directory, Map.of(), "watch", "--at", bridge, "watched");
+        CommandRun json = CommandRun.start(directory, Map.of(), "watch", "--at", bridge, "watched", "--json")) {
       assertThat(watching.awaitLine("1 ")).isEqualTo("1 (state) became value=5");
       assertThat(json.awaitLine("{")).isEqualTo(
           "{\"number\":1,\"state\":[{\"fact\":\"became\",\"parts\":{\"value\":5}}]}");
@@ -163,11 +163,11 @@ class CommandsIT {
     call("--create", "counter", "numbered", "add", "5");
     call("numbered", "facts", "wait=0");
     call("numbered", "add", "1");
-    try (HoldfastProcess watching = HoldfastProcess.start(directory, Map.of(), "watch", "--at", bridge, "numbered",
+    try (CommandRun watching = CommandRun.start(directory, Map.of(), "watch", "--at", bridge, "numbered",
         "--from", "2")) {
       assertThat(watching.awaitLine("2 ")).isEqualTo("2 became value=6");
     }
-    Ended ended = HoldfastProcess.run(directory, "watch", "--at", bridge, "not-there");
+    Ended ended = CommandRun.run(directory, Map.of(), "watch", "--at", bridge, "not-there");
     assertThat(ended.code()).as("%s", ended).isEqualTo(1);
     assertThat(ended.onlyError()).contains("NoSuchObject").contains("not-there");
     ended = run(Map.of(), "watch", "numbered", "--from", "-1");
@@ -194,14 +194,12 @@ class CommandsIT {
   @LongTest
   @Test
   void aLongListingComesInPages() throws Exception {
-    List<String> declared = new ArrayList<>(List.of("serve", "--bridge", "127.0.0.1:0", "--data", "many"));
+    List<String> declared = new ArrayList<>();
     for (int i = 0; i < 1100; i++) {
       declared.addAll(List.of("--declare", "page-" + i + "=counter"));
     }
-    try (HoldfastProcess many = HoldfastProcess.start(directory, Map.of(), declared.toArray(new String[0]))) {
-      Ended ended = CommandRun.run(directory, Map.of(), "ls", "page-", "--json", "--at", many.awaitBridge(),
-          "--authkey-file",
-          "many/authkey");
+    try (TestHost many = TestHost.serve(directory.resolve("many"), declared.toArray(String[]::new))) {
+      Ended ended = many.run("ls", "page-", "--json");
       assertThat(ended.out()).hasSize(1100).doesNotHaveDuplicates();
     }
   }

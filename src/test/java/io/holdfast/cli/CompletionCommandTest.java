@@ -3,7 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class CompletionCommandTest {
     Ended printed = CommandRun.run(directory, Map.of(), "completion");
     assertThat(printed.code()).as("%s", printed).isZero();
     Files.writeString(directory.resolve("script"), String.join("\n", printed.out()) + "\n");
-    return HoldfastProcess.startCommand(directory, Map.of(), List.of(shell, "-c", commands)).ended();
+    return CommandRun.program(directory, Map.of(), List.of(shell, "-c", commands)).ended();
   }
 
   @Test

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.Value;
@@ -43,19 +44,19 @@ class ConsumersPageIT {
 
   @Test
   void onOneHost() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
-      runWorkers(host.awaitBridge());
+    try (TestHost host = TestHost.serve(directory)) {
+      runWorkers(host.at("bridge"));
     }
   }
 
   @Test
   @StartsCluster(electionTimeoutMs = 2_000)
   void atAFollower(@TempDir Path hosts) throws Exception {
-    Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("authkey"), HostProcess.KEY);
+    Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("authkey"), TestHost.KEY);
     try (ClusterOfHosts cluster = new ClusterOfHosts(hosts)) {
       List<ClusterOfHosts.Place> places = cluster.add(3, "--expect", "3");
       cluster.startAll();
-      HostProcess leader = cluster.owner();
+      TestHost leader = cluster.owner();
       runWorkers(places.stream().filter(place -> place.host() != leader).findFirst().orElseThrow().bridge());
     }
   }
@@ -70,7 +71,7 @@ class ConsumersPageIT {
     for (MatchResult program : programs) {
       await(parcels.put("keeps the job waiting"));
       await(orders.put("ann"));
-      try (HoldfastProcess worker = start(program.group(1), program.group(2).replace("127.0.0.1:7870", address))) {
+      try (CommandRun worker = start(program.group(1), program.group(2).replace("127.0.0.1:7870", address))) {
         while (!Value.of(1).equals(await(objects.describe("parcels")).entries().get(Value.of("waiting")))) {
           if (worker.endsWithin(20)) {
             throw new AssertionError(worker.ended());
@@ -79,7 +80,7 @@ class ConsumersPageIT {
         worker.terminate();
         assertThat(worker.endsWithin(500)).as("it waits for its job: %s", program.group(2)).isFalse();
         await(parcels.get());
-        HoldfastProcess.Ended ended = worker.ended();
+        CommandRun.Ended ended = worker.ended();
         assertThat(ended.code()).as("%s", ended).isEqualTo(program.group(1).equals("java") ? 143 : 0);
         assertThat(await(parcels.getNowait())).isEqualTo("parcel for ann");
         assertThat(await(orders.leased()) + await(orders.delayed()) + await(orders.size())).isZero();
@@ -87,7 +88,7 @@ class ConsumersPageIT {
     }
   }
 
-  private HoldfastProcess start(String language, String code) throws Exception {
+  private CommandRun start(String language, String code) throws Exception {
     if (language.equals("js")) {
       Files.writeString(directory.resolve("packer.mjs"),
           code.replace("'holdfast'", "'" + Path.of("clients/node/index.js").toUri() + "'"));
@@ -96,11 +97,10 @@ class ConsumersPageIT {
     if (language.equals("java")) {
       List<String> command = HostJvm.java();
       command.add(Files.writeString(directory.resolve("Packer.java"), code).toString());
-      return HoldfastProcess.startCommand(directory, Map.of(), command);
+      return CommandRun.program(directory, Map.of(), command);
     }
     Path python = PythonScript.newest().orElseGet(() -> Assumptions.abort("no Python is installed")).program();
-    return HoldfastProcess.startCommand(directory,
-        Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()),
+    return CommandRun.program(directory, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()),
         List.of(python.toString(), "-B", "-c", code));
   }
 

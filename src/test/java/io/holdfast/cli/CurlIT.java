@@ -1,13 +1,14 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
@@ -41,7 +42,7 @@ class CurlIT {
 
   @TempDir
   Path directory;
-  private final List<HoldfastProcess> processes = new ArrayList<>();
+  private final List<CommandRun> processes = new ArrayList<>();
   private final List<Socket> streams = new ArrayList<>();
   private String token;
 
@@ -58,7 +59,7 @@ class CurlIT {
     for (Socket stream : streams) {
       stream.close();
     }
-    for (HoldfastProcess process : processes) {
+    for (CommandRun process : processes) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.kill().ended();
     }
@@ -68,12 +69,12 @@ class CurlIT {
   void aPaymentThatIsRepeatedAcrossKillsIsMadeOnce() throws Exception {
     String at = ClusterOfHosts.freeAddress();
     String till = nginx(at, "/") + "/api/actors/till/eu/42/";
-    HoldfastProcess host = serveBehindProxy(at);
+    CommandRun host = serveBehindProxy(at);
     host.awaitLine("READY ");
     assertThat(pay(till, "evt_1")).isEqualTo(receipt(1));
 
     // Each payment is sent twice, and again after each failure, as the sender of a webhook does.
-    HoldfastProcess sender = start(List.of("bash", "-c", """
+    CommandRun sender = start(List.of("bash", "-c", """
         for n in $(seq 1 %d); do
           for again in 1 2; do
             curl -q --noproxy '*' --silent --fail --retry 100 --retry-all-errors --retry-delay 1 \
@@ -114,7 +115,7 @@ class CurlIT {
         assertThat(state.getString("key")).isEqualTo(key.getValue());
         assertThat(state.getJsonObject("state").getInteger("receipts")).isEqualTo(receipt);
       }
-      HoldfastProcess live = start(curlCommand("--no-buffer", proxy + "/api/actors/till/a/b/live"));
+      CommandRun live = start(curlCommand("--no-buffer", proxy + "/api/actors/till/a/b/live"));
       assertThat(live.awaitLine("data: ")).contains("\"key\":\"a/b\"");
       String receipt = curl("-d", "[1]", proxy + "/api/objects/till%2Fa%2Fb/pay").replaceAll("\\D", "");
       assertThat(live.awaitLine("data: ")).contains("\"receipts\":" + receipt);
@@ -126,12 +127,12 @@ class CurlIT {
   void aTokenIsValidOnASecondHostUntilItIsRevoked() throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that only hosts have");
     List<String> members = List.of(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
-    List<HoldfastProcess> hosts = new ArrayList<>();
+    List<CommandRun> hosts = new ArrayList<>();
     List<JsonObject> ready = new ArrayList<>();
     for (String member : members) {
       hosts.add(serve("127.0.0.1:0", "--cluster", member, "--join", String.join(",", members), "--expect", "1",
           "--cluster-secret-file", "secret", "--data", "host" + hosts.size()));
-      ready.add(ready(hosts.get(ready.size())));
+      ready.add(hosts.get(ready.size()).awaitReady());
     }
     List<String> tills = ready.stream().map(its -> "http://" + its.getString("http") + "/api/actors/till/1/").toList();
     assertThat(pay(tills.get(0), "evt_1")).isEqualTo(receipt(1));
@@ -142,13 +143,13 @@ class CurlIT {
     curl("-d", "", tills.get(1).replace("/1/", "/2/") + "drop");
     assertThat(hosts.get(1).awaitError("called drop")).contains("user 'shop'", "'token web' at 127.0.0.1");
 
-    List<HoldfastProcess> followers = new ArrayList<>();
+    List<CommandRun> followers = new ArrayList<>();
     for (String till : tills) {
       followers.add(start(curlCommand("--no-buffer", till + "live")));
       followers.get(followers.size() - 1).awaitLine("data: ");
     }
     holdfast("users", "revoke", "shop", "web");
-    for (HoldfastProcess follower : followers) {
+    for (CommandRun follower : followers) {
       assertThat(follower.ended().toString()).contains("event: problem", "revoked");
     }
     for (String till : tills) {
@@ -160,7 +161,7 @@ class CurlIT {
   void aHostWithItsDefaultsServesAllStreamsThatItPromisesAndCallsBesideThem() throws Exception {
     assumeMachine(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         && system.getMaxFileDescriptorCount() > STREAMS + 1_000, "a process may not open so many files");
-    URI till = URI.create("http://" + ready(serve("127.0.0.1:0")).getString("http") + "/api/actors/till/1/");
+    URI till = URI.create("http://" + serve("127.0.0.1:0").awaitReady().getString("http") + "/api/actors/till/1/");
     curl("-d", "[5]", till + "pay");
     for (int i = 0; i < STREAMS; i++) {
       readUntil(follow(till), "\"receipts\":1");
@@ -245,7 +246,7 @@ class CurlIT {
         """.formatted(processes.size(), at, location.replace(PROXY_PASS, "proxy_pass http://" + host + uri + ";")));
     start(List.of(installed("nginx"), "-e", "stderr", "-p", directory.toString(), "-c", settings.toString()));
     Path pid = Path.of(settings.toString().replaceFirst("conf$", "pid")); // nginx writes it when it listens
-    Events.until(() -> Files.exists(pid), "nginx");
+    until("nginx", () -> Files.exists(pid));
     return "http://" + at;
   }
 
@@ -256,34 +257,30 @@ class CurlIT {
     return found.get(0).toString();
   }
 
-  private HoldfastProcess serveBehindProxy(String at) throws IOException {
+  private CommandRun serveBehindProxy(String at) throws IOException {
     Files.writeString(directory.resolve("proxied.json"), "{\"http\": {\"behindProxy\": \"http://localhost\"}}");
     return serve(at, "--config", "proxied.json");
   }
 
-  private HoldfastProcess serve(String http, String... more) throws IOException {
+  private CommandRun serve(String http, String... more) throws IOException {
     return start(Stream.concat(Stream.of("./holdfast", "serve", "--users", "conf/users.json", "--http", http,
         "--bridge", "127.0.0.1:0", "--python", "off", "--actors", TillActor.class.getName(),
         "--classpath", Path.of("target/test-classes").toAbsolutePath().toString()), Stream.of(more)).toList());
-  }
-
-  private static JsonObject ready(HoldfastProcess host) throws Exception {
-    return new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
   }
 
   private String holdfast(String... arguments) throws Exception {
     return output(start(Stream.concat(Stream.of("./holdfast"), Stream.of(arguments)).toList()));
   }
 
-  private static String output(HoldfastProcess process) throws Exception {
+  private static String output(CommandRun process) throws Exception {
     Ended ended = process.ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     return String.join("\n", ended.out());
   }
 
   /** The launcher makes no class archive, because the directory for it does not exist. */
-  private HoldfastProcess start(List<String> command) throws IOException {
-    HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", KEY,
+  private CommandRun start(List<String> command) throws IOException {
+    CommandRun process = CommandRun.program(directory, Map.of("HOLDFAST_AUTHKEY", KEY,
         "TOKEN", String.valueOf(token), "JAVA_HOME", System.getProperty("java.home"),
         "XDG_CACHE_HOME", directory.resolve("no-cache").toString()), command);
     processes.add(process);

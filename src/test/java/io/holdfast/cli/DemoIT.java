@@ -3,7 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class DemoIT {
   void workersOfTwoLanguagesDoTheWorkAndOneOfThemIsKilled() throws Exception {
     assumeTrue(Arrays.stream(System.getenv("PATH").split(":"))
         .anyMatch(path -> Files.isExecutable(Path.of(path, "python3"))), "python3 is not installed");
-    Ended ended = HoldfastProcess.run(directory, "demo");
+    Ended ended = CommandRun.fork(directory, Map.of(), "demo").ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).last().isEqualTo(OK);
     assertThat(String.join("\n", ended.err())).containsPattern("killed python-[12] while it held job \\d+")
@@ -34,7 +35,7 @@ class DemoIT {
 
   @Test
   void withoutPythonTheWorkersAreInJava() throws Exception {
-    Ended ended = HoldfastProcess.start(directory, Map.of("PATH", directory.toString()), "demo").ended();
+    Ended ended = CommandRun.fork(directory, Map.of("PATH", directory.toString()), "demo").ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).containsExactly(OK);
     assertThat(ended.err().get(0)).contains("python3 is not on the PATH");
@@ -45,7 +46,7 @@ class DemoIT {
   void aPythonThatCannotWorkIsDoneWithout() throws Exception {
     Path python = Files.writeString(directory.resolve("python3"), "#!/bin/sh\nexit 3\n");
     assertThat(python.toFile().setExecutable(true)).isTrue();
-    Ended ended = HoldfastProcess.start(directory, Map.of("PATH", directory + ":/bin"), "demo").ended();
+    Ended ended = CommandRun.fork(directory, Map.of("PATH", directory + ":/bin"), "demo").ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).containsExactly(OK);
     assertThat(String.join("\n", ended.err())).contains("no workers in Python").contains("killed java-");

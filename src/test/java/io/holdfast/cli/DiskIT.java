@@ -8,6 +8,7 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.Filler;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.SmallDisk;
@@ -54,16 +55,16 @@ class DiskIT {
     return future.toCompletionStage().toCompletableFuture().get(3, TimeUnit.MINUTES);
   }
 
-  private HoldfastProcess serve(Path data, String... more) throws Exception {
+  private CommandRun serve(Path data, String... more) throws Exception {
     Path config = directory.resolve("settings.json");
     Files.writeString(config, "{\"journal\": {\"snapshotBytes\": 1000000000}}");
     String[] options = {"serve", "--config", config.toString(), "--bridge", "127.0.0.1:0", "--data", data.toString()};
     String[] all = java.util.Arrays.copyOf(options, options.length + more.length);
     System.arraycopy(more, 0, all, options.length, more.length);
-    return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", KEY), all);
+    return CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", KEY), all);
   }
 
-  private SharedDict<String, String> connect(HoldfastProcess host) throws Exception {
+  private SharedDict<String, String> connect(CommandRun host) throws Exception {
     return connect(host.awaitBridge());
   }
 
@@ -81,7 +82,7 @@ class DiskIT {
       Path ballast = disk.path().resolve("ballast");
       Files.write(ballast, new byte[12_000_000]);
       int kept = 0;
-      try (HoldfastProcess host = serve(disk.path().resolve("data"))) {
+      try (CommandRun host = serve(disk.path().resolve("data"))) {
         SharedDict<String, String> dict = connect(host);
         Throwable refused = null;
         while (refused == null) {
@@ -101,7 +102,7 @@ class DiskIT {
         kept++;
         assertThat(await(dict.get("key-" + (kept - 1)))).isEqualTo(CHUNK);
       } // killed
-      try (HoldfastProcess host = serve(disk.path().resolve("data"))) {
+      try (CommandRun host = serve(disk.path().resolve("data"))) {
         SharedDict<String, String> dict = connect(host);
         for (int i = 0; i < kept; i++) {
           assertThat(await(dict.get("key-" + i))).as("key-%d", i).isEqualTo(CHUNK);
@@ -116,7 +117,7 @@ class DiskIT {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), 2 * MEGABYTES + 32)) {
       Path ballast = Files.write(disk.path().resolve("ballast"), new byte[100 << 20]);
       Path data = disk.path().resolve("data");
-      try (HoldfastProcess host = serve(data)) {
+      try (CommandRun host = serve(data)) {
         SharedQueue<String> queue = await(SharedObjects.connect(vertx, host.awaitBridge(), KEY))
             .queue("jobs", String.class);
         assertThat(catchThrowable(() -> jobs.put(queue, 1_000))).cause().isInstanceOf(Unavailable.class)
@@ -124,7 +125,7 @@ class DiskIT {
         assertThat(data.resolve("journal/scratch")).isNotEmptyDirectory();
         host.kill().ended();
       }
-      try (HoldfastProcess host = serve(data)) {
+      try (CommandRun host = serve(data)) {
         SharedQueue<String> queue = await(SharedObjects.connect(vertx, host.awaitBridge(), KEY))
             .queue("jobs", String.class);
         jobs.take(queue, 50);
@@ -151,7 +152,7 @@ class DiskIT {
   void onAFullDiskDataCanBeRemovedAndThenThereIsRoomAgain() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES)) {
       Path data = disk.path().resolve("data");
-      try (HoldfastProcess host = serve(data)) {
+      try (CommandRun host = serve(data)) {
         SharedDict<String, String> dict = connect(host);
         fill(dict);
         assertThat(await(dict.pop("key-1"))).isEqualTo(CHUNK);
@@ -161,7 +162,7 @@ class DiskIT {
         host.terminate();
         host.ended();
       }
-      try (HoldfastProcess host = serve(data, "--fresh", "d")) {
+      try (CommandRun host = serve(data, "--fresh", "d")) {
         SharedDict<String, String> dict = connect(host);
         await(putOnceThereIsRoom(dict, "key-0", TRIES));
         assertThat(await(dict.length())).isEqualTo(1);
@@ -172,7 +173,7 @@ class DiskIT {
   @Test
   void withoutAByteOfFreeSpaceNewClientsCanReadAndMakeBackups() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES);
-        HoldfastProcess host = serve(disk.path().resolve("data"))) {
+        CommandRun host = serve(disk.path().resolve("data"))) {
       String address = host.awaitBridge();
       await(connect(address).put("key", "value", Optional.empty()));
       Filler.fill(disk.path());
@@ -187,7 +188,7 @@ class DiskIT {
       assertThat(refused).isInstanceOf(Unavailable.class).hasMessageContaining("0.0 MiB free");
       SharedDict<String, String> later = connect(address);
       assertThat(await(later.get("key"))).isEqualTo("value");
-      HoldfastProcess.Ended exported = CommandRun.run(directory, Map.of("HOLDFAST_AUTHKEY", KEY), "journal", "export",
+      CommandRun.Ended exported = CommandRun.run(directory, Map.of("HOLDFAST_AUTHKEY", KEY), "journal", "export",
           "--at", address, "backup");
       assertThat(exported.code()).as("%s", exported).isZero();
       assertThat(directory.resolve("backup")).content().contains("\"key\"", "\"value\"");
@@ -209,13 +210,13 @@ class DiskIT {
   void aDirectoryThatCannotBeWrittenIsRefusedInOneLine() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(directory.resolve("disk"), MEGABYTES)) {
       Path data = disk.path().resolve("data");
-      try (HoldfastProcess host = serve(data)) {
+      try (CommandRun host = serve(data)) {
         host.awaitBridge();
         host.terminate();
         assertThat(host.ended().code()).isZero();
       }
       disk.makeReadOnly();
-      HoldfastProcess.Ended ended = serve(data).ended();
+      CommandRun.Ended ended = serve(data).ended();
       assertThat(ended.code()).as(ended.toString()).isEqualTo(2);
       assertThat(ended.onlyError()).contains("journal").contains("Read-only").contains("on a writable disk");
     }
@@ -229,12 +230,12 @@ class DiskIT {
       for (int free : new int[] {0, 4096, 1 << 20}) { // for nothing, for the key, and for all but a new object
         Files.deleteIfExists(ballast);
         Files.write(ballast, new byte[(int) disk.path().toFile().getUsableSpace() - free]);
-        HoldfastProcess.Ended ended = HoldfastProcess.start(directory, Map.of(), serve).ended();
+        CommandRun.Ended ended = CommandRun.fork(directory, Map.of(), serve).ended();
         assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
         assertThat(ended.err()).last().asString().containsAnyOf("No space", "is full");
       }
       Files.delete(ballast);
-      try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), serve)) {
+      try (CommandRun host = CommandRun.fork(directory, Map.of(), serve)) {
         assertThat(host.awaitBridge()).isNotNull();
       }
     }
@@ -243,9 +244,9 @@ class DiskIT {
   @Test
   void aSecondHostOnOneDirectoryIsToldWhoHasIt() throws Exception {
     Path data = directory.resolve("data");
-    try (HoldfastProcess host = serve(data)) {
+    try (CommandRun host = serve(data)) {
       host.awaitBridge();
-      HoldfastProcess.Ended second = serve(data).ended();
+      CommandRun.Ended second = serve(data).ended();
       assertThat(second.code()).isEqualTo(ExitCode.FAILED);
       assertThat(second.onlyError()).contains("in use by process").contains("another data directory");
     }
@@ -254,7 +255,7 @@ class DiskIT {
   @Test
   void aFlippedBitStopsTheStartAndIsNamed() throws Exception {
     Path data = directory.resolve("data");
-    try (HoldfastProcess host = serve(data)) {
+    try (CommandRun host = serve(data)) {
       SharedDict<String, String> dict = connect(host);
       for (int i = 0; i < 20; i++) {
         await(dict.put("key-" + i, "value", Optional.empty()));
@@ -270,7 +271,7 @@ class DiskIT {
     byte[] bytes = Files.readAllBytes(log);
     bytes[600] ^= 1;
     Files.write(log, bytes);
-    HoldfastProcess.Ended ended = serve(data).ended();
+    CommandRun.Ended ended = serve(data).ended();
     assertThat(ended.code()).as(ended.toString()).isEqualTo(ExitCode.FAILED);
     assertThat(ended.onlyError()).contains(log.getFileName().toString()).contains("byte")
         .contains("holdfast journal check").contains("holdfast journal recover");

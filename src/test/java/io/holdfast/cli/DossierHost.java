@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.Actors;
 import io.holdfast.cli.Dossier.FirstDossier;
 import io.holdfast.cli.Dossier.SecondDossier;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.StoredCall;
 import io.vertx.core.Future;
@@ -62,7 +63,7 @@ final class DossierHost {
       code = () -> host.vertx.undeploy(id).await();
       return;
     }
-    HoldfastProcess worker = HoldfastProcess.startCommand(directory, environment,
+    CommandRun worker = CommandRun.program(directory, environment,
         List.of(PreflightHost.python(), "-c", """
             import sys, holdfast, dossier%d as code
             with holdfast.Manager("%s") as m:

@@ -1,16 +1,18 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.overview.HostErasure;
 import io.vertx.core.Vertx;
 import java.io.File;
@@ -47,11 +49,11 @@ class EraseClusterIT {
     private final String cluster = ClusterOfHosts.freeAddress();
     private final String bridge = ClusterOfHosts.freeAddress();
     private final Path data = Files.createDirectory(directory.resolve("host" + hosts.size()));
-    private HoldfastProcess process;
+    private CommandRun process;
     private boolean isReleased;
 
     ErasingHost() throws Exception {
-      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), ServedShop.KEY),
+      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), TestHost.KEY),
           PosixFilePermissions.fromString("rw-------"));
     }
 
@@ -66,15 +68,15 @@ class EraseClusterIT {
         command.set(command.indexOf("-cp") + 1, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
       }
       command.addAll(serve);
-      process = HoldfastProcess.startCommand(directory, Map.of(), command);
+      process = CommandRun.program(directory, Map.of(), command);
     }
 
     SharedObjects connect() {
-      return SharedObjects.connect(vertx, bridge, ServedShop.KEY).await();
+      return SharedObjects.connect(vertx, bridge, TestHost.KEY).await();
     }
 
-    HoldfastProcess erase() throws IOException {
-      return HoldfastProcess.start(directory, ServedShop.WITH_KEY, "erase", "--at", bridge);
+    CommandRun erase() throws IOException {
+      return CommandRun.fork(directory, TestHost.WITH_KEY, "erase", "--at", bridge);
     }
   }
 

@@ -1,17 +1,17 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HostErasure;

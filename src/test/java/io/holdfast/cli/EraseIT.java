@@ -1,13 +1,14 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code holdfast erase} on a single host, each in a process of its own. */
+/** {@code holdfast erase} on a single host. */
 @LongTest
 class EraseIT {
   @TempDir
@@ -28,20 +29,21 @@ class EraseIT {
     vertx.close().await();
   }
 
-  private ServedShop serve() throws Exception {
+  private TestHost serve() throws Exception {
     Files.writeString(directory.resolve("settings.json"), MarkedData.SETTINGS);
-    return ServedShop.start(directory, "--config", "settings.json", "--actors", PatientActor.class.getName());
+    return ServedShop.host(directory, "--config", "settings.json", "--actors", PatientActor.class.getName()).asProcess()
+        .start();
   }
 
-  private SharedObjects connect(ServedShop host) throws Exception {
-    return SharedObjects.connect(vertx, host.at("bridge"), ServedShop.KEY).await();
+  private SharedObjects connect(TestHost host) throws Exception {
+    return SharedObjects.connect(vertx, host.at("bridge"), TestHost.KEY).await();
   }
 
   @Test
   void noFileHasRemovedTextAfterwardsAndAllElseIsWhole() throws Exception {
     Path data = directory.resolve("data");
     Path journal = data.resolve("journal");
-    try (ServedShop host = serve()) {
+    try (TestHost host = serve()) {
       SharedObjects client = connect(host);
       MarkedData marked = new MarkedData(client).store(List.of(data));
       succeeded(host.run("erase")); // nothing is removed yet
@@ -55,16 +57,16 @@ class EraseIT {
       assertThat(String.join("\n", MarkedData.findIn(data))).contains("snapshot.", "log_inprogress", "checkpoint/heap",
           "checkpoint/facts", "scratch/facts", "scratch/actors", "GONE-reply", "GONE-answer", "GONE-taken");
 
-      Ended erased = HoldfastProcess.start(directory, ServedShop.WITH_KEY, "erase", "--at", host.at("bridge")).ended();
+      Ended erased = host.run("erase");
 
       assertThat(String.join("\n", succeeded(erased).out())).contains(": erased", "recovered-1", "journal.divided",
           "torn-log");
       assertThat(MarkedData.findIn(data)).isEmpty();
       MarkedData.assertTheRestIsWhole(client);
       until("the next checkpoint", () -> Files.exists(journal.resolve("checkpoint")));
-      assertThat(String.join("\n", host.kill().err())).contains("called erase").doesNotContain("WARN", "ERROR");
+      assertThat(String.join("\n", host.kill())).contains("called erase").doesNotContain("WARN", "ERROR");
     }
-    try (ServedShop host = serve()) {
+    try (TestHost host = serve()) {
       MarkedData.assertTheRestIsWhole(connect(host));
       assertThat(MarkedData.findIn(data)).isEmpty();
     }

@@ -1,14 +1,15 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
 import java.net.URI;
@@ -84,26 +85,27 @@ class EventLoopsIT {
     Files.writeString(directory.resolve("small.json"), "{\"journal\": {\"snapshotBytes\": 100000, \"spillBytes\": 1}}");
   }
 
-  private ServedShop start(String... more) throws Exception {
-    return ServedShop.start(WatchedLoops.command(), directory, Stream.concat(Stream.of(more), Stream.of("--config",
-        "small.json", "--python", "127.0.0.1:0", "--http", "127.0.0.1:0")).toArray(String[]::new));
+  private TestHost start(String... more) throws Exception {
+    return ServedShop.host(directory, Stream.concat(Stream.of(more), Stream.of("--config",
+        "small.json", "--python", "127.0.0.1:0", "--http", "127.0.0.1:0")).toArray(String[]::new))
+        .startedBy(WatchedLoops.command()).start();
   }
 
-  private static List<String> reportsOf(Ended host) {
-    return host.err().stream().filter(line -> line.startsWith(WatchedLoops.REPORT)).toList();
+  private static List<String> reportsOf(List<String> log) {
+    return log.stream().filter(line -> line.startsWith(WatchedLoops.REPORT)).toList();
   }
 
   /** Each operation of each type, each listener, and what an operator does. */
-  private static void use(ServedShop host) throws Exception {
+  private static void use(TestHost host) throws Exception {
     assertThat(NodeProgram.run("src/test/node/contract_cases.mjs", host.at("bridge"),
-        HexFormat.of().formatHex(ServedShop.KEY.getBytes(StandardCharsets.UTF_8)), "all", "0"))
+        HexFormat.of().formatHex(TestHost.KEY.getBytes(StandardCharsets.UTF_8)), "all", "0"))
         .singleElement().asString().startsWith("DONE");
-    succeeded(host.python("stock_actors.py", "python", "calls").ended());
+    succeeded(ServedShop.python(host, "stock_actors.py", "python", "calls").ended());
     host.call("cart/100", "add", "tea", "1");
     for (int job = 0; job < JOBS; job++) {
       host.call("--create", "queue", "long", "put", "x".repeat(10_000));
     }
-    ServedShop.until("the queue is on disk", () -> host.call("long", "describe").contains("items_on_disk"));
+    until("the queue is on disk", () -> host.call("long", "describe").contains("items_on_disk"));
     for (String page : List.of("/", "/metrics", "/health/live", "/health/ready")) {
       assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://" + host.at("http") + page))
           .build(), HttpResponse.BodyHandlers.discarding()).statusCode()).as(page).isEqualTo(200);
@@ -115,7 +117,7 @@ class EventLoopsIT {
     succeeded(host.run("journal export", "backup.jsonl"));
   }
 
-  private static void readFromDisk(ServedShop host) throws Exception {
+  private static void readFromDisk(TestHost host) throws Exception {
     assertThat(host.call("cart/100", "items")).contains("tea");
     for (int job = 0; job < JOBS; job++) {
       assertThat(host.call("long", "get")).contains("xxx");
@@ -125,11 +127,11 @@ class EventLoopsIT {
   @Test
   void onOneHost() throws Exception {
     List<String> reports = new ArrayList<>();
-    try (ServedShop host = start()) {
+    try (TestHost host = start()) {
       use(host);
       reports.addAll(reportsOf(host.stop()));
     }
-    try (ServedShop host = start("--actors", CarelessActor.class.getName())) {
+    try (TestHost host = start("--actors", CarelessActor.class.getName())) {
       readFromDisk(host);
       host.call("careless/one", "block");
       reports.addAll(reportsOf(host.stop()));
@@ -147,18 +149,18 @@ class EventLoopsIT {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     String one = ClusterOfHosts.freeAddress();
     String other = ClusterOfHosts.freeAddress();
-    try (ServedShop first = voter("first", one, other); ServedShop second = voter("second", other, one)) {
+    try (TestHost first = voter("first", one, other); TestHost second = voter("second", other, one)) {
       use(first);
       succeeded(second.run("cluster move"));
       readFromDisk(second);
       succeeded(second.run("cluster partitions", "2"));
-      ServedShop.until("both partitions run", () -> first.run("cluster status").code() == 0);
+      until("both partitions run", () -> first.run("cluster status").code() == 0);
       assertThat(reportsOf(first.stop())).isEmpty();
       assertThat(reportsOf(second.kill())).isEmpty(); // without a quorum, a stop takes long
     }
   }
 
-  private ServedShop voter(String data, String own, String other) throws Exception {
+  private TestHost voter(String data, String own, String other) throws Exception {
     return start("--data", data, "--cluster", own, "--join", other, "--expect", "2", "--cluster-secret-file", "secret");
   }
 }

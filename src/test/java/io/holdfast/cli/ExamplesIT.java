@@ -3,11 +3,13 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,17 +33,17 @@ class ExamplesIT {
     return startJava(file).ended();
   }
 
-  private HoldfastProcess startJava(String file, String... arguments) throws Exception {
+  private CommandRun startJava(String file, String... arguments) throws Exception {
     List<String> command = HostJvm.java("-Dlogback.configurationFile=" + Path.of("conf/logback.xml").toAbsolutePath());
     command.add(EXAMPLES.resolve(file).toString());
     command.addAll(List.of(arguments));
-    return HoldfastProcess.startCommand(directory, Map.of(), command);
+    return CommandRun.program(directory, Map.of(), command);
   }
 
-  private HoldfastProcess python(Map<String, String> environment, String... arguments) throws Exception {
+  private CommandRun python(Map<String, String> environment, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("python3"));
     command.addAll(List.of(arguments));
-    return HoldfastProcess.startCommand(directory, environment, command);
+    return CommandRun.program(directory, environment, command);
   }
 
   private static void assumePython() {
@@ -76,12 +78,12 @@ class ExamplesIT {
     SourceCode.compile(directory.resolve("classes"), "DurableEmployeeExample",
         Files.readString(EXAMPLES.resolve("java-durable-employee/DurableEmployeeExample.java")));
     for (String salary : List.of("1100.0", "1210.0")) {
-      try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-          "--classpath", "classes", "--deploy", "bob=DurableEmployeeExample$Employee")) {
-        Ended raised = CommandRun.run(directory, Map.of(), "call", "--at", host.awaitBridge(), "bob", "raise", "10");
+      try (TestHost host = TestHost.serve(directory, "--classpath", "classes",
+          "--deploy", "bob=DurableEmployeeExample$Employee")) {
+        Ended raised = CommandRun.run(directory, Map.of(), "call", "--at", host.at("bridge"), "bob", "raise", "10");
         assertThat(raised.out()).as("%s", raised).containsExactly(salary);
         assertShown("java-durable-employee/README.md", "call bob raise 10", salary);
-        assertThat(host.terminate().ended().code()).isZero();
+        host.stop();
       }
     }
   }
@@ -98,16 +100,16 @@ class ExamplesIT {
   void aProgramInAClusterSharesItsOwnObject() throws Exception {
     Files.writeString(directory.resolve("secret"), "a-secret-that-only-hosts-have\n");
     String address = ClusterOfHosts.freeAddress();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--cluster", address, "--cluster-secret-file", "secret")) {
-      String bridge = host.awaitBridge();
-      try (HoldfastProcess node = startJava("java-cluster/ThermometerNode.java", address, "secret")) {
+    try (TestHost host = new TestHost(directory, List.of("--cluster", address, "--cluster-secret-file", "secret"))
+        .withOwnKey().asProcess().start()) {
+      String bridge = host.at("bridge");
+      try (CommandRun node = startJava("java-cluster/ThermometerNode.java", address, "secret")) {
         assertThat(node.awaitLine("")).isEqualTo("node 1 shares hall");
         assertShown("java-cluster/README.md", "ThermometerNode.java", "node 1 shares hall");
         Ended measured = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "hall", "measure");
         assertThat(measured.out()).as("%s", measured).containsExactly("21.5");
         assertShown("java-cluster/README.md", "call hall measure", "21.5");
-        try (HoldfastProcess second = startJava("java-cluster/ThermometerNode.java", address, "secret", "read")) {
+        try (CommandRun second = startJava("java-cluster/ThermometerNode.java", address, "secret", "read")) {
           assertThat(second.awaitLine("")).isEqualTo("hall has 21.5");
           assertShown("java-cluster/README.md", "secret read", "hall has 21.5");
         }
@@ -122,11 +124,9 @@ class ExamplesIT {
         Files.readString(EXAMPLES.resolve("java-employee/EmployeeHost.java")));
     SourceCode.compile(classes, "ThermostatExample",
         Files.readString(EXAMPLES.resolve("java-own-verticle/ThermostatExample.java")));
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--classpath", "classes",
-        "--deploy", "bob=EmployeeHost$Employee", "--deploy",
-            "hall=ThermostatExample$ThermostatObject,target=21.0")) {
-      String bridge = host.awaitBridge();
+    try (TestHost host = TestHost.serve(directory, "--classpath", "classes", "--deploy", "bob=EmployeeHost$Employee",
+        "--deploy", "hall=ThermostatExample$ThermostatObject,target=21.0")) {
+      String bridge = host.at("bridge");
       Ended raised = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "bob", "raise", "10");
       assertThat(raised.out()).as("%s", raised).containsExactly("1100.0");
       assertShown("java-employee/README.md", "call bob raise 10", "1100.0");
@@ -138,9 +138,9 @@ class ExamplesIT {
   @Test
   void thePythonClientLeasesAJob() throws Exception {
     assumePython();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
+    try (TestHost host = TestHost.serve(directory)) {
       Ended ended = python(Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()),
-          EXAMPLES.resolve("python-client/jobs.py").toString(), host.awaitBridge(), "data/authkey").ended();
+          EXAMPLES.resolve("python-client/jobs.py").toString(), host.at("bridge"), "data/authkey").ended();
       assertThat(ended.out()).as("%s", ended).containsExactly("{'number': 7}");
       assertThat(ended.code()).as("%s", ended).isZero();
       assertShown("python-client/README.md", "jobs.py", "{'number': 7}");
@@ -150,8 +150,8 @@ class ExamplesIT {
   @Test
   void aPageOfPythonIsAClient() throws Exception {
     assumePython();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
-      Ended ended = python(Map.of(), EXAMPLES.resolve("bridge-python/hello.py").toString(), host.awaitBridge(),
+    try (TestHost host = TestHost.serve(directory)) {
+      Ended ended = python(Map.of(), EXAMPLES.resolve("bridge-python/hello.py").toString(), host.at("bridge"),
           "data/authkey").ended();
       assertThat(ended.out()).as("%s", ended).containsExactly("{'n': 7}");
       assertShown("bridge-python/README.md", "hello.py", "{'n': 7}");
@@ -161,7 +161,7 @@ class ExamplesIT {
   @Test
   void aPythonProgramSendsOrdersToJava() throws Exception {
     assumePython();
-    try (HoldfastProcess java = startJava("java-connection/Pricing.java", "0")) {
+    try (CommandRun java = startJava("java-connection/Pricing.java", "0")) {
       String port = java.awaitLine("listening at port ").replaceAll(".* ", "");
       Ended ended = python(Map.of(), EXAMPLES.resolve("java-connection/order.py").toString(), port).ended();
       assertThat(ended.out()).as("%s", ended).containsExactly("{'item': 'tea', 'total': 10.0}");
@@ -172,12 +172,10 @@ class ExamplesIT {
   @Test
   void theWorkerInPythonWorksByHand() throws Exception {
     assumePython();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--declare", "jobs=queue",
-        "--declare", "results=queue")) {
-      String bridge = host.awaitBridge();
+    try (TestHost host = TestHost.serve(directory, "--declare", "jobs=queue", "--declare", "results=queue")) {
+      String bridge = host.at("bridge");
       String key = Files.readString(directory.resolve("data/authkey"));
-      try (HoldfastProcess worker = python(Map.of("HOLDFAST_AUTHKEY", key.strip()),
+      try (CommandRun worker = python(Map.of("HOLDFAST_AUTHKEY", key.strip()),
           EXAMPLES.resolve("factor-worker/worker.py").toString(),
           bridge, "me", "jobs", "results")) {
         CommandRun.run(directory, Map.of(), "call", "--at", bridge, "jobs", "put",

@@ -1,8 +1,8 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
 import static io.holdfast.cli.VerticleHost.deploy;
-import static io.holdfast.cli.VerticleHost.until;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -10,6 +10,7 @@ import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.server.settings.UsageException;
@@ -83,7 +84,7 @@ class FailedDeploymentTest {
     assertThat(failure).isInstanceOf(UsageException.class);
     assertThat(vertx.deploymentIDs()).isEmpty();
     assertThat(Host.of(vertx)).isEmpty();
-    assertThat(catchThrowable(() -> until(vertx, "its threads have ended", () -> threadsBeside(before).isEmpty())))
+    assertThat(catchThrowable(() -> until("its threads have ended", () -> threadsBeside(before).isEmpty())))
         .as(() -> "threads: " + threadsBeside(before)).isNull();
 
     Files.writeString(directory.resolve("config"), bad.encode());

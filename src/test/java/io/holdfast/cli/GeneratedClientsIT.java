@@ -1,13 +1,16 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.http.Echo;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import java.io.File;
 import java.io.IOException;
@@ -40,8 +43,8 @@ class GeneratedClientsIT {
   private Path directory;
   private Map<String, String> withPython;
   private String python;
-  private ServedShop host;
-  private HoldfastProcess worker;
+  private TestHost host;
+  private CommandRun worker;
   private String address;
   private String token;
 
@@ -51,22 +54,21 @@ class GeneratedClientsIT {
     PythonPackage packages = PythonPackage.install("pydantic==2.14.4", "jsonschema==4.26.0",
         "openapi-spec-validator==0.9.0", "rfc3339-validator==0.1.4", "tzdata");
     python = packages.python().program().toString();
-    withPython = Map.of(AuthKey.VARIABLE, ServedShop.KEY, "PYTHONDONTWRITEBYTECODE", "1",
+    withPython = Map.of(AuthKey.VARIABLE, TestHost.KEY, "PYTHONDONTWRITEBYTECODE", "1",
         "PATH", packages.python().program().getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", REPOSITORY.resolve("clients/python") + File.pathSeparator + packages.folder());
     users("add", "ana", "--key-file", "ana.key", "--allow", "*");
     users("add", "bob", "--key-file", "bob.key");
     users("allow", "bob", "python_echo/*", "add");
     token = users("token", "ana").get(0);
-    host = ServedShop.start(directory, "--actors", Echo.EchoActor.class.getName(), "--http", "127.0.0.1:0",
-        "--users", "users.json");
+    host = ServedShop.host(directory, "--actors", Echo.EchoActor.class.getName(), "--http", "127.0.0.1:0",
+        "--users", "users.json").start();
     address = "http://" + host.at("http");
-    worker = HoldfastProcess.start(Path.of("src/test/python"), withPython, "worker", "echoes", "--at",
+    worker = CommandRun.fork(Path.of("src/test/python"), withPython, "worker", "echoes", "--at",
         host.at("python"), "--processes", "1");
     worker.awaitLine("READY");
     host.call("java_echo/first", "count"); // A class of Java tells its entries with its first instance.
-    ServedShop.until("the worker has offered its classes",
-        () -> host.run("types", "python_echo", "lenient_echo").code() == 0);
+    until("the worker has offered its classes", () -> host.run("types", "python_echo", "lenient_echo").code() == 0);
   }
 
   @AfterAll
@@ -85,7 +87,7 @@ class GeneratedClientsIT {
   }
 
   private Ended run(Path where, String... command) throws Exception {
-    return HoldfastProcess.startCommand(where, withPython, List.of(command)).ended(TOOL_DEADLINE_S);
+    return CommandRun.program(where, withPython, List.of(command)).ended(TOOL_DEADLINE_S);
   }
 
   private static void assumeInstalled(String program) {
@@ -134,7 +136,7 @@ class GeneratedClientsIT {
     succeeded(run(project, install.toArray(String[]::new)));
     Files.write(project.resolve("actors.ts"), succeeded(host.run("types")).out());
     succeeded(compile(project, "generated_cases.mts"));
-    succeeded(run(project, "node", "generated_cases.mjs", host.at("bridge"), ServedShop.KEY));
+    succeeded(run(project, "node", "generated_cases.mjs", host.at("bridge"), TestHost.KEY));
 
     Files.writeString(project.resolve("wrong.mts"), """
         import { connect } from 'holdfast';
@@ -168,7 +170,7 @@ class GeneratedClientsIT {
     try (Browser browser = Browser.start(Files.createDirectory(directory.resolve("profile")))) {
       browser.resize(1400, 900);
       browser.open(address + "/");
-      browser.find("input[name=key]").sendKeys(ServedShop.KEY, Keys.ENTER);
+      browser.find("input[name=key]").sendKeys(TestHost.KEY, Keys.ENTER);
       browser.awaitHeading("Nothing is stuck");
       browser.open(address + "/#object/python_echo%2Fpage");
       browser.await(".calling", "Adds items");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Passbook;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
 import java.nio.file.Path;

@@ -3,8 +3,9 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -100,7 +101,7 @@ class HostArtifactIT {
 
   private void build(String command) throws Exception {
     Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Shop.java"), PROGRAM);
-    Ended built = shell(MavenRepository.in(directory), command).ended(HoldfastProcess.BUILD_S);
+    Ended built = shell(MavenRepository.in(directory), command).ended(CommandRun.BUILD_S);
     assertThat(built.code()).as("%s", built).isZero();
     List<String> tested = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(entry -> new File(entry).getName()).toList();
@@ -121,7 +122,7 @@ class HostArtifactIT {
         .matcher(Files.readString(Path.of("src/main/resources/io/holdfast/http/page/preact.js"))).results()
         .findFirst().orElseThrow().group();
     for (int start = 1; start <= 2; start++) {
-      try (HoldfastProcess host = shell(Map.of(),
+      try (CommandRun host = shell(Map.of(),
           "java " + HostJvm.SHORT_LIVED + " -cp '" + classes + ":lib/*' Shop '" + config + "'")) {
         assertThat(host.awaitLine("start ")).isEqualTo("start " + start);
         for (String path : List.of("/", library, "/metrics")) {
@@ -135,7 +136,7 @@ class HostArtifactIT {
     }
   }
 
-  private HoldfastProcess shell(Map<String, String> environment, String command) throws IOException {
-    return HoldfastProcess.startCommand(directory, environment, List.of("bash", "-c", "exec " + command));
+  private CommandRun shell(Map<String, String> environment, String command) throws IOException {
+    return CommandRun.program(directory, environment, List.of("bash", "-c", "exec " + command));
   }
 }

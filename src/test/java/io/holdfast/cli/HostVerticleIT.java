@@ -1,18 +1,19 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
 import static io.holdfast.cli.VerticleHost.deploy;
-import static io.holdfast.cli.VerticleHost.until;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.FileSystemXmlConfig;
 import io.holdfast.actor.Actors;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
@@ -106,7 +107,7 @@ class HostVerticleIT {
       hosts.get(i).getJsonObject("cluster").put("join", join.add(addressOf(hosts.get(i))));
     }
     Files.writeString(directory.resolve("serve.json"), hosts.get(2).encode());
-    try (HoldfastProcess serve = HoldfastProcess.start(directory, Map.of(), "serve", "--config", "serve.json")) {
+    try (CommandRun serve = CommandRun.fork(directory, Map.of(), "serve", "--config", "serve.json")) {
       Vertx first = plain();
       Vertx second = clustered();
       Future<String> deployment = deploy(first, hosts.get(0));
@@ -140,7 +141,7 @@ class HostVerticleIT {
     for (String refused : List.of("abort debt/ann", "end nobody")) { // it runs nothing, and there is no such client
       assertThat(CommandRun.run(directory, Map.of(), words(host, refused)).code()).as(refused).isEqualTo(1);
     }
-    try (HoldfastProcess watch = HoldfastProcess.start(directory, Map.of(), words(host, "watch hits --json"))) {
+    try (CommandRun watch = CommandRun.start(directory, Map.of(), words(host, "watch hits --json"))) {
       assertThat(watch.awaitLine("{")).contains("" + round);
     }
   }
@@ -150,7 +151,7 @@ class HostVerticleIT {
     if (!leadersAt(survivor).contains(addressOf(leader))) {
       run(leader, "cluster move " + addressOf(leader));
     }
-    until(other, "the host leads", () -> leadersAt(survivor).contains(addressOf(leader)));
+    until("the host leads", () -> leadersAt(survivor).contains(addressOf(leader)));
     await(stop.get());
     assertThat(leadersAt(survivor)).hasSize(1).doesNotContain(addressOf(leader));
   }
@@ -200,7 +201,7 @@ class HostVerticleIT {
       AtomicInteger paid = new AtomicInteger();
       final List<Future<Void>> callers = instances.stream().flatMap(node -> Stream.of(node, node, node, node))
           .map(node -> Future.<Void>future(done -> payUntil(stopped.future(), node, paid, unanswered, done))).toList();
-      until(instances.get(i), "calls are answered", () -> paid.get() > 200);
+      until("calls are answered", () -> paid.get() > 200);
       instances.get(i).undeploy(deployments.get(i).result()).onComplete(stopped);
       await(Future.all(callers));
       assertThat(unanswered).isEmpty();
@@ -277,7 +278,7 @@ class HostVerticleIT {
         .filter(jar -> !jar.matches(".*(logback|picocli|hazelcast).*")).map(jar -> new File(jar).getAbsolutePath())
         .collect(Collectors.joining(File.pathSeparator)));
     command.add((isCluster ? VerticleHost.config(directory, 1) : VerticleHost.config(directory)).encode());
-    try (HoldfastProcess application = HoldfastProcess.startCommand(directory, Map.of(), command)) {
+    try (CommandRun application = CommandRun.program(directory, Map.of(), command)) {
       Ended ended = application.ended();
       assertThat(ended.out()).as("%s", ended).containsExactly("counted 1");
       assertThat(ended.err()).noneMatch(line -> line.startsWith(WatchedLoops.REPORT));

@@ -1,8 +1,8 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
 import static io.holdfast.cli.VerticleHost.deploy;
-import static io.holdfast.cli.VerticleHost.until;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -175,7 +175,7 @@ class HostVerticleTest {
       assertThat(health()).isEqualTo(200);
 
       final Future<Void> stopped = closesVertx ? application.close() : application.undeploy(id);
-      until(vertx, "the bridge stops", () -> !host.ports().containsKey("bridge"));
+      until("the bridge stops", () -> !host.ports().containsKey("bridge"));
       assertThat(health()).isEqualTo(503);
       oven.loaves.complete(3);
       assertThat(await(call)).hasToString("3");
@@ -275,7 +275,7 @@ class HostVerticleTest {
     JsonObject first = VerticleHost.config(directory, 3);
     Vertx waiting = Vertx.vertx();
     Future<String> deployment = deploy(waiting, first);
-    until(vertx, "the host has begun", () -> Host.of(waiting).isPresent());
+    until("the host has begun", () -> Host.of(waiting).isPresent());
     assertThat(deployment.isComplete()).isFalse();
     await(waiting.close());
     assertThat(deployment.failed()).isTrue();

@@ -1,7 +1,8 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,8 +11,10 @@ import io.holdfast.actor.Actor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.http.Program;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.SharedType;
 import io.holdfast.server.settings.AuthKey;
@@ -67,8 +70,8 @@ class IdempotentCallsIT {
 
   private final Vertx vertx = Vertx.vertx();
   private PythonScript.Interpreter python;
-  private ServedShop host;
-  private HoldfastProcess worker;
+  private TestHost host;
+  private CommandRun worker;
   private Program http;
   private SharedObjects objects;
 
@@ -76,23 +79,23 @@ class IdempotentCallsIT {
   void start(@TempDir Path directory) throws Exception {
     python = PythonScript.newest().filter(newest -> newest.isAtLeast(9)).orElse(null);
     assumeTrue(python != null, "no Python 3.9 or later is installed");
-    host = ServedShop.start(directory, "--actors", PurseActor.class.getName(), "--http", "127.0.0.1:0");
-    worker = HoldfastProcess.start(Path.of("src/test/python"), environment(), "worker", "purses", "--at",
+    host = ServedShop.host(directory, "--actors", PurseActor.class.getName(), "--http", "127.0.0.1:0").start();
+    worker = CommandRun.fork(Path.of("src/test/python"), environment(), "worker", "purses", "--at",
         host.at("python"), "--processes", "1");
     http = new Program(vertx, host.port("http")).signedIn();
-    objects = await(SharedObjects.connect(vertx, host.at("bridge"), ServedShop.KEY));
-    ServedShop.until("the worker has offered its class", () -> http.get("/api/objects/python_purse/1").status() == 200);
+    objects = await(SharedObjects.connect(vertx, host.at("bridge"), TestHost.KEY));
+    until("the worker has offered its class", () -> http.get("/api/objects/python_purse/1").status() == 200);
   }
 
   @AfterAll
   void stop() {
     await(vertx.close());
-    Optional.ofNullable(worker).ifPresent(HoldfastProcess::close);
-    Optional.ofNullable(host).ifPresent(ServedShop::close);
+    Optional.ofNullable(worker).ifPresent(CommandRun::close);
+    Optional.ofNullable(host).ifPresent(TestHost::close);
   }
 
   private Map<String, String> environment() {
-    return Map.of(AuthKey.VARIABLE, ServedShop.KEY, "PYTHONDONTWRITEBYTECODE", "1",
+    return Map.of(AuthKey.VARIABLE, TestHost.KEY, "PYTHONDONTWRITEBYTECODE", "1",
         "PATH", python.program().getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString());
   }
@@ -139,7 +142,7 @@ class IdempotentCallsIT {
           Stream.concat(Stream.of(host.at("bridge"), type), keys.stream()).toArray());
     }
     if (payer == Payer.NODE) {
-      return NodeProgram.run(Stream.concat(Stream.of("src/test/node/purses.mjs", host.at("bridge"), ServedShop.KEY,
+      return NodeProgram.run(Stream.concat(Stream.of("src/test/node/purses.mjs", host.at("bridge"), TestHost.KEY,
           type), keys.stream()).toArray(String[]::new));
     }
     List<String> totals = new ArrayList<>();

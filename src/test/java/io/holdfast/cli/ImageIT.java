@@ -3,8 +3,9 @@ package io.holdfast.cli;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -34,11 +35,11 @@ class ImageIT {
   Path directory;
 
   private Ended run(Path where, String... command) throws Exception {
-    return HoldfastProcess.startCommand(where, Map.of(), List.of(command)).ended();
+    return CommandRun.program(where, Map.of(), List.of(command)).ended();
   }
 
   private void require(Path where, String... command) throws Exception {
-    Ended ended = HoldfastProcess.startCommand(where, Map.of(), List.of(command)).ended(HoldfastProcess.BUILD_S);
+    Ended ended = CommandRun.program(where, Map.of(), List.of(command)).ended(CommandRun.BUILD_S);
     assertThat(ended.code()).as("%s", ended).isZero();
   }
 
@@ -70,7 +71,7 @@ class ImageIT {
     Files.writeString(root.resolve("data/secret"), "a-secret-that-only-hosts-have");
     serve.addAll(List.of("--http", "127.0.0.1:0", "--cluster", ClusterOfHosts.freeAddress(), "--cluster-secret-file",
         "/data/secret"));
-    try (HoldfastProcess host = start(config, root, serve)) {
+    try (CommandRun host = start(config, root, serve)) {
       Ended called = CommandRun.run(directory, Map.of(), "call", "--at", host.awaitBridge(), "--authkey-file",
           root + "/data/holdfast/authkey", "--create", "counter", "hits", "add", "1");
       assertThat(called.out()).as("%s", called).containsExactly("1");
@@ -80,11 +81,11 @@ class ImageIT {
   }
 
   /** Runs the entry point of the image, with its environment alone. */
-  private HoldfastProcess start(JsonObject config, Path root, List<String> arguments) throws IOException {
+  private CommandRun start(JsonObject config, Path root, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("unshare", "--mount", "bash", "-c", ENTER, root.toString()));
     config.getJsonArray("Entrypoint").forEach(part -> command.add(part.equals("java") ? "/java/bin/java"
         : (String) part));
     command.addAll(arguments);
-    return HoldfastProcess.startCommand(directory, Map.of("LC_ALL", "C.UTF-8"), command);
+    return CommandRun.program(directory, Map.of("LC_ALL", "C.UTF-8"), command);
   }
 }

@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -88,8 +89,8 @@ class InterruptedCommandsIT {
     assertThat(ended.code()).as("%s", ended).isZero();
   }
 
-  private HoldfastProcess begin(String command) throws Exception {
-    HoldfastProcess process = HoldfastProcess.start(directory, Map.of("BRAKE", "on"), (command + TYPES).split(" "));
+  private CommandRun begin(String command) throws Exception {
+    CommandRun process = CommandRun.fork(directory, Map.of("BRAKE", "on"), (command + TYPES).split(" "));
     process.awaitLine("braking");
     return process;
   }
@@ -97,7 +98,7 @@ class InterruptedCommandsIT {
   @ParameterizedTest
   @ValueSource(strings = {"journal export out/file", "journal import --data out --hosts 3 --partitions 2 backup"})
   void sigtermLeavesNothing(String command) throws Exception {
-    try (HoldfastProcess process = begin(command)) {
+    try (CommandRun process = begin(command)) {
       assertThat(out).isNotEmptyDirectory();
       assertThat(process.terminate().ended().code()).isEqualTo(143);
     }
@@ -106,7 +107,7 @@ class InterruptedCommandsIT {
 
   @Test
   void theNextCommandRemovesWhatAKillHasLeftButNotTheFilesOfARunningCommand() throws Exception {
-    try (HoldfastProcess process = begin("journal export out/killed")) {
+    try (CommandRun process = begin("journal export out/killed")) {
       String[] unfinished = out.toFile().list();
       run("journal export out/beside" + TYPES);
       assertThat(out.toFile().list()).contains(unfinished);

@@ -2,10 +2,12 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -84,7 +86,7 @@ class JavaArtifactIT {
         + version("vertx") + "</version></dependency><dependency><groupId>io.holdfast</groupId>"
         + "<artifactId>holdfast</artifactId><version>" + MavenRepository.ownVersion() + "</version></dependency>",
         RULES);
-    Ended checked = shell(MavenRepository.in(directory), "mvn -B enforcer:enforce").ended(HoldfastProcess.BUILD_S);
+    Ended checked = shell(MavenRepository.in(directory), "mvn -B enforcer:enforce").ended(CommandRun.BUILD_S);
     assertThat(checked.code()).as("%s", checked).isZero();
     assertThat(String.join("\n", checked.out())).contains("DependencyConvergence passed",
         "RequireUpperBoundDeps passed");
@@ -105,11 +107,10 @@ class JavaArtifactIT {
     assertThat(commands).hasSize(2);
 
     Map<String, String> own = MavenRepository.in(directory);
-    Ended copied = shell(own, commands.get(0)).ended(HoldfastProcess.BUILD_S);
+    Ended copied = shell(own, commands.get(0)).ended(CommandRun.BUILD_S);
     assertThat(copied.code()).as("%s", copied).isZero();
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--python", "off")) {
-      Ended client = shell(own, commands.get(1).replace("127.0.0.1:7870", host.awaitBridge())).ended();
+    try (TestHost host = TestHost.serve(directory, "--python", "off")) {
+      Ended client = shell(own, commands.get(1).replace("127.0.0.1:7870", host.at("bridge"))).ended();
       assertThat(client.out()).as("%s", client).containsExactly(commands.get(1).replaceAll(".* # ", ""));
     }
     requireThatAProgramCanBeAHost();
@@ -124,7 +125,7 @@ class JavaArtifactIT {
     }
     Files.writeString(directory.resolve("key"), "a-key-that-both-programs-have");
     String java = "java " + HostJvm.SHORT_LIVED + " -cp 'target/dependency/*' ";
-    try (HoldfastProcess host = shell(Map.of(), java + "EmployeeHost.java key")) {
+    try (CommandRun host = shell(Map.of(), java + "EmployeeHost.java key")) {
       assertThat(host.awaitLine("")).isEqualTo("bob is at port " + port);
       Ended client = shell(Map.of(), java + "EmployeeClient.java key").ended();
       assertThat(client.out()).as("%s", client).containsExactly("bob earns 1100.0");
@@ -132,8 +133,8 @@ class JavaArtifactIT {
     }
   }
 
-  private HoldfastProcess shell(Map<String, String> environment, String command) throws IOException {
-    return HoldfastProcess.startCommand(directory, environment, List.of("bash", "-c", "exec " + command));
+  private CommandRun shell(Map<String, String> environment, String command) throws IOException {
+    return CommandRun.program(directory, environment, List.of("bash", "-c", "exec " + command));
   }
 
   private void requireFewAndFittingJars() throws IOException {
@@ -198,7 +199,7 @@ class JavaArtifactIT {
     String classPath = String.join(File.pathSeparator, Stream.of(System.getProperty("java.class.path")
         .split(File.pathSeparator)).filter(entry -> NOT_NEEDED.stream().noneMatch(entry::contains))
         .map(entry -> new File(entry).getAbsolutePath()).toList());
-    return HoldfastProcess.startCommand(directory, Map.of(), List.of(
+    return CommandRun.program(directory, Map.of(), List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         directory + File.pathSeparator + classPath, program)).ended();
   }

@@ -1,14 +1,16 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.EveryType;
 import io.holdfast.host.KeptHost;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
@@ -154,7 +156,7 @@ class JournalCommandTest {
     assertThat(refused("recover")).contains("--to");
     try (KeptHost host = KeptHost.start(options().setSnapshotBytes(1).setSnapshotRecords(1))) {
       host.call("c", "add", 1);
-      host.eventually("a snapshot", () -> {
+      until("a snapshot", () -> {
         try (Stream<Path> files = Files.walk(directory.resolve("data/journal/raft"))) {
           return files.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"));
         } catch (IOException e) {

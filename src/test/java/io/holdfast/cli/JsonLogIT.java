@@ -1,12 +1,13 @@
 package io.holdfast.cli;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.Program;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.system.DurableFiles;
@@ -40,14 +41,14 @@ class JsonLogIT {
     await(vertx.close());
   }
 
-  private HoldfastProcess serve() throws Exception {
+  private CommandRun serve() throws Exception {
     DurableFiles.createPrivate(directory.resolve("users.json"), """
         {"users": {"ana": {"key": "%s", "permissions": [{"objects": ["*"], "operations": ["*"]}]}}}
         """.formatted(ANAS_KEY).getBytes(StandardCharsets.UTF_8));
     Files.writeString(directory.resolve("conf.json"), """
         {"logFormat": "json", "access": {"users": "users.json"}, "declare": ["stock=dict", "go=event", "old=list"]}
         """);
-    return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", KEY), "serve", "--in-memory", "--config",
+    return CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", KEY), "serve", "--in-memory", "--config",
         "conf.json", "--bridge", "127.0.0.1:0", "--http", "127.0.0.1:0");
   }
 
@@ -67,8 +68,8 @@ class JsonLogIT {
   @Test
   void eachLineIsJsonAndEachActNamesItsUserWhicheverEntranceItCameThrough() throws Exception {
     Assumptions.assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
-    try (HoldfastProcess host = serve()) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    try (CommandRun host = serve()) {
+      JsonObject ready = host.awaitReady();
       SharedObjects ana = await(SharedObjects.connect(vertx, BridgeAddress.of(ready.getString("bridge"), ANAS_KEY)
           .withUser("ana").withName("two\"\nlines")));
       await(ana.call("go", "clear"));

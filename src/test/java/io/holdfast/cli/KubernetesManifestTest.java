@@ -5,9 +5,10 @@ import static io.holdfast.cli.KubernetesManifest.container;
 import static io.holdfast.cli.KubernetesManifest.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.serve.ServeCommand;
 import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -40,7 +41,7 @@ class LargeObjectsIT {
   @TempDir
   Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private HoldfastProcess host;
+  private CommandRun host;
   private String bridge;
   private SharedObjects objects;
 
@@ -50,7 +51,7 @@ class LargeObjectsIT {
     List<String> command = HostJvm.command("-Xmx96m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
     command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http",
         "off", "--config", "host.json"));
-    host = HoldfastProcess.startCommand(directory, ENVIRONMENT, command);
+    host = CommandRun.program(directory, ENVIRONMENT, command);
     bridge = host.awaitBridge();
     objects = SharedObjects.connect(vertx, bridge, KEY).await();
   }

@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,14 +79,14 @@ class LauncherIT {
     return Files.exists(directory.resolve("builds")) ? Files.readAllLines(directory.resolve("builds")) : List.of();
   }
 
-  private HoldfastProcess start(Path launcher, Map<String, String> more, String... arguments) throws IOException {
+  private CommandRun start(Path launcher, Map<String, String> more, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(List.of(arguments));
     Map<String, String> environment = new java.util.HashMap<>(more);
     environment.put("PATH", tools.toString());
     environment.putIfAbsent("JAVA_HOME", "");
     environment.putIfAbsent("XDG_CACHE_HOME", directory.resolve("missing").toString());
-    return HoldfastProcess.startCommand(directory, environment, command);
+    return CommandRun.program(directory, environment, command);
   }
 
   private Ended run(String... arguments) throws Exception {
@@ -163,11 +164,11 @@ class LauncherIT {
   void firstStartsAtOneTimeBuildOnce() throws Exception {
     java("17");
     maven();
-    List<HoldfastProcess> all = new ArrayList<>();
+    List<CommandRun> all = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       all.add(start(root.resolve("holdfast"), Map.of(), "ls"));
     }
-    for (HoldfastProcess each : all) {
+    for (CommandRun each : all) {
       Ended ended = each.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
@@ -338,11 +339,11 @@ class LauncherIT {
   void firstStartsAtOneTimeMakeOneClassArchive() throws Exception {
     javaWithArchives();
     try (NewFiles files = new NewFiles(cache())) {
-      List<HoldfastProcess> all = new ArrayList<>();
+      List<CommandRun> all = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         all.add(start(root.resolve("holdfast"), Map.of("XDG_CACHE_HOME", cache().getParent().toString()), "ls"));
       }
-      for (HoldfastProcess each : all) {
+      for (CommandRun each : all) {
         assertThat(each.ended().err()).isEmpty();
       }
       files.await("\\d+-\\d+\\.jsa");

@@ -1,6 +1,6 @@
 package io.holdfast.cli;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,6 +12,7 @@ import io.holdfast.cli.terminal.LiteralText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;

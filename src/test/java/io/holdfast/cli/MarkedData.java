@@ -1,6 +1,6 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;

@@ -1,13 +1,16 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -22,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,7 +59,7 @@ class MonitoringIT {
     Path file = Files.writeString(directory.resolve("input"), input);
     List<String> command = new ArrayList<>(List.of("sh", "-c", "exec promtool \"$@\" <'" + file + "'", "promtool"));
     command.addAll(List.of(arguments));
-    return HoldfastProcess.startCommand(directory, Map.of(), command).ended();
+    return CommandRun.program(directory, Map.of(), command).ended();
   }
 
   @Test
@@ -72,13 +74,13 @@ class MonitoringIT {
   void prometheusCountsTheSameCallsAsTheHost() throws Exception {
     assumeInstalled("prometheus");
     Files.writeString(directory.resolve("h.json"), "{\"quotas\": [{\"names\": \"jobs\", \"items\": 10}]}");
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--http", "127.0.0.1:0", "--declare", "hits=counter", "--declare", "jobs=queue", "--config", "h.json")) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    try (TestHost host = TestHost.serve(directory, "--http", "127.0.0.1:0", "--declare", "hits=counter",
+        "--declare", "jobs=queue", "--config", "h.json")) {
+      JsonObject ready = host.awaitReady();
       Files.writeString(directory.resolve("prometheus.yml"), Files.readString(EXAMPLES.resolve("prometheus.yml"))
           .replace("15s", "100ms").replace("127.0.0.1:7872", ready.getString("http"))
           .replace("holdfast-alerts.yml", EXAMPLES.resolve("holdfast-alerts.yml").toString()));
-      try (HoldfastProcess prometheus = HoldfastProcess.startCommand(directory, Map.of(), List.of("sh", "-c",
+      try (CommandRun prometheus = CommandRun.program(directory, Map.of(), List.of("sh", "-c",
           "exec prometheus --config.file=prometheus.yml --storage.tsdb.path=series --web.listen-address=127.0.0.1:0 "
               + "2>&1"))) {
         String listening;
@@ -88,8 +90,8 @@ class MonitoringIT {
         String at = "http://" + listening.replaceAll(".* address=", "");
         awaitValue(at, "up", "1\"]");
         keepBusy(ready.getString("bridge"));
-        JsonObject stats = new JsonObject(String.join("", HoldfastProcess.run(directory, "stats", "--json", "--at",
-            ready.getString("bridge")).out()));
+        JsonObject stats = new JsonObject(String.join("", CommandRun.run(directory, Map.of(), "stats", "--json",
+            "--at", ready.getString("bridge")).out()));
         long calls = stats.getJsonArray("operations").stream().mapToLong(row -> ((JsonObject) row).getLong("calls"))
             .sum();
         assertThat(calls).isGreaterThan(CALLS);
@@ -144,10 +146,6 @@ class MonitoringIT {
     await(objects.queue("jobs").getNowait().otherwiseEmpty());
     await(objects.close());
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   /** @param expected how the value begins */

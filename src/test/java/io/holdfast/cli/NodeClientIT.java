@@ -3,9 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,13 +32,13 @@ class NodeClientIT {
   @TempDir
   static Path directory;
 
-  private static HoldfastProcess host;
+  private static TestHost host;
   private static String bridge;
 
   @BeforeAll
   static void installAndServe() throws Exception {
     NodeProgram.run("--version");
-    host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0");
+    host = TestHost.serve(directory);
     for (String file : List.of("work.mjs", "ask.mjs", "package.json")) {
       Files.copy(EXAMPLE.resolve(file), directory.resolve(file));
     }
@@ -44,7 +46,7 @@ class NodeClientIT {
     assertThat(packed.code()).as("%s", packed).isZero();
     Ended installed = npm(List.of("install", "--offline", packed.out().get(packed.out().size() - 1)));
     assertThat(installed.code()).as("%s", installed).isZero();
-    bridge = host.awaitBridge();
+    bridge = host.at("bridge");
   }
 
   @AfterAll
@@ -57,7 +59,7 @@ class NodeClientIT {
   private static Ended npm(List<String> arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of("npm", "--no-audit", "--no-fund", "--no-update-notifier"));
     command.addAll(arguments);
-    return HoldfastProcess.startCommand(directory, Map.of(), command).ended();
+    return CommandRun.program(directory, Map.of(), command).ended();
   }
 
   @Test
@@ -72,7 +74,7 @@ class NodeClientIT {
 
   @Test
   void theExampleDoesWhatItsReadmeSays() throws Exception {
-    try (HoldfastProcess worker = NodeProgram.start(directory, "work.mjs", bridge, "data/authkey")) {
+    try (CommandRun worker = NodeProgram.start(directory, "work.mjs", bridge, "data/authkey")) {
       worker.awaitLine("WORKING");
       Ended asked = NodeProgram.start(directory, "ask.mjs", bridge, "data/authkey").ended();
       assertThat(asked.out()).as("%s", asked).hasSize(1);

@@ -3,7 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,17 +19,17 @@ public final class NodeProgram {
   private NodeProgram() {
   }
 
-  public static HoldfastProcess start(Path directory, String... arguments) throws IOException {
+  public static CommandRun start(Path directory, String... arguments) throws IOException {
     assumeTrue(Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(path -> Files.isExecutable(Path.of(path, "node"))), "node is not installed");
     List<String> command = new ArrayList<>(List.of("node"));
     command.addAll(List.of(arguments));
-    return HoldfastProcess.startCommand(directory, Map.of(), command);
+    return CommandRun.program(directory, Map.of(), command);
   }
 
   /** Runs a program of this repository to its end. @return the lines that it printed */
   public static List<String> run(String... arguments) throws Exception {
-    try (HoldfastProcess program = start(Path.of("."), arguments)) {
+    try (CommandRun program = start(Path.of("."), arguments)) {
       Ended ended = program.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
       return ended.out();

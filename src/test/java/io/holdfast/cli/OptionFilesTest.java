@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.server.settings.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

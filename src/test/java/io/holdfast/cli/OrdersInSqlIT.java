@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class OrdersInSqlIT {
   @Test
   void theTableEqualsASearchAfterTheCopierAndTheHostWereKilled(@TempDir Path directory) throws Exception {
     String shown = Files.readString(EXAMPLE.resolve("README.md")).split("```text\n")[1].split("```")[0];
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory,
+    try (CommandRun run = CommandRun.program(directory,
         Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED), List.of(EXAMPLE.resolve("run").toString()))) {
       run.awaitLine("the host was killed");
       run.awaitLine("order/42");

@@ -1,14 +1,15 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Notebook;
 import io.holdfast.kit.NotebookActor;
 import io.holdfast.kit.ReleaseTest;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -71,9 +71,9 @@ class OwnH2IT {
   @ParameterizedTest
   @ValueSource(strings = {"2.3.232", "2.2.224", "1.4.200"})
   void bothWorkWhereverH2IsOnTheClassPath(String version) throws Exception {
-    Ended fetched = HoldfastProcess.startCommand(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn",
+    Ended fetched = CommandRun.program(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn",
         "-q", "-B", "dependency:copy", "-DoutputDirectory=.", "-Dartifact=com.h2database:h2:" + version))
-        .ended(HoldfastProcess.BUILD_S);
+        .ended(CommandRun.BUILD_S);
     assertThat(fetched.code()).as("%s", fetched).isZero();
     SourceCode.compile(directory.resolve("classes"), "Database", DATABASE);
     String own = directory.resolve("classes") + File.pathSeparator + directory.resolve("h2-" + version + ".jar");
@@ -92,7 +92,7 @@ class OwnH2IT {
         "--deploy=database=Database", "--actors=" + NotebookActor.class.getName()));
     command.addAll(List.of(arguments));
     Vertx vertx = Vertx.vertx();
-    try (HoldfastProcess host = HoldfastProcess.startCommand(home, Map.of("HOLDFAST_AUTHKEY", KEY), command)) {
+    try (CommandRun host = CommandRun.program(home, Map.of("HOLDFAST_AUTHKEY", KEY), command)) {
       SharedObjects objects = await(SharedObjects.connect(vertx, host.awaitBridge(), KEY));
       Notebook notebook = objects.actor(Notebook.class, "ann");
       for (int page = 0; page < PAGES; page++) {
@@ -108,9 +108,5 @@ class OwnH2IT {
     } finally {
       await(vertx.close());
     }
-  }
-
-  private static <T> T await(Future<T> answer) throws Exception {
-    return answer.await(60, TimeUnit.SECONDS);
   }
 }

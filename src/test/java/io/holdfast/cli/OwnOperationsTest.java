@@ -1,17 +1,18 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.state.StateCalls;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.model.Operation;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.SharedType;

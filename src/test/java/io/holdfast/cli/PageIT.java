@@ -1,17 +1,18 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -49,11 +49,11 @@ class PageIT {
   static Path directory;
   private static Browser browser;
   private static Path python;
-  private static HoldfastProcess host;
+  private static CommandRun host;
   private static JsonObject ready;
   @Parameter
   int width;
-  private final List<HoldfastProcess> clients = new ArrayList<>();
+  private final List<CommandRun> clients = new ArrayList<>();
   private final List<String> queues = new ArrayList<>(List.of("invoices"));
   private final Vertx vertx = Vertx.vertx();
   private SharedObjects objects;
@@ -74,11 +74,11 @@ class PageIT {
         .put("access", new JsonObject().put("users", "conf/users.json"))
         .put("quotas", List.of(Map.of("names", "shop/*", "items", 1, "bytes", 2_000_000_000)))
         .put("stuck", new JsonObject().put("deadlockMs", 1000).put("silentMs", 2000)).encode());
-    host = HoldfastProcess.start(directory, Map.of(), "serve", "--in-memory", "--bridge", "127.0.0.1:0", "--http",
+    host = CommandRun.fork(directory, Map.of(), "serve", "--in-memory", "--bridge", "127.0.0.1:0", "--http",
         "127.0.0.1:0", "--config", "conf.json", "--declare", "stock=lock", "--declare", "prices=lock", "--declare",
         "ledger=lock", "--declare", "invoices=queue");
     browser = Browser.start(directory.resolve("profile"));
-    ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    ready = host.awaitReady();
   }
 
   @AfterAll
@@ -106,7 +106,7 @@ class PageIT {
 
   @AfterEach
   void calmDown() throws Exception {
-    clients.forEach(HoldfastProcess::close);
+    clients.forEach(CommandRun::close);
     for (String queue : queues) {
       await(objects.call(queue, "clear"));
     }
@@ -123,23 +123,23 @@ class PageIT {
     browser.await("[role=status] h1", "");
   }
 
-  private HoldfastProcess client(String name) throws Exception {
-    HoldfastProcess client = HoldfastProcess.startCommand(directory, Map.of("PYTHONUTF8", "1"),
+  private CommandRun client(String name) throws Exception {
+    CommandRun client = CommandRun.program(directory, Map.of("PYTHONUTF8", "1"),
         List.of(python.toString(), Path.of("src/test/python/named_client.py").toAbsolutePath().toString(),
             ready.getString("python"), "data/authkey", name));
     clients.add(client);
     return client;
   }
 
-  private static void call(HoldfastProcess client, String line) throws Exception {
+  private static void call(CommandRun client, String line) throws Exception {
     client.type(line);
     client.awaitLine(line + " done");
   }
 
   /** @return web-1, which waits for prices until web-2 loses it */
-  private HoldfastProcess deadlock() throws Exception {
-    HoldfastProcess one = client("web-1");
-    HoldfastProcess two = client("web-2");
+  private CommandRun deadlock() throws Exception {
+    CommandRun one = client("web-1");
+    CommandRun two = client("web-2");
     call(one, "stock acquire");
     call(two, "prices acquire");
     one.type("prices acquire");
@@ -151,7 +151,7 @@ class PageIT {
 
   @Test
   void twoClicksEndADeadlock() throws Exception {
-    HoldfastProcess one = deadlock();
+    CommandRun one = deadlock();
     browser.button("End web-2").click();
     assertThat(browser.text(".question")).contains("End the session of web-2?", "It loses prices, and web-1 is next.",
         "Its call that waits for stock fails.");
@@ -162,8 +162,8 @@ class PageIT {
 
   @Test
   void clientsOfOneNameHaveDifferentButtons() throws Exception {
-    HoldfastProcess one = client("web");
-    HoldfastProcess two = client("web");
+    CommandRun one = client("web");
+    CommandRun two = client("web");
     call(one, "stock acquire");
     call(two, "prices acquire");
     one.type("prices acquire");
@@ -181,7 +181,7 @@ class PageIT {
 
   @Test
   void theKeyboardEndsADeadlock() throws Exception {
-    HoldfastProcess one = deadlock();
+    CommandRun one = deadlock();
     for (int tabs = 0; !browser.focused().equals("End web-2"); tabs++) {
       assertThat(tabs).isLessThan(MOST_TABS);
       browser.type(Keys.TAB);
@@ -196,8 +196,8 @@ class PageIT {
 
   @Test
   void aSilentHolderIsNamedWithThoseWhoWait() throws Exception {
-    HoldfastProcess holder = client("nightly-report");
-    List<HoldfastProcess> waiting = List.of(client("web-1"), client("web-2"), client("web-3"));
+    CommandRun holder = client("nightly-report");
+    List<CommandRun> waiting = List.of(client("web-1"), client("web-2"), client("web-3"));
     call(holder, "ledger acquire");
     call(holder, "repeat invoices qsize");
     holder.signal("STOP");
@@ -217,7 +217,7 @@ class PageIT {
 
   @Test
   void aQueueThatNobodyTakesFromIsNamedAndDrawn() throws Exception {
-    HoldfastProcess worker = client("billing-2");
+    CommandRun worker = client("billing-2");
     worker.type("repeat invoices get");
     call(client("shop"), "repeat invoices put 1");
     worker.awaitLine("repeat invoices get done");
@@ -225,7 +225,7 @@ class PageIT {
     browser.awaitHeading("Nobody takes items from invoices");
     assertThat(browser.text(".reasons")).contains("billing-2");
     browser.await(".queue.stuck .trend:has(.line)", "");
-    Events.until(PageIT::theLineRises, "a line that ends above its lowest point");
+    until("a line that ends above its lowest point", PageIT::theLineRises);
   }
 
   /** It may begin with the items of an earlier test. Heights count from the top. */
@@ -362,7 +362,7 @@ class PageIT {
       await(objects.queue(name.substring(1), Integer.class).put(1));
       queues.add(name.substring(1));
     }
-    for (HoldfastProcess client : clients) {
+    for (CommandRun client : clients) {
       client.awaitLine("invoices qsize done");
     }
     browser.await(".hold:nth-of-type(3)", "");
@@ -371,10 +371,6 @@ class PageIT {
         .as("pixels that do not fit into %s", width).isEqualTo(0L);
     assertThat(browser.has("img[src=x]")).isFalse();
     assertThat(browser.console()).isEmpty();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   @Test

@@ -1,10 +1,14 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,14 +28,14 @@ class PartitionedBackupIT {
   @Test
   void messagesThatWereTakenDoNotRunAgain() throws Exception {
     Files.writeString(directory.resolve("backup.jsonl"), PartitionedJournalTest.EXPORT);
-    ServedShop.succeeded(CommandRun.run(directory, ServedShop.WITH_KEY,
+    succeeded(CommandRun.run(directory, TestHost.WITH_KEY,
         "journal", "import", "--data", "restored", "--partitions", "4", "backup.jsonl"));
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
-    try (ServedShop host = ServedShop.start(directory, "--data", "restored", "--cluster", ClusterOfHosts.freeAddress(),
-        "--cluster-secret-file", "secret")) {
+    try (TestHost host = ServedShop.host(directory, "--data", "restored", "--cluster", ClusterOfHosts.freeAddress(),
+        "--cluster-secret-file", "secret").start()) {
       host.at("bridge");
       for (String cart : List.of("cart/{a}near", "cart/{b}far")) {
-        ServedShop.until(cart + " has sent all", () -> !host.call(cart, "facts", "0").contains("message_sent"));
+        until(cart + " has sent all", () -> !host.call(cart, "facts", "0").contains("message_sent"));
       }
       assertThat(host.call("{a}hits", "get")).isEqualTo("111");
     }

@@ -1,11 +1,13 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -69,7 +71,7 @@ class PartitionedJournalTest {
   }
 
   private Ended done(String... arguments) throws Exception {
-    return ServedShop.succeeded(journal(EXPORT, arguments));
+    return succeeded(journal(EXPORT, arguments));
   }
 
   private String refused(String... arguments) throws Exception {

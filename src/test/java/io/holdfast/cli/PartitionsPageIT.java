@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Bridge;
@@ -24,10 +25,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,10 +56,6 @@ class PartitionsPageIT {
     String printed = out.toString(StandardCharsets.UTF_8);
     assertThat(ended).as(printed).isEqualTo(code);
     return printed;
-  }
-
-  private void until(String what, BooleanSupplier condition) {
-    await(LocalCluster.until(first.vertx(), what, Duration.ofSeconds(50), condition), what);
   }
 
   private static String page(Host host) {

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import java.io.File;
 import java.io.IOException;
@@ -88,7 +89,7 @@ record PastProgram(Path work, String classPath, String python, Map<String, Strin
       run(java(version, "Past", step));
       return;
     }
-    try (HoldfastProcess host = HoldfastProcess.startCommand(work, environment, java(version, "io.holdfast.Main",
+    try (CommandRun host = CommandRun.program(work, environment, java(version, "io.holdfast.Main",
         "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "127.0.0.1:0", "--authkey-file",
         Files.writeString(work.resolve("key"), "the-key-of-classes-with-a-past").toString()))) {
       run(List.of(python, TABLE.resolve("past.py").toString(), host.awaitLine("READY "), version, step));
@@ -103,7 +104,7 @@ record PastProgram(Path work, String classPath, String python, Map<String, Strin
   }
 
   private void run(List<String> command) throws Exception {
-    Ended ended = HoldfastProcess.startCommand(work, environment, command).ended(HoldfastProcess.BUILD_S);
+    Ended ended = CommandRun.program(work, environment, command).ended(CommandRun.BUILD_S);
     if (ended.code() != 0) {
       throw new AssertionError(command.get(0) + " has failed: " + ended);
     }

@@ -1,18 +1,20 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.PreflightOrders.Bank;
 import io.holdfast.cli.PreflightOrders.ClosedBank;
 import io.holdfast.cli.PreflightOrders.FirstActor;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.overview.ActorUse;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -47,7 +49,7 @@ class PreflightCommandTest {
     await(Future.all(IntStream.rangeClosed(1, ORDERS).mapToObj(key ->
         host.objects.call("order/" + key, "place", key, key <= 20 ? 1 : key == 21 ? 1_001 : 0)).toList()));
     await(host.objects.call("order/1", "pay"));
-    Events.until(() -> orders().onDisk() > ORDERS / 2 && orders().kept() == 1, "orders on disk, and a failed message");
+    until("orders on disk, and a failed message", () -> orders().onDisk() > ORDERS / 2 && orders().kept() == 1);
   }
 
   private static ActorUse orders() {
@@ -138,19 +140,19 @@ class PreflightCommandTest {
     String classPath = Stream.concat(Stream.of("src/test/released/49d6d624/host.jar"),
         Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(each -> each.endsWith(".jar")))
         .map(each -> Path.of(each).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
-    try (HoldfastProcess old = HoldfastProcess.startCommand(home, ServedShop.WITH_KEY, List.of(
+    try (CommandRun old = CommandRun.program(home, TestHost.WITH_KEY, List.of(
         ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-cp", classPath,
         "io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "off", "--classpath",
         Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", FirstActor.class.getName(),
         "--tasks", ClosedBank.class.getName()))) {
       String at = old.awaitBridge();
-      SharedObjects objects = await(SharedObjects.connect(host.vertx, at, ServedShop.KEY));
+      SharedObjects objects = await(SharedObjects.connect(host.vertx, at, TestHost.KEY));
       await(objects.call("order/1", "place", 5, 2).compose(placed -> objects.call("order/1", "pay")));
-      Events.until(() -> await(objects.host().failedMessages("", "", 10)).messages().stream()
-          .filter(each -> !each.error().isEmpty()).count() == 2, "the failures of the task and the message");
+      until("the failures of the task and the message", () -> await(objects.host().failedMessages("", "", 10))
+          .messages().stream().filter(each -> !each.error().isEmpty()).count() == 2);
       await(objects.close());
 
-      assertThat(String.join("\n", CommandRun.run(home, ServedShop.WITH_KEY, "preflight", "--at", at, "--factory",
+      assertThat(String.join("\n", CommandRun.run(home, TestHost.WITH_KEY, "preflight", "--at", at, "--factory",
           CLASSES + ".careless").out())).contains("bank: 1 task fits", "order: 1 state and 1 failed message fit",
           "2 entries would be declined", "not checked: what running callers", "not checked: reminders that are not due",
           "Found 1 problem, but not everything was checked.");

@@ -1,10 +1,12 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.kit.Await.await;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Vertx;
@@ -25,14 +27,14 @@ final class PreflightHost implements AutoCloseable {
 
   PreflightHost(Path directory, JsonObject settings) throws IOException {
     await(VerticleHost.deploy(vertx, JsonObject.of("data", directory.resolve("data").toString(), "bridge", address,
-        "authkeyFile", Files.writeString(directory.resolve("key"), ServedShop.KEY).toString(), "python", "off",
+        "authkeyFile", Files.writeString(directory.resolve("key"), TestHost.KEY).toString(), "python", "off",
         "http", JsonObject.of("address", "off")).mergeIn(settings)));
-    objects = await(SharedObjects.connect(vertx, address, ServedShop.KEY));
+    objects = await(SharedObjects.connect(vertx, address, TestHost.KEY));
   }
 
   /** Has the key, and the Python package of this checkout. */
   static Map<String, String> environment() {
-    return Map.of(AuthKey.VARIABLE, ServedShop.KEY, "PATH", System.getenv("PATH"),
+    return Map.of(AuthKey.VARIABLE, TestHost.KEY, "PATH", System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString());
   }
 

@@ -3,9 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,8 +28,8 @@ class ProjectsIT {
   @TempDir
   Path directory;
 
-  private HoldfastProcess work(Path project, String module, String at, Path python) throws Exception {
-    return HoldfastProcess.start(project, Map.of("PATH", python.getParent() + ":" + System.getenv("PATH"),
+  private CommandRun work(Path project, String module, String at, Path python) throws Exception {
+    return CommandRun.fork(project, Map.of("PATH", python.getParent() + ":" + System.getenv("PATH"),
         "PYTHONPATH", CLIENT, "PYTHONDONTWRITEBYTECODE", "1"), "worker", module, "--at", at, "--processes", "1",
         "--authkey-file", directory.resolve("data/authkey").toString());
   }
@@ -36,7 +38,7 @@ class ProjectsIT {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
     Ended top;
     do {
-      top = HoldfastProcess.run(directory, "top", "--at", bridge, "--once");
+      top = CommandRun.run(directory, Map.of(), "top", "--at", bridge, "--once");
     } while (!String.join("\n", top.out()).contains(text) && System.nanoTime() < deadline);
     assertThat(String.join("\n", top.out())).as("%s", top).contains(text);
   }
@@ -48,21 +50,19 @@ class ProjectsIT {
     Path other = Files.createDirectory(directory.resolve("other"));
     Files.writeString(other.resolve("shop.py"), "");
     Files.writeString(directory.resolve("conf.json"), "{\"stuck\": {\"deadlockMs\": 100}}");
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--config", "conf.json")) {
-      String ready = host.awaitLine("READY ");
-      String bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
-      String at = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
-      try (HoldfastProcess foreign = work(other, "shop", at, python)) {
+    try (TestHost host = TestHost.serve(directory, "--config", "conf.json")) {
+      String bridge = host.at("bridge");
+      String at = host.at("python");
+      try (CommandRun foreign = work(other, "shop", at, python)) {
         foreign.awaitLine("READY shop-");
         foreign.awaitLine("READY shop-");
-        try (HoldfastProcess client = HoldfastProcess.startCommand(directory, Map.of("PYTHONPATH", CLIENT),
+        try (CommandRun client = CommandRun.program(directory, Map.of("PYTHONPATH", CLIENT),
             List.of(python.toString(), "-B", PROGRAMS.resolve("use_ledger.py").toString(), at, bridge,
                 "data/authkey"))) {
           client.awaitLine("SENT");
           awaitTop(bridge, "2 calls wait for a worker that has module 'ledger'");
           foreign.awaitError("leaves tasks to other workers: it has no module 'ledger'");
-          try (HoldfastProcess fitting = work(PROGRAMS, "ledger", at, python)) {
+          try (CommandRun fitting = work(PROGRAMS, "ledger", at, python)) {
             fitting.awaitLine("READY ledger-");
             Ended ended = client.ended();
             assertThat(ended.code()).as("%s", ended).isZero();

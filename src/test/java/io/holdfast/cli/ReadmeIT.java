@@ -1,11 +1,12 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
@@ -46,7 +47,7 @@ class ReadmeIT {
 
   private final Map<String, String> environment = new HashMap<>();
   private final Map<String, String> addresses = new HashMap<>(); // as printed in the README, and as they are here
-  private final List<HoldfastProcess> hosts = new ArrayList<>();
+  private final List<CommandRun> hosts = new ArrayList<>();
 
   private static List<String> blocks(String language) throws IOException {
     return blocks(language, Files.readString(Path.of("README.md")));
@@ -101,7 +102,7 @@ class ReadmeIT {
   }
 
   private String post(String operation, String arguments) throws Exception {
-    return String.join("", HoldfastProcess.startCommand(directory, environment, List.of("curl", "--disable",
+    return String.join("", CommandRun.program(directory, environment, List.of("curl", "--disable",
         "--noproxy", "*", "-H", expanded("Authorization: Bearer $TOKEN"), "-d", arguments.replace('\'', '"'),
         "http://" + addresses.get(HTTP) + "/api/actors/wallet/" + operation)).ended().out());
   }
@@ -143,7 +144,7 @@ class ReadmeIT {
         }
         case "java", "python3" -> {
           words.add(0, program);
-          compared += shows(line, command.group(3), HoldfastProcess.startCommand(directory, own, words).ended());
+          compared += shows(line, command.group(3), CommandRun.program(directory, own, words).ended());
         }
         case "curl" -> curl(line, words);
         case "javac" -> compile(words);
@@ -163,7 +164,7 @@ class ReadmeIT {
     words.replaceAll(word -> word.replace(HTTP, addresses.get(HTTP)));
     words.addAll(0, List.of("curl", "--disable", "--noproxy", "*", "--fail"));
     for (int i = 0; i < 2; i++) {
-      shows(line, null, HoldfastProcess.startCommand(directory, environment, words).ended());
+      shows(line, null, CommandRun.program(directory, environment, words).ended());
     }
   }
 
@@ -189,7 +190,7 @@ class ReadmeIT {
 
   /** At free ports, which later commands find at the addresses that the README names. */
   private void serve(Map<String, String> own, List<String> words) throws Exception {
-    for (HoldfastProcess earlier : hosts) {
+    for (CommandRun earlier : hosts) {
       earlier.terminate().ended();
     }
     int bridge = words.indexOf("--bridge");
@@ -200,7 +201,7 @@ class ReadmeIT {
       words.set(bridge + 1, "127.0.0.1:0");
     }
     words.addAll(List.of("--http", "127.0.0.1:0"));
-    HoldfastProcess host = HoldfastProcess.start(directory, own, words.toArray(String[]::new));
+    CommandRun host = CommandRun.fork(directory, own, words.toArray(String[]::new));
     hosts.add(host);
     String ready = host.awaitLine("READY ");
     addresses.put(shown, ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1"));
@@ -219,8 +220,8 @@ class ReadmeIT {
 
   /** A request or a task ends before a reader has typed the next command, but not before this test has. */
   private void awaitState(Map<String, String> own, List<String> words, String output) {
-    Events.until(() -> shown(output).matcher(String.join(" ",
-        assertDoesNotThrow(() -> holdfast(own, words)).out())).matches(), words + " printing " + output);
+    until(words + " printing " + output, () -> shown(output).matcher(String.join(" ",
+        assertDoesNotThrow(() -> holdfast(own, words)).out())).matches());
   }
 
   /** An ellipsis in the output that a page shows stands for any text. */
@@ -238,6 +239,6 @@ class ReadmeIT {
 
   @AfterEach
   void stop() {
-    hosts.forEach(HoldfastProcess::close);
+    hosts.forEach(CommandRun::close);
   }
 }

@@ -1,9 +1,11 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.host.KeptHost;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.Value;
@@ -26,23 +28,23 @@ class ReleasedBackupIT {
   @TempDir
   private Path directory;
 
-  private HoldfastProcess start(boolean isReleased, String arguments) throws IOException {
+  private CommandRun start(boolean isReleased, String arguments) throws IOException {
     List<String> command = HostJvm.command();
     if (isReleased) {
       command.set(command.indexOf("-cp") + 1, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
     }
     command.addAll(List.of(arguments.split(" ")));
-    return HoldfastProcess.startCommand(directory, Map.of(), command);
+    return CommandRun.program(directory, Map.of(), command);
   }
 
   private Ended run(boolean isReleased, String arguments) throws Exception {
-    return ServedShop.succeeded(start(isReleased, arguments).ended());
+    return succeeded(start(isReleased, arguments).ended());
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void eachVersionContinuesAndRestoresTheBackupsOfTheOther(boolean hostIsReleased) throws Exception {
-    try (HoldfastProcess host = start(hostIsReleased,
+    try (CommandRun host = start(hostIsReleased,
         "serve --bridge 127.0.0.1:0 --python off --http off --declare hits=counter")) {
       String at = " --at " + host.awaitBridge();
       for (boolean isReleased : new boolean[] {true, false, true, false}) {

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +14,10 @@ import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.KeptHost;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -41,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("lane:tools") @Tag("journal") @Tag("archive")
 class ReleasedBankTest {
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
-  private static final byte[] KEY = ServedShop.KEY.getBytes(UTF_8);
+  private static final byte[] KEY = TestHost.KEY.getBytes(UTF_8);
   private static final List<String> ACCOUNTS = List.of("account/a", "account/b", "account/c", "account/d");
   private static final String OPENED = "10 after 10";
 
@@ -56,7 +59,7 @@ class ReleasedBankTest {
   }
 
   private void unpack(String version) throws Exception {
-    ServedShop.succeeded(HoldfastProcess.startCommand(directory, Map.of(),
+    succeeded(CommandRun.program(directory, Map.of(),
         List.of("tar", "-xzf", RELEASED.resolve(version + "/bank.tar.gz").toString())).ended());
     classes = new URLClassLoader(new URL[] {directory.resolve("classes").toUri().toURL()}, getClass().getClassLoader());
   }
@@ -85,7 +88,7 @@ class ReleasedBankTest {
   }
 
   private List<String> run(String command) throws Exception {
-    return ServedShop.succeeded(CommandRun.run(directory, ServedShop.WITH_KEY, command.split(" "))).out();
+    return succeeded(CommandRun.run(directory, TestHost.WITH_KEY, command.split(" "))).out();
   }
 
   private List<String> statements() {

@@ -1,6 +1,6 @@
 package io.holdfast.cli;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
@@ -8,17 +9,17 @@ import io.holdfast.actor.Actors;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -37,7 +38,6 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,8 +132,7 @@ class ReleasedClusterIT {
       Method run = released.loadClass("ThermometerNode").getDeclaredMethod("run", Vertx.class); // main never ends
       run.setAccessible(true);
       run.invoke(null, join(options));
-      await(LocalCluster.until(host.vertx(), "the example has counted itself", Duration.ofSeconds(60),
-          () -> hosts.stream().anyMatch(each -> each.result().has("nodes"))), "the example");
+      until("the example has counted itself", () -> hosts.stream().anyMatch(each -> each.result().has("nodes")));
       assertThat(call(bridge, "--authkey-file", "authkey", "hall", "measure").out()).containsExactly("21.5");
     }
   }
@@ -151,9 +150,9 @@ class ReleasedClusterIT {
   @Test
   void twoHostsWithAFileShareObjectsAndEitherGoesOnAlone() throws Exception {
     List<String> addresses = List.of(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
-    try (HoldfastProcess first = serve("25e2062", addresses.get(0), addresses)) {
+    try (CommandRun first = serve("25e2062", addresses.get(0), addresses)) {
       String one = first.awaitBridge();
-      try (HoldfastProcess second = serve("970a4f76", addresses.get(1), addresses)) {
+      try (CommandRun second = serve("970a4f76", addresses.get(1), addresses)) {
         String other = second.awaitBridge();
         assertThat(call(one, "--create", "counter", "hits", "add", "1").out()).containsExactly("1");
         assertThat(call(other, "hits", "add", "1").out()).containsExactly("2");
@@ -168,7 +167,7 @@ class ReleasedClusterIT {
     }
   }
 
-  private HoldfastProcess serve(String version, String own, List<String> all) throws Exception {
+  private CommandRun serve(String version, String own, List<String> all) throws Exception {
     Path home = Files.createDirectory(directory.resolve(version));
     unpack(version + "/files.tar.gz", home);
     Path file = home.resolve("cluster.xml");
@@ -178,7 +177,7 @@ class ReleasedClusterIT {
     Files.writeString(home.resolve("raised.json"), """
         {"limits": {"bridge": {"registrations": 5000}}, "permitted": {"outbound": ["news.*"]}}
         """);
-    return HoldfastProcess.start(home, KEY, "serve", "--cluster", "--data", "./data", "--bridge", "127.0.0.1:0",
+    return CommandRun.fork(home, KEY, "serve", "--cluster", "--data", "./data", "--bridge", "127.0.0.1:0",
         "--config", "raised.json");
   }
 
@@ -227,6 +226,6 @@ class ReleasedClusterIT {
 
   private static void unpack(String archive, Path into) throws Exception {
     List<String> command = List.of("tar", "-xzf", RELEASED.resolve(archive).toString());
-    assertThat(HoldfastProcess.startCommand(into, Map.of(), command).ended().code()).isZero();
+    assertThat(CommandRun.program(into, Map.of(), command).ended().code()).isZero();
   }
 }

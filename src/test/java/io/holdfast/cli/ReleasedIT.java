@@ -2,12 +2,14 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ class ReleasedIT {
   @TempDir
   Path directory;
 
-  private final Map<String, HoldfastProcess> beside = new HashMap<>(); // by their commands
+  private final Map<String, CommandRun> beside = new HashMap<>(); // by their commands
   private Path working;
   private String said = "";
   private String bridge;
@@ -68,11 +70,10 @@ class ReleasedIT {
   private void checkModels(String version, String script) throws Exception {
     PythonPackage pydantic = PythonPackage.install("pydantic");
     unpack(version);
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--http", "off", "--python", "off",
-        "--bridge", "127.0.0.1:0")) {
+    try (TestHost host = TestHost.serve(directory, "--python", "off")) {
       String path = Path.of("clients/python").toAbsolutePath() + File.pathSeparator + pydantic.folder();
       assertThat(PythonScript.run(pydantic.python(), Map.of("PYTHONPATH", path), RELEASED.resolve(script), "check",
-          host.awaitBridge(), directory.resolve("data/authkey"))).last().isEqualTo("all models are there");
+          host.at("bridge"), directory.resolve("data/authkey"))).last().isEqualTo("all models are there");
     }
   }
 
@@ -85,7 +86,7 @@ class ReleasedIT {
 
   private void unpack(String version) throws Exception {
     List<String> unpack = List.of("tar", "-xzf", RELEASED.resolve(version).resolve("files.tar.gz").toString());
-    assertThat(HoldfastProcess.startCommand(directory, Map.of(), unpack).ended().code()).isZero();
+    assertThat(CommandRun.program(directory, Map.of(), unpack).ended().code()).isZero();
   }
 
   private void works(String version) throws Exception {
@@ -98,13 +99,11 @@ class ReleasedIT {
     }
     working = directory;
     List<String> commands = Files.readAllLines(RELEASED.resolve(version).resolve("programs.txt"));
-    List<String> serve = new ArrayList<>(List.of("serve", "--config", "conf/holdfast.json", "--http", "off", "--bridge",
-        "127.0.0.1:0", "--python", "127.0.0.1:0"));
+    List<String> serve = new ArrayList<>(List.of("--config", "conf/holdfast.json"));
     serve.addAll(List.of(commands.get(0).replace("./holdfast serve ", "").split(" ")));
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), serve.toArray(String[]::new))) {
-      String ready = host.awaitLine("READY ");
-      bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
-      python = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
+    try (TestHost host = TestHost.serve(directory, serve.toArray(String[]::new))) {
+      bridge = host.at("bridge");
+      python = host.at("python");
       assertThat(PythonScript.run(interpreter, RELEASED.resolve("values.py"), "check", bridge, python,
           directory.resolve("data/authkey"))).last().asString().endsWith("values are there");
       if (commands.get(0).contains("Postman")) {
@@ -123,7 +122,7 @@ class ReleasedIT {
         run(command, interpreter.program().toString());
       }
     } finally {
-      for (HoldfastProcess program : beside.values()) {
+      for (CommandRun program : beside.values()) {
         List<ProcessHandle> children = program.descendants();
         program.close();
         children.forEach(ProcessHandle::destroyForcibly);
@@ -157,9 +156,9 @@ class ReleasedIT {
       words.addAll(1, List.of("--at", bridge));
       ended = CommandRun.run(working, Map.of(), words.toArray(String[]::new));
     } else {
-      HoldfastProcess program = words.get(0).equals("node")
+      CommandRun program = words.get(0).equals("node")
           ? NodeProgram.start(working, words.subList(1, words.size()).toArray(String[]::new))
-          : HoldfastProcess.startCommand(working, environment, program(words, interpreter));
+          : CommandRun.program(working, environment, program(words, interpreter));
       if (command.endsWith(BESIDE)) {
         beside.put(command, program);
         if (output >= 0) {

@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
@@ -60,7 +61,7 @@ class ReleasedValuesIT {
   @LongTest
   @Test
   void serveRefusesAnUnknownValueOfTheSetting() throws Exception {
-    Ended ended = HoldfastProcess.start(directory, Map.of("HOLDFAST_VALUE_FORMS", "3"), "serve", "--check").ended();
+    Ended ended = CommandRun.fork(directory, Map.of("HOLDFAST_VALUE_FORMS", "3"), "serve", "--check").ended();
     assertThat(ended.code()).isEqualTo(2);
     assertThat(ended.onlyError()).contains("HOLDFAST_VALUE_FORMS", "0.3 or 0.4");
   }
@@ -89,7 +90,7 @@ class ReleasedValuesIT {
     java.subList(java.indexOf("-cp"), java.size()).clear();
     java.addAll(List.of("-cp", HostJvm.CLASS_PATH + File.pathSeparator + "classes", "OddValues", "use", "data", "out"));
     for (List<String> command : List.of(List.of("tar", "-xzf", TABLE.resolve(version + ".tar.gz").toString()), java)) {
-      Ended ended = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended();
+      Ended ended = CommandRun.program(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
     return answers(directory.resolve("out"));

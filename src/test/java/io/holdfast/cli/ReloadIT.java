@@ -4,7 +4,8 @@ import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Certificates;
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -79,9 +80,9 @@ class ReloadIT {
     Files.copy(Path.of(certificates.key("first")), key);
     JsonObject tls = new JsonObject().put("certificate", "host.pem").put("key", "host.key");
     write(tls, 2, 2, "jobs=queue");
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--in-memory", "--config",
+    try (CommandRun host = CommandRun.fork(directory, Map.of(), "serve", "--in-memory", "--config",
         "conf.json", "--bridge", "127.0.0.1:0", "--http", "127.0.0.1:0")) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+      JsonObject ready = host.awaitReady();
       int bridge = Integer.parseInt(ready.getString("bridge").replaceAll(".*:", ""));
       int http = Integer.parseInt(ready.getString("http").replaceAll(".*:", ""));
       assertThat(certified(bridge)).isEqualTo("CN=first");
@@ -100,13 +101,13 @@ class ReloadIT {
       host.awaitError("were read again and apply");
       assertThat(certified(bridge)).isEqualTo("CN=second");
       assertThat(certified(http)).isEqualTo("CN=second");
-      assertThat(HoldfastProcess.run(directory, "ls", "--at", ready.getString("bridge"), "--trust",
-          certificate.toString()).out().toString()).contains("hits").contains("still");
+      assertThat(CommandRun.run(directory, Map.of(), "ls", "--at", ready.getString("bridge"),
+          "--trust", certificate.toString()).out().toString()).contains("hits").contains("still");
     }
   }
 
-  private HoldfastProcess serve() throws Exception {
-    return HoldfastProcess.start(directory, Map.of(), "serve", "--config", "conf.json", "--bridge", "127.0.0.1:0",
+  private CommandRun serve() throws Exception {
+    return CommandRun.fork(directory, Map.of(), "serve", "--config", "conf.json", "--bridge", "127.0.0.1:0",
         "--http", "127.0.0.1:0");
   }
 
@@ -124,15 +125,15 @@ class ReloadIT {
     run("users allow ana * create append reads");
     String asAna = " --user ana --authkey-file ana.key";
     configure("");
-    try (HoldfastProcess host = serve()) {
-      String at = " --at " + new JsonObject(host.awaitLine("READY ").substring("READY ".length())).getString("bridge");
+    try (CommandRun host = serve()) {
+      String at = " --at " + host.awaitReady().getString("bridge");
       assertThat(run("call" + at + asAna + " --create list,$creator=bob hers append 1").code()).isZero();
       assertThat(run("call" + at + " hers describe").out().toString()).contains("\"options\":{}");
       assertThat(run("reload" + at + asAna).err().toString()).contains("Denied");
       host.terminate().ended();
     }
-    try (HoldfastProcess host = serve()) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    try (CommandRun host = serve()) {
+      JsonObject ready = host.awaitReady();
       String at = " --at " + ready.getString("bridge");
       configure("\"quotas\": [{\"user\": \"ana\", \"item\": 1}], \"logLevels\": [\"loud\"]");
       Ended wrong = run("reload" + at);

@@ -1,15 +1,17 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +37,12 @@ class RescueIT {
 
   @TempDir
   Path directory;
-  private final List<ServedShop> started = new ArrayList<>();
+  private final List<TestHost> started = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    started.forEach(ServedShop::close);
+    started.forEach(TestHost::close);
   }
 
   private static String page() throws Exception {
@@ -50,23 +52,23 @@ class RescueIT {
   }
 
   private Ended run(String line) throws Exception {
-    return succeeded(CommandRun.run(directory, ServedShop.WITH_KEY, line.substring("holdfast ".length()).split(" ")));
+    return succeeded(CommandRun.run(directory, TestHost.WITH_KEY, line.substring("holdfast ".length()).split(" ")));
   }
 
   /** With the usual options. */
-  private List<ServedShop> start(String parent, int count, int partitions) throws Exception {
+  private List<TestHost> start(String parent, int count, int partitions) throws Exception {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     while (addresses.size() < count) {
       addresses.add(ClusterOfHosts.freeAddress());
     }
-    List<ServedShop> hosts = new ArrayList<>();
+    List<TestHost> hosts = new ArrayList<>();
     for (int host = 0; host < count; host++) {
-      hosts.add(ServedShop.start(directory, "--data", parent + "/host-" + (host + 1), "--cluster", addresses.get(host),
+      hosts.add(ServedShop.host(directory, "--data", parent + "/host-" + (host + 1), "--cluster", addresses.get(host),
           "--join", String.join(",", addresses), "--expect", "3", "--partitions", "" + partitions,
-          "--cluster-secret-file", "secret"));
+          "--cluster-secret-file", "secret").asProcess().start());
       started.add(hosts.get(host));
     }
-    for (ServedShop host : hosts) {
+    for (TestHost host : hosts) {
       host.at("bridge");
     }
     return hosts;
@@ -76,12 +78,8 @@ class RescueIT {
     return "{" + number + "}hits";
   }
 
-  private static String text(Ended ended) {
-    return String.join("\n", ended.out()) + "\n" + String.join("\n", ended.err());
-  }
-
   /** A lone copy has only what has reached it, so this waits until all copies have everything. */
-  private void fill(ServedShop host, int partitions) throws Exception {
+  private void fill(TestHost host, int partitions) throws Exception {
     for (int number = 0; number < COUNTERS; number++) {
       host.call("--create", "counter", counter(number), "add", "" + number);
     }
@@ -98,26 +96,26 @@ class RescueIT {
   }
 
   /** Whatever the operator tries leads to the page. */
-  private void assertAdvice(ServedShop survivor, int lost) throws Exception {
-    until("the status names the rescue", () -> text(survivor.run("cluster status")).contains(HEADING));
-    assertThat(text(survivor.run("cluster status"))).doesNotContain("or remove");
-    until("top names it, after an election timeout", () -> text(survivor.run("top", "--once")).contains(HEADING));
+  private void assertAdvice(TestHost survivor, int lost) throws Exception {
+    until("the status names the rescue", () -> survivor.run("cluster status").text().contains(HEADING));
+    assertThat(survivor.run("cluster status").text()).doesNotContain("or remove");
+    until("top names it, after an election timeout", () -> survivor.run("top", "--once").text().contains(HEADING));
     for (Ended tried : List.of(survivor.run("cluster remove", addresses.get(lost)),
         survivor.run("journal export", "backup.jsonl"))) {
       assertThat(tried.code()).isNotZero();
-      assertThat(text(tried)).containsAnyOf(HEADING, "cluster status");
+      assertThat(tried.text()).containsAnyOf(HEADING, "cluster status");
     }
   }
 
   /** @param commands those of the page */
   private void rescue(List<String> commands, int count, int partitions) throws Exception {
-    assertThat(text(run(commands.get(0)))).contains("may lack the latest acknowledged changes");
+    assertThat(run(commands.get(0)).text()).contains("may lack the latest acknowledged changes");
     run(commands.get(1));
-    List<ServedShop> hosts = start("new", count, partitions);
+    List<TestHost> hosts = start("new", count, partitions);
     for (int number = 0; number < COUNTERS; number++) {
       assertThat(hosts.get(number % count).call(counter(number), "add", "100")).isEqualTo("" + (number + 100));
     }
-    until("it survives a loss", () -> text(hosts.get(0).run("cluster status")).contains("loss of any one host"));
+    until("it survives a loss", () -> hosts.get(0).run("cluster status").text().contains("loss of any one host"));
     hosts.get(0).kill();
     for (int number = 0; number < COUNTERS; number++) {
       assertThat(hosts.get(1).call(counter(number), "get")).isEqualTo("" + (number + 100));
@@ -131,7 +129,7 @@ class RescueIT {
   }
 
   /** Stops a survivor, and gives its directory the name that the page uses. @param number from 1 */
-  private void keep(List<ServedShop> hosts, int number) throws Exception {
+  private void keep(List<TestHost> hosts, int number) throws Exception {
     hosts.get(number - 1).stop();
     Files.move(directory.resolve("first/host-" + number), directory.resolve("old-" + number));
   }
@@ -140,13 +138,13 @@ class RescueIT {
   void twoOfFourHostsWithPartitions() throws Exception {
     Files.writeString(directory.resolve("backup"), PartitionedJournalTest.EXPORT);
     run("holdfast journal import --data first --partitions 4 --hosts 4 backup"); // quicker than to wait for moves
-    List<ServedShop> hosts = start("first", 4, 4);
+    List<TestHost> hosts = start("first", 4, 4);
     fill(hosts.get(0), 4);
     hosts.get(2).kill();
     hosts.get(3).kill();
     assertAdvice(hosts.get(0), 3);
     keep(hosts, 2);
-    until("partition 0 stops, too", () -> text(hosts.get(0).run("cluster status")).contains("no session can begin"));
+    until("partition 0 stops, too", () -> hosts.get(0).run("cluster status").text().contains("no session can begin"));
     assertAdvice(hosts.get(0), 3);
     keep(hosts, 1);
     rescue(commands(), 4, 12);
@@ -154,7 +152,7 @@ class RescueIT {
 
   @Test
   void twoOfThreeHostsWithoutPartitions() throws Exception {
-    List<ServedShop> hosts = start("first", 3, 1);
+    List<TestHost> hosts = start("first", 3, 1);
     fill(hosts.get(0), 1);
     hosts.get(1).kill();
     hosts.get(2).kill();

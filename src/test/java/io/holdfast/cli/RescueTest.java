@@ -1,9 +1,9 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
@@ -15,6 +15,8 @@ import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.tools.StoppedJournal;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.value.DictValue;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -46,7 +48,7 @@ class RescueTest {
   }
 
   private Ended done(String line) throws Exception {
-    return ServedShop.succeeded(journal(line));
+    return succeeded(journal(line));
   }
 
   private String refused(String line) throws Exception {

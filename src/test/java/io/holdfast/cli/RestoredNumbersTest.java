@@ -1,15 +1,16 @@
 package io.holdfast.cli;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Sale;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.KeptHost;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;

@@ -1,9 +1,9 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.KEY;
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
+import static io.holdfast.kit.TestHost.KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,10 +19,12 @@ import io.holdfast.host.KeptHost;
 import io.holdfast.host.TestCall;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
@@ -105,7 +107,7 @@ class RestoredSessionsTest {
   }
 
   private void run(String command) throws Exception {
-    succeeded(CommandRun.run(directory, ServedShop.WITH_KEY,
+    succeeded(CommandRun.run(directory, TestHost.WITH_KEY,
         command.replace("HOST", address()).replace("ENTRY", String.valueOf(lastEntry)).split(" ")));
   }
 
@@ -243,8 +245,8 @@ class RestoredSessionsTest {
     stop();
     run("backup restore archive --data new --partitions 4");
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
-    try (ServedShop cluster = ServedShop.withoutClasses(directory, "--data", "new", "--cluster",
-        ClusterOfHosts.freeAddress(), "--cluster-secret-file", "secret")) {
+    try (TestHost cluster = new TestHost(directory, List.of("--data", "new", "--cluster", ClusterOfHosts.freeAddress(),
+        "--cluster-secret-file", "secret")).start()) {
       for (String tag : tags) {
         assertThat(cluster.call(tag + "lock", "acquire", "wait=30000")).isEqualTo("true");
         assertThat(cluster.call(tag + "jobs", "get")).isEqualTo("7");
@@ -260,8 +262,8 @@ class RestoredSessionsTest {
     assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
     start("data");
     Vertx vertx = Vertx.vertx();
-    try (HoldfastProcess node = NodeProgram.start(Path.of("."), "src/test/node/restored.mjs", address(), KEY);
-        HoldfastProcess python = HoldfastProcess.startCommand(Path.of("."), Map.of("PYTHONPATH", "clients/python"),
+    try (CommandRun node = NodeProgram.start(Path.of("."), "src/test/node/restored.mjs", address(), KEY);
+        CommandRun python = CommandRun.program(Path.of("."), Map.of("PYTHONPATH", "clients/python"),
             List.of(PythonScript.newest().orElseThrow().program().toString(), "src/test/python/restored.py", address(),
                 KEY))) {
       SharedObjects java = await(SharedObjects.connect(vertx,
@@ -274,7 +276,7 @@ class RestoredSessionsTest {
       run(BACKUP);
       await(earlier.release(), "the release");
       Future<HoldEnd> lost = later.lost(await(later.lease(LEASE_MS, Wait.ofMillis(0)), "a later lock").orElseThrow());
-      for (HoldfastProcess client : List.of(node, python)) {
+      for (CommandRun client : List.of(node, python)) {
         client.type("go on");
         client.awaitLine("EXCHANGED");
       }

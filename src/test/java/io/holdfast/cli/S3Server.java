@@ -1,7 +1,8 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
+
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.journal.Events;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,14 +47,14 @@ final class S3Server implements AutoCloseable {
     try (S3Client client = S3Client.builder().endpointOverride(URI.create(endpoint)).region(Region.US_EAST_1)
         .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY_ID, SECRET)))
         .forcePathStyle(true).build()) {
-      Events.until(() -> {
+      until("the S3 server", () -> {
         try {
           client.createBucket(bucket -> bucket.bucket("backups"));
           return true;
         } catch (SdkException notYet) {
           return false;
         }
-      }, "the S3 server");
+      });
     }
   }
 

@@ -1,16 +1,19 @@
 package io.holdfast.cli;
 
 import static io.holdfast.cluster.ClusterOfHosts.freeAddress;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Certificates;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.Await;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
@@ -39,7 +42,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -68,15 +70,11 @@ class ServeIT {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
-
-  private HoldfastProcess serve(String... options) throws Exception {
+  private CommandRun serve(String... options) throws Exception {
     String[] arguments = new String[options.length + 1];
     arguments[0] = "serve";
     System.arraycopy(options, 0, arguments, 1, options.length);
-    return HoldfastProcess.start(directory, Map.of(), arguments);
+    return CommandRun.fork(directory, Map.of(), arguments);
   }
 
   private SharedObjects connect(String bridge, byte[] key) throws Exception {
@@ -90,7 +88,7 @@ class ServeIT {
 
   @Test
   void readyIsTheOnlyLineAndHasItsKeysInOrder() throws Exception {
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0")) {
       String ready = host.awaitLine("");
       String data = directory.resolve("data").toRealPath().toString();
       assertThat(ready)
@@ -112,7 +110,7 @@ class ServeIT {
   @Test
   void theFirstStartMakesAKeyForItsOwnerOnlyAndTheNextOneUsesIt() throws Exception {
     String first;
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--data", "deep/store")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--data", "deep/store")) {
       host.awaitBridge();
       first = Files.readString(directory.resolve("deep/store/authkey"));
       host.terminate().ended();
@@ -122,7 +120,7 @@ class ServeIT {
         .isEqualTo("rwx------");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("deep/store/authkey"))))
         .isEqualTo("rw-------");
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--data", "deep/store")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--data", "deep/store")) {
       SharedObjects objects = connect(host.awaitBridge(), first.strip().getBytes());
       assertThat(await(objects.counter("hits").add())).isEqualTo(1);
       Ended ended = host.terminate().ended();
@@ -134,7 +132,7 @@ class ServeIT {
   @Test
   void aKeyFileIsReadWithoutItsNewline() throws Exception {
     Files.writeString(directory.resolve("key"), "from a file\n");
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--authkey-file", "key")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--authkey-file", "key")) {
       String bridge = host.awaitBridge();
       assertThat(await(connect(bridge, "from a file".getBytes()).counter("hits").add())).isEqualTo(1);
       assertThat(directory.resolve("data/authkey")).doesNotExist();
@@ -144,7 +142,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void theEnvironmentHoldsAKeyToo() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "from outside"), "serve",
+    try (CommandRun host = CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", "from outside"), "serve",
         "--bridge", "127.0.0.1:0")) {
       assertThat(await(connect(host.awaitBridge(), "from outside".getBytes()).counter("hits").add())).isEqualTo(1);
     }
@@ -155,7 +153,7 @@ class ServeIT {
     List<String> serve = new ArrayList<>(HostJvm.command());
     serve.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0"));
     try (AutoCloseable python = occupied(7871); AutoCloseable http = occupied(7872);
-        HoldfastProcess host = HoldfastProcess.startCommand(directory, Map.of(), serve)) {
+        CommandRun host = CommandRun.program(directory, Map.of(), serve)) {
       assertThat(host.awaitLine("READY ")).contains("\"python\":null,\"http\":null").doesNotContain("\"bridge\":null");
       assertThat(host.terminate().ended().err()).filteredOn(line -> line.contains("no listener at"))
           .satisfiesExactlyInAnyOrder(line -> assertThat(line).contains("127.0.0.1:7871", "--python HOST:PORT"),
@@ -170,7 +168,7 @@ class ServeIT {
     serve.addAll(List.of("serve", "--in-memory"));
     try (AutoCloseable bridge = occupied(7870); AutoCloseable python = occupied(7871);
         AutoCloseable http = occupied(7872)) {
-      Ended ended = HoldfastProcess.startCommand(directory, Map.of(), serve).ended();
+      Ended ended = CommandRun.program(directory, Map.of(), serve).ended();
       assertThat(ended.code()).as("%s", ended).isEqualTo(ExitCode.FAILED);
       assertThat(ended.err()).last().asString().contains("nobody could reach this host").contains("--bridge HOST:PORT");
     }
@@ -188,7 +186,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void anEntranceThatIsOffIsNull() throws Exception {
-    try (HoldfastProcess host = serve("--bridge", "off", "--python", "off", "--http", "off", "--in-memory")) {
+    try (CommandRun host = serve("--bridge", "off", "--python", "off", "--http", "off", "--in-memory")) {
       assertThat(host.awaitLine("READY ")).contains("\"bridge\":null,\"python\":null,\"http\":null");
       assertThat(host.terminate().ended().code()).isZero();
     }
@@ -197,7 +195,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void aTerminalGetsALinkToThePage() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("HOLDFAST_TERMINAL", "1"), "serve",
+    try (CommandRun host = CommandRun.fork(directory, Map.of("HOLDFAST_TERMINAL", "1"), "serve",
         "--bridge", "off", "--python", "off", "--http", "127.0.0.1:0", "--in-memory")) {
       String address = host.awaitLine("READY ").replaceAll(".*\"http\":\"([^\"]*)\".*", "$1");
       assertThat(host.awaitError("look at ")).contains(" http://" + address + "/#once=");
@@ -209,7 +207,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void aStopFailsWhatWaitsAndEndsWithZero() throws Exception {
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queue")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--declare", "jobs=queue")) {
       Endpoint at = Endpoint.connecting(host.awaitBridge(), "test");
       SharedObjects objects = await(SharedObjects.connect(vertx, BridgeAddress.of(at.host(), at.port(), madeKey())
           .withLeaseMs(3_000).withPatienceMs(3_000)));
@@ -227,7 +225,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void aStopWhileOthersConnectIsNothingToWarnOf() throws Exception {
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--python", "off")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--python", "off")) {
       Endpoint at = Endpoint.connecting(host.awaitBridge(), "test");
       CountDownLatch connecting = new CountDownLatch(CONNECTING);
       List<Thread> threads = Stream.generate(() -> new Thread(() -> connectUntilRefused(at, connecting)))
@@ -273,12 +271,7 @@ class ServeIT {
   }
 
   private static HoldfastException failureOf(Future<?> future) throws Exception {
-    try {
-      await(future);
-    } catch (ExecutionException e) {
-      return (HoldfastException) e.getCause();
-    }
-    throw new AssertionError("the call should have failed");
+    return (HoldfastException) Await.failureOf(future);
   }
 
   @ReleaseTest
@@ -286,11 +279,11 @@ class ServeIT {
   void declaredObjectsAreThereWithTheirOptions() throws Exception {
     Files.writeString(directory.resolve("holdfast.json"),
         "{\"bridge\": \"127.0.0.1:0\", \"declare\": [\"from/file=counter,value=7\"]}");
-    try (HoldfastProcess host = serve("--config", "holdfast.json")) {
+    try (CommandRun host = serve("--config", "holdfast.json")) {
       SharedObjects objects = connect(host.awaitBridge(), madeKey());
       assertThat(await(objects.counter("from/file").get())).isEqualTo(7);
     }
-    try (HoldfastProcess host = serve("--config", "holdfast.json", "--in-memory", "--declare",
+    try (CommandRun host = serve("--config", "holdfast.json", "--in-memory", "--declare",
         "jobs=queue,maxsize=2,kind=lifo")) {
       SharedObjects objects = connect(host.awaitBridge(), madeKey());
       DictValue options = (DictValue) await(objects.describe("jobs")).get("options");
@@ -305,11 +298,11 @@ class ServeIT {
   @Test
   void anOptionThatWasChangedInPlaceStaysWhenTheHostRestartsWithTheOldDeclaration() throws Exception {
     String[] arguments = {"--bridge", "127.0.0.1:0", "--declare", "mails=limiter,limit=10"};
-    try (HoldfastProcess host = serve(arguments)) {
+    try (CommandRun host = serve(arguments)) {
       await(connect(host.awaitBridge(), madeKey()).changeOptions("mails", DictValue.of("limit", 50)));
       host.kill().ended();
     }
-    try (HoldfastProcess host = serve(arguments)) {
+    try (CommandRun host = serve(arguments)) {
       assertThat(await(connect(host.awaitBridge(), madeKey()).limiter("mails").available())).isEqualTo(50);
       assertThat(host.awaitError("'mails' keeps")).contains("50, not 10");
     }
@@ -351,7 +344,7 @@ class ServeIT {
           protected Stream<Fact> snapshot() { return Stream.of(new Passed(passed)); }
         }
         """);
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--classpath", "classes",
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--classpath", "classes",
         "--deploy", "till=shop.Till,cents=100", "--deploy", "gate=shop.GateObject")) {
       SharedObjects objects = connect(host.awaitBridge(), madeKey());
       assertThat(await(objects.call("till", "take", 5))).isEqualTo(Value.of(105));
@@ -396,8 +389,7 @@ class ServeIT {
             public void restore(State state) {}
           }
           """.formatted(component));
-      try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy",
-          "till=shop.Till")) {
+      try (CommandRun host = serve("--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy", "till=shop.Till")) {
         if (component.equals("cents")) {
           host.awaitBridge();
           assertThat(host.terminate().ended().code()).isZero();
@@ -418,7 +410,7 @@ class ServeIT {
     Path notify = Files.writeString(Files.createDirectory(directory.resolve("bin")).resolve("systemd-notify"),
         "#!/bin/sh\necho \"systemd hears $*\" >&2\n[ $1 = --ready ] || echo >heard\n");
     assertThat(notify.toFile().setExecutable(true)).isTrue();
-    assertThat(HoldfastProcess.startCommand(directory, Map.of(), List.of("mkfifo", "heard")).ended().code()).isZero();
+    assertThat(CommandRun.program(directory, Map.of(), List.of("mkfifo", "heard")).ended().code()).isZero();
     SourceCode.compile(directory.resolve("classes"), "shop.Till", """
         package shop;
         @io.holdfast.model.StateVersion(1)
@@ -435,12 +427,12 @@ class ServeIT {
         """);
     String[] serve = {"serve", "--bridge", "127.0.0.1:0", "--classpath", "classes", "--deploy", "till=shop.Till"};
     for (String[] before : List.of(new String[] {"serve", "--bridge", "off", "--declare", "jobs=queue"}, serve)) {
-      try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), before)) {
+      try (CommandRun host = CommandRun.fork(directory, Map.of(), before)) {
         host.awaitBridge();
         host.terminate().ended();
       }
     }
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of("NOTIFY_SOCKET", "/run/systemd/notify", "PATH",
+    try (CommandRun host = CommandRun.fork(directory, Map.of("NOTIFY_SOCKET", "/run/systemd/notify", "PATH",
         notify.getParent() + ":" + System.getenv("PATH")), serve)) {
       assertThat(host.awaitError("systemd hears")).contains("EXTEND_TIMEOUT_USEC=900000000", "reading the journal");
       assertThat(host.awaitError("systemd hears")).contains("--ready");
@@ -450,7 +442,7 @@ class ServeIT {
   @ReleaseTest
   @Test
   void aPortThatIsTakenIsNamed() throws Exception {
-    try (HoldfastProcess host = serve("--bridge", "127.0.0.1:0")) {
+    try (CommandRun host = serve("--bridge", "127.0.0.1:0")) {
       String bridge = host.awaitBridge();
       Ended second = serve("--bridge", bridge, "--data", "elsewhere").ended();
       assertThat(second.code()).as("%s", second).isEqualTo(ExitCode.FAILED);
@@ -507,10 +499,10 @@ class ServeIT {
     Files.writeString(directory.resolve("cluster.xml"), Files.readString(Path.of("cluster.xml"))
         .replaceAll("<member>.*</member>", "<member>" + String.join("</member><member>", addresses) + "</member>"));
     Files.writeString(directory.resolve("secret"), "0123456789abcdef");
-    List<HoldfastProcess> hosts = new ArrayList<>();
+    List<CommandRun> hosts = new ArrayList<>();
     try {
       for (String address : addresses) {
-        hosts.add(HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "both"), "serve", "--bridge",
+        hosts.add(CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", "both"), "serve", "--bridge",
             "127.0.0.1:0", "--data", "host" + hosts.size(), "--cluster", address, "--cluster-secret-file", "secret",
             "--cluster-config", "cluster.xml", "--expect", "2", "--declare", "hits=counter,value=41"));
       }
@@ -519,7 +511,7 @@ class ServeIT {
       SharedObjects second = connect(hosts.get(1).awaitBridge(), "both".getBytes());
       assertThat(await(second.counter("hits").add())).isEqualTo(43);
     } finally {
-      hosts.forEach(HoldfastProcess::close);
+      hosts.forEach(CommandRun::close);
     }
   }
 
@@ -530,9 +522,9 @@ class ServeIT {
     Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     String one = freeAddress();
     String other = freeAddress();
-    try (HoldfastProcess first = serveInCluster("a", one, other, "--declare", "hits=counter,value=41")) {
+    try (CommandRun first = serveInCluster("a", one, other, "--declare", "hits=counter,value=41")) {
       assertThat(first.awaitError("waiting for")).contains("waiting for 1 more host (1 of 2 is there)");
-      try (HoldfastProcess second = serveInCluster("b", other, one)) {
+      try (CommandRun second = serveInCluster("b", other, one)) {
         String ready = second.awaitLine("READY ");
         assertThat(ready).endsWith("\"cluster\":{\"members\":2,\"voters\":2}}");
         String bridge = new JsonObject(ready.substring(6)).getString("bridge");
@@ -544,11 +536,11 @@ class ServeIT {
     }
   }
 
-  private HoldfastProcess serveInCluster(String data, String address, String other, String... more) throws Exception {
+  private CommandRun serveInCluster(String data, String address, String other, String... more) throws Exception {
     List<String> arguments = new ArrayList<>(List.of("serve", "--bridge", "127.0.0.1:0", "--data", data, "--cluster",
         address, "--join", other, "--expect", "2", "--cluster-secret-file", "secret"));
     arguments.addAll(List.of(more));
-    return HoldfastProcess.start(directory, Map.of("HOLDFAST_AUTHKEY", "both"), arguments.toArray(new String[0]));
+    return CommandRun.fork(directory, Map.of("HOLDFAST_AUTHKEY", "both"), arguments.toArray(new String[0]));
   }
 
   @ReleaseTest
@@ -574,7 +566,7 @@ class ServeIT {
     Files.writeString(directory.resolve("h.json"), """
         {"bridge": "127.0.0.1:0", "tls": {"certificate": "host.pem", "key": "host.key"}}
         """);
-    try (HoldfastProcess host = serve("--config", "h.json")) {
+    try (CommandRun host = serve("--config", "h.json")) {
       String bridge = host.awaitBridge();
       Ended trusted = CommandRun.run(directory, Map.of(), "ls", "--at", bridge, "--trust", "host.pem");
       assertThat(trusted.code()).as("%s", trusted).isZero();

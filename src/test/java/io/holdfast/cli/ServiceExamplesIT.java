@@ -1,10 +1,12 @@
 package io.holdfast.cli;
 
 import static io.holdfast.cli.KubernetesManifest.at;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.json.JsonObject;
@@ -34,39 +36,39 @@ class ServiceExamplesIT {
     assumeTrue(Stream.of("openssl", "curl", "python3").allMatch(name -> Terminal.ofProcess().program(name).isPresent()),
         "openssl, curl or python3 is not installed");
     writeFiles();
-    try (HoldfastProcess host = holdfast("serve --config holdfast.json --authkey-file authkey --bridge 127.0.0.1:0 "
-        + "--http 127.0.0.1:0")) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    try (CommandRun host = holdfast("serve --config holdfast.json --authkey-file authkey --bridge 127.0.0.1:0 "
+        + "--python 127.0.0.1:0 --http 127.0.0.1:0")) {
+      JsonObject ready = host.awaitReady();
       bridge = ready.getString("bridge");
       for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) { // they name the pod's address
-        succeeds(start("curl -f --noproxy * --cacert ca.pem -HHost:10.0.0.1:7872 "
+        succeeded(start("curl -f --noproxy * --cacert ca.pem -HHost:10.0.0.1:7872 "
             + at(KubernetesManifest.container(), probe, "httpGet", "scheme") + "://" + ready.getString("http")
             + KubernetesManifest.path(probe)).ended());
       }
       for (String command : List.of(ofUnit("holdfast-worker"), ofPod("holdfast-worker", "command"))) {
-        try (HoldfastProcess worker = start(command)) {
+        try (CommandRun worker = start(command)) {
           worker.awaitLine("READY ");
-          succeeds(run("call cart/1 add --trust ca.pem --authkey-file authkey --at " + bridge));
-          succeeds(worker.terminate().ended());
+          succeeded(run("call cart/1 add --trust ca.pem --authkey-file authkey --at " + bridge));
+          succeeded(worker.terminate().ended());
         }
       }
       for (String command : List.of(ofUnit("holdfast-backup"), ofPod("holdfast-backup", "args"))) {
-        try (HoldfastProcess backups = holdfast(command.replace("/opt/holdfast/holdfast ", ""))) {
+        try (CommandRun backups = holdfast(command.replace("/opt/holdfast/holdfast ", ""))) {
           backups.awaitLine("20"); // the time of the first one
-          succeeds(backups.terminate().ended());
+          succeeded(backups.terminate().ended());
         }
       }
-      succeeds(host.terminate().ended());
+      succeeded(host.terminate().ended());
     }
   }
 
   private void writeFiles() throws Exception {
-    succeeds(start("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=holdfast -addext "
+    succeeded(start("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=holdfast -addext "
         + "subjectAltName=IP:127.0.0.1 -keyout host-key.pem -out host.pem").ended());
     Files.copy(directory.resolve("host.pem"), directory.resolve("ca.pem"));
     Files.writeString(directory.resolve("authkey"), "a key that only operators have");
-    succeeds(run("users add shop --key-file shop.key --file users.json"));
-    succeeds(run("users allow shop workers attach take leave offer_actor:cart --file users.json"));
+    succeeded(run("users add shop --key-file shop.key --file users.json"));
+    succeeded(run("users allow shop workers attach take leave offer_actor:cart --file users.json"));
     Files.writeString(directory.resolve("holdfast.json"),
         KubernetesManifest.settings().replace("/etc/holdfast", directory.toString()));
     Files.writeString(directory.resolve("shop.py"), """
@@ -109,20 +111,16 @@ class ServiceExamplesIT {
     return Pattern.compile(pattern).matcher(text).results();
   }
 
-  private HoldfastProcess start(String command) throws IOException {
-    return HoldfastProcess.startCommand(directory,
+  private CommandRun start(String command) throws IOException {
+    return CommandRun.program(directory,
         Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString()), List.of(command.split(" ")));
   }
 
-  private HoldfastProcess holdfast(String words) throws IOException {
-    return HoldfastProcess.start(directory, Map.of(), words.split(" "));
+  private CommandRun holdfast(String words) throws IOException {
+    return CommandRun.start(directory, Map.of(), words.split(" "));
   }
 
   private Ended run(String words) throws Exception {
     return CommandRun.run(directory, Map.of(), words.split(" "));
-  }
-
-  private static void succeeds(Ended ended) {
-    assertThat(ended.code()).as("%s", ended).isZero();
   }
 }

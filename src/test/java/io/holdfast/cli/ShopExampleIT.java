@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -28,7 +29,7 @@ class ShopExampleIT {
   void theShopOutlivesItsHost(String hosts) throws Exception {
     String shown = Files.readString(ShopExample.DIRECTORY.resolve("README.md")).split("```text\n")[1].split("```")[0];
     Map<String, String> environment = Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED);
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory, environment,
+    try (CommandRun run = CommandRun.program(directory, environment,
         List.of(ShopExample.DIRECTORY.resolve("run").toAbsolutePath().toString(), hosts))) {
       run.awaitLine("ann has paid");
       Ended ended = run.ended();

@@ -2,8 +2,9 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -53,7 +54,7 @@ class SpringBootExampleIT {
     Files.writeString(Files.createDirectory(directory.resolve("src/main/resources/data")).resolve("prices.csv"), "");
     build();
 
-    try (HoldfastProcess shop = start(AS_IN_AN_IDE)) {
+    try (CommandRun shop = start(AS_IN_AN_IDE)) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
       assertThat(directory.resolve("data/journal")).as("not the folder on the class path").isDirectory();
@@ -66,8 +67,7 @@ class SpringBootExampleIT {
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
     }
-    try (HoldfastProcess shop = start(JAR
-        + " --holdfast.config.limits.objects=1 --logging.level.org.apache.ratis=info")) {
+    try (CommandRun shop = start(JAR + " --holdfast.config.limits.objects=1 --logging.level.org.apache.ratis=info")) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
       assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
@@ -86,10 +86,10 @@ class SpringBootExampleIT {
     Files.writeString(directory.resolve("authkey"), "a key of all clients");
     String node = JAR + " --spring.profiles.active=cluster --address1=%s --address2=%s --address3=%s --node="
         .formatted(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
-    try (HoldfastProcess first = start(node + 1)) {
+    try (CommandRun first = start(node + 1)) {
       String survivor = address;
-      try (HoldfastProcess second = start(node + 2); HoldfastProcess third = start(node + 3)) {
-        for (HoldfastProcess shop : List.of(first, second, third)) {
+      try (CommandRun second = start(node + 2); CommandRun third = start(node + 3)) {
+        for (CommandRun shop : List.of(first, second, third)) {
           shop.awaitLine("Started ShopApplication");
         }
         assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
@@ -101,8 +101,8 @@ class SpringBootExampleIT {
   }
 
   private void build() throws Exception {
-    Ended built = HoldfastProcess.startCommand(directory, MavenRepository.in(directory),
-        List.of("mvn", "-B", "-q", "package")).ended(HoldfastProcess.BUILD_S);
+    Ended built = CommandRun.program(directory, MavenRepository.in(directory),
+        List.of("mvn", "-B", "-q", "package")).ended(CommandRun.BUILD_S);
     assertThat(built.code()).as("%s", built).isZero();
   }
 
@@ -127,9 +127,9 @@ class SpringBootExampleIT {
         .collect(Collectors.joining("\n"));
   }
 
-  private HoldfastProcess start(String arguments) throws IOException {
+  private CommandRun start(String arguments) throws IOException {
     address = ClusterOfHosts.freeAddress();
-    return HoldfastProcess.startCommand(directory, Map.of("SERVER_PORT", address.replaceAll(".*:", ""),
+    return CommandRun.program(directory, Map.of("SERVER_PORT", address.replaceAll(".*:", ""),
         "LOGGING_PATTERN_CONSOLE", "%msg | %level %logger %X{holdfast.object} %X{holdfast.operation}%n"),
         List.of("bash", "-c", "exec java " + HostJvm.SHORT_LIVED + " " + arguments));
   }

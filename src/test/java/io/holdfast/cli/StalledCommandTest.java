@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -9,7 +10,6 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Terminal;
@@ -64,7 +64,7 @@ class StalledCommandTest {
           Map.of(AuthKey.VARIABLE, "k"), Path.of(""), false), "top", "--once", "--at", "127.0.0.1:" + bridge.port());
       prints.join();
       vertx.runOnContext(now -> stall("ordinary-loop"));
-      Events.until(() -> warningsAbout("ordinary-loop") >= 2, "two warnings of Vert.x");
+      until("two warnings of Vert.x", () -> warningsAbout("ordinary-loop") >= 2);
       goesOn.complete(null);
       assertThat(command.await()).isZero();
       assertThat(warningsAbout("loop-of-command")).isZero();

@@ -1,11 +1,13 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Guestbook;
 import io.holdfast.actor.Sale;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class StateCommandIT {
   @Test
   void aStateIsShownFoundMendedAndDeleted(@TempDir Path directory) throws Exception {
-    try (ServedShop host = ServedShop.start(directory, "--actors", Sale.SaleActor.class.getName(), "--python", "off",
-        "--http", "off")) {
+    try (TestHost host = ServedShop.host(directory, "--actors", Sale.SaleActor.class.getName(), "--python", "off",
+        "--http", "off").asProcess().start()) {
       host.call("sale/1", "place", "5");
       host.call("sale/2", "place", "20");
       JsonObject first = new JsonObject(succeeded(host.run("state", "sale/1", "--json")).out().get(0));
@@ -42,18 +44,18 @@ class StateCommandIT {
       succeeded(host.run("state", "sale/1", "--delete"));
       refused(host, 1, "has no state", "sale/1");
       refused(host, 1, "mending makes none", "sale/1", "--set", "count=1");
-      assertThat(host.stop().err()).filteredOn(line -> line.contains("called mend_state on 'sale/1'")).hasSize(2);
+      assertThat(host.stop()).filteredOn(line -> line.contains("called mend_state on 'sale/1'")).hasSize(2);
     }
   }
 
   @Test
   void entriesAreCountedPrintedAndDeleted(@TempDir Path directory) throws Exception {
-    try (ServedShop host = ServedShop.start(directory, "--actors", Guestbook.GuestbookActor.class.getName(),
-        "--python", "off", "--http", "off")) {
+    try (TestHost host = ServedShop.host(directory, "--actors", Guestbook.GuestbookActor.class.getName(),
+        "--python", "off", "--http", "off").start()) {
       host.call("guestbook/1", "write", "--", "-999", "2500", "hello");
       host.call("guestbook/1", "sign", "ana");
       host.call("guestbook/1", "sign", "bo");
-      HoldfastProcess.Ended shown = succeeded(host.run("state", "guestbook/1"));
+      CommandRun.Ended shown = succeeded(host.run("state", "guestbook/1"));
       assertThat(shown.out()).containsExactly("{\"title\":\"Welcome\"}");
       assertThat(String.join(" ", shown.err())).contains("guests (2), lines (2500)");
       assertThat(keys(host, "lines")).hasSize(2_500);
@@ -61,7 +63,7 @@ class StateCommandIT {
       assertThat(keys(host, "lines", "--from", "-1", "--through", "1")).containsExactly(-1, 0, 1);
       assertThat(keys(host, "lines", "--key", "7")).containsExactly(7);
       assertThat(keys(host, "guests", "--prefix", "b")).containsExactly("bo");
-      try (HoldfastProcess node = host.node("entries")) {
+      try (CommandRun node = ServedShop.node(host, "entries")) {
         succeeded(node.ended());
       }
 
@@ -73,13 +75,13 @@ class StateCommandIT {
     }
   }
 
-  private static List<Object> keys(ServedShop host, String... entries) throws Exception {
+  private static List<Object> keys(TestHost host, String... entries) throws Exception {
     return succeeded(host.run("state", Stream.concat(Stream.of("guestbook/1", "--entries"), Stream.of(entries))
         .toArray(String[]::new))).out().stream().map(line -> new JsonObject(line).getValue("key")).toList();
   }
 
-  private static void refused(ServedShop host, int code, String says, String... arguments) throws Exception {
-    HoldfastProcess.Ended ended = host.run("state", arguments);
+  private static void refused(TestHost host, int code, String says, String... arguments) throws Exception {
+    CommandRun.Ended ended = host.run("state", arguments);
     assertThat(ended.code()).as("%s", List.of(arguments)).isEqualTo(code);
     assertThat(String.join(" ", ended.err())).contains(says);
   }

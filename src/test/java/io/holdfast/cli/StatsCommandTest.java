@@ -2,7 +2,7 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun.Ended;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -7,19 +8,18 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.holdfast.python.Template;
 import io.holdfast.value.DictValue;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,10 +43,6 @@ class StockProgramNamesTest {
 
   @TempDir
   Path directory;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   private String run(Bridge bridge, String line) throws Exception {
     return CommandRun.run(directory, Map.of(), (line + " --authkey-file key --at 127.0.0.1:" + bridge.port())
@@ -100,7 +96,7 @@ class StockProgramNamesTest {
     Vertx vertx = Vertx.vertx();
     Bridge bridge = await(Host.start(vertx, new HostOptions())
         .compose(host -> Bridge.start(host, new BridgeOptions(key).setAddress("127.0.0.1", 0))));
-    try (HoldfastProcess program = HoldfastProcess.startCommand(directory, Map.of("PYTHONPATH",
+    try (CommandRun program = CommandRun.program(directory, Map.of("PYTHONPATH",
         Path.of("clients/python").toAbsolutePath().toString()), List.of(PythonScript.newest().get().program()
         .toString(), script.toString(), "127.0.0.1:" + bridge.port()))) {
       String pid = program.awaitLine("");

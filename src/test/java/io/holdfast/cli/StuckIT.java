@@ -1,11 +1,15 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.TestHost.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.types.SharedLock;
 import io.holdfast.value.DictValue;
@@ -16,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,14 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @Tag("lane:commands") @Tag("http")
 class StuckIT {
-  private static final String KEY = "a key for these tests";
 
   @TempDir
   Path directory;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   private List<String> top(String bridge, Predicate<String> expected) throws Exception {
     List<String> shown;
@@ -52,11 +50,10 @@ class StuckIT {
     List<SharedObjects> clients = new ArrayList<>();
     List<String> command = HostJvm.command();
     command.set(command.size() - 1, LockHolder.class.getName());
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(AuthKey.VARIABLE, KEY), "serve", "--in-memory",
-        "--bridge", "127.0.0.1:0", "--config", "host.json")) {
-      String bridge = host.awaitBridge();
+    try (TestHost host = new TestHost(directory, List.of("--in-memory", "--config", "host.json")).start()) {
+      String bridge = host.at("bridge");
       command.addAll(List.of(bridge, KEY, "stock"));
-      try (HoldfastProcess holder = HoldfastProcess.startCommand(directory, Map.of(), command)) {
+      try (CommandRun holder = CommandRun.program(directory, Map.of(), command)) {
         String pid = holder.awaitLine("HELD by ").substring("HELD by ".length());
         List<Future<Boolean>> waiting = new ArrayList<>();
         for (String name : List.of("first", "second", "third")) {
@@ -72,7 +69,7 @@ class StuckIT {
             + "made no call for \\d+ s\\.");
         assertThat(stuck.get(5)).matches("stock +lock +stuck +" + name + " at 127\\.0\\.0\\.1:\\d+ +\\d+ s +first, "
             + "second, third");
-        try (HoldfastProcess top = HoldfastProcess.start(directory, Map.of(AuthKey.VARIABLE, KEY), "top", "--at",
+        try (CommandRun top = CommandRun.fork(directory, Map.of(AuthKey.VARIABLE, KEY), "top", "--at",
             bridge)) { // it is drawn again and again
           top.awaitLine("SILENT HOLDER");
           top.awaitLine("SILENT HOLDER");

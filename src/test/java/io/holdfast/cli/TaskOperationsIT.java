@@ -1,11 +1,12 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
-import static io.holdfast.cli.ServedShop.until;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -115,23 +116,23 @@ class TaskOperationsIT {
     }
   }
 
-  private ServedShop start(String... more) throws IOException {
-    return ServedShop.start(directory, Stream.concat(Stream.of(more), Stream.of("--actors", TillActor.class.getName(),
-        "--python", "off", "--http", "off")).toArray(String[]::new));
+  private TestHost start(String... more) throws IOException {
+    return ServedShop.host(directory, Stream.concat(Stream.of(more), Stream.of("--actors", TillActor.class.getName(),
+        "--python", "off", "--http", "off")).toArray(String[]::new)).asProcess().start();
   }
 
-  private static void pay(ServedShop host, int seconds) throws Exception {
+  private static void pay(TestHost host, int seconds) throws Exception {
     host.call("till/1", "pay", "" + seconds);
     until("the charge runs", () -> host.call("till/1", "describe").matches("(?si).*running.: ?true.*"));
   }
 
   @Test
   void aHostThatStopsGivesItsTasksTheirGrace() throws Exception {
-    try (ServedShop host = start("--tasks", SlowCards.class.getName(), "--grace", "600")) {
+    try (TestHost host = start("--tasks", SlowCards.class.getName(), "--grace", "600")) {
       pay(host, 12); // longer than a stop may take otherwise
-      succeeded(host.stop());
+      host.stop();
     }
-    try (ServedShop withoutCards = start()) {
+    try (TestHost withoutCards = start()) {
       assertThat(withoutCards.call("till/1", "describe")).doesNotContain("cards.charge");
       until("the continuation has run", () -> withoutCards.call("till/1", "stage").contains("paid"));
     }
@@ -139,19 +140,19 @@ class TaskOperationsIT {
 
   @Test
   void deletingAStateWarnsOfItsTaskAndTheDroppedOutcomeIsLogged() throws Exception {
-    try (ServedShop host = start("--tasks", SlowCards.class.getName())) {
+    try (TestHost host = start("--tasks", SlowCards.class.getName())) {
       pay(host, 3_600);
       assertThat(String.join(" ", succeeded(host.run("state", "till/1", "--delete")).err()))
           .contains("cards.charge", "dropped");
       host.call("till/2", "approve");
       until("the charge has ended", () -> !host.call("till/1", "describe").contains("cards.charge"));
-      assertThat(host.stop().err()).anyMatch(line -> line.contains("cards.charge of 'till/1' has succeeded"));
+      assertThat(host.stop()).anyMatch(line -> line.contains("cards.charge of 'till/1' has succeeded"));
     }
   }
 
   @Test
   void topNamesActorsThatAskEachOther() throws Exception {
-    try (ServedShop host = start()) {
+    try (TestHost host = start()) {
       host.call("till/1", "meet", "b");
       until("top names the deadlock", () -> String.join(" ", host.run("top", "--once").out())
           .contains("Deadlock. till/1 waits in compare for till/b; till/b waits in compare for till/1."));

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -58,8 +59,7 @@ class TutorialIT {
   private int follow(String language, String page) throws Exception {
     assumeTrue(language.equals("Java") || PythonScript.newest().isPresent(), "Python is not installed");
     prepareCheckout();
-    try (HoldfastProcess shell = HoldfastProcess.startCommand(checkout, Map.of("TMPDIR", checkout.toString()),
-        List.of("bash"))) {
+    try (CommandRun shell = CommandRun.program(checkout, Map.of("TMPDIR", checkout.toString()), List.of("bash"))) {
       try {
         shell.type("exec 2>&1");
         int compared = 0;
@@ -84,7 +84,7 @@ class TutorialIT {
     }
   }
 
-  private static int take(MatchResult step, HoldfastProcess shell) throws Exception {
+  private static int take(MatchResult step, CommandRun shell) throws Exception {
     if (!step.group(2).equals("bash")) {
       Matcher file = FILE.matcher(step.group(1));
       assertThat(file.find()).as("the name of a file in: %s", step.group(1)).isTrue();
@@ -103,7 +103,7 @@ class TutorialIT {
     return compared;
   }
 
-  private static void expect(String output, HoldfastProcess shell) throws Exception {
+  private static void expect(String output, CommandRun shell) throws Exception {
     Pattern shown = ReadmeIT.shown(output);
     String line = shell.awaitLine("");
     while (ASIDE.matcher(line).matches() && !shown.matcher(line).matches()) {

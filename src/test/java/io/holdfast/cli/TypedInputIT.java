@@ -1,14 +1,18 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.ServedShop.succeeded;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.http.Program;
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -117,8 +121,8 @@ class TypedInputIT {
   private final Vertx vertx = Vertx.vertx();
   private final List<Input> inputs = new ArrayList<>();
   private SoftAssertions softly = new SoftAssertions();
-  private ServedShop host;
-  private HoldfastProcess worker;
+  private TestHost host;
+  private CommandRun worker;
   private Program http;
 
   @BeforeAll
@@ -137,14 +141,15 @@ class TypedInputIT {
     }
     Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
     assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    host = ServedShop.start(directory, "--actors", Samples.SamplesActor.class.getName(), "--http", "127.0.0.1:0");
-    worker = HoldfastProcess.start(Path.of("src/test/python"), Map.of(AuthKey.VARIABLE, ServedShop.KEY,
+    host = ServedShop.host(directory, "--actors", Samples.SamplesActor.class.getName(), "--http", "127.0.0.1:0")
+        .start();
+    worker = CommandRun.fork(Path.of("src/test/python"), Map.of(AuthKey.VARIABLE, TestHost.KEY,
         "PATH", python.get().program().getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString(), "PYTHONDONTWRITEBYTECODE", "1"),
         "worker", "samples", "--at", host.at("python"), "--processes", "1");
     http = new Program(vertx, host.port("http")).signedIn();
     worker.awaitLine("READY");
-    ServedShop.until("the worker has offered its classes", () -> Stream.of("python_samples", "lenient")
+    until("the worker has offered its classes", () -> Stream.of("python_samples", "lenient")
         .allMatch(type -> http.get("/api/objects/" + type + "%2F1").status() == 200));
     for (String actors : LANGUAGES) {
       http.call("/api/objects/" + actors + "%2Fsample/fill", "[true]");
@@ -162,9 +167,9 @@ class TypedInputIT {
 
   @AfterAll
   void stop() {
-    Stream.of(worker).filter(started -> started != null).forEach(HoldfastProcess::close);
-    Optional.ofNullable(host).ifPresent(ServedShop::close);
-    Program.await(vertx.close());
+    Stream.of(worker).filter(started -> started != null).forEach(CommandRun::close);
+    Optional.ofNullable(host).ifPresent(TestHost::close);
+    await(vertx.close());
   }
 
   private List<Input> inputs(Predicate<Input> chosen) {
@@ -225,20 +230,20 @@ class TypedInputIT {
 
   @Test
   void nodeIsUnderstoodOrRefused() throws Exception {
-    try (HoldfastProcess node = NodeProgram.start(Path.of("."), "src/test/node/samples.mjs", host.at("bridge"),
-        ServedShop.KEY)) {
+    try (CommandRun node = NodeProgram.start(Path.of("."), "src/test/node/samples.mjs", host.at("bridge"),
+        TestHost.KEY)) {
       callFrom(node, type -> type.matches("moment|tags|seats"));
     }
   }
 
   @Test
   void pythonIsUnderstoodOrRefused() throws Exception {
-    try (HoldfastProcess python = host.python("samples.py", "bridge", "calls")) {
+    try (CommandRun python = ServedShop.python(host, "samples.py", "bridge", "calls")) {
       callFrom(python, type -> true);
     }
   }
 
-  private void callFrom(HoldfastProcess client, Predicate<String> hasOwnClass) throws Exception {
+  private void callFrom(CommandRun client, Predicate<String> hasOwnClass) throws Exception {
     List<Input> sent = Stream.concat(inputs(Input::isJson).stream(),
         inputs(each -> !each.isJson && each.fit == Fit.RIGHT && hasOwnClass.test(each.type)).stream()
             .map(each -> new Input(each.actors, each.type, each.form, true, Fit.RIGHT, true, "sample"))).toList();
@@ -324,7 +329,7 @@ class TypedInputIT {
   }
 
   private List<String> callWithForms(String forms, String actor, String operation, String word) throws Exception {
-    return succeeded(HoldfastProcess.start(Path.of("."), Map.of(AuthKey.VARIABLE, ServedShop.KEY,
+    return succeeded(CommandRun.fork(Path.of("."), Map.of(AuthKey.VARIABLE, TestHost.KEY,
         "HOLDFAST_VALUE_FORMS", forms), "call", "--at", host.at("bridge"), actor, operation, word).ended()).out();
   }
 

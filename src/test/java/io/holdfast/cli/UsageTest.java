@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.ExitCode;
 import java.net.InetAddress;
 import java.net.ServerSocket;

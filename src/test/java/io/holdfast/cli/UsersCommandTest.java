@@ -3,7 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.UsersFile;
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -2,7 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -24,11 +25,11 @@ class UsersIT {
     return CommandRun.run(directory, Map.of(), arguments);
   }
 
-  private HoldfastProcess serve() throws Exception {
+  private CommandRun serve() throws Exception {
     Files.writeString(directory.resolve("conf.json"), new JsonObject().put("access", new JsonObject()
         .put("users", "conf/users.json")).encode());
-    return HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0", "--config", "conf.json",
-        "--declare", "jobs=queue");
+    return CommandRun.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0", "--config", "conf.json",
+        "--python", "off", "--http", "off", "--declare", "jobs=queue");
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.store.ActorFact.StateSet;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.StateModel;
@@ -77,6 +78,6 @@ class ValueFormsTest {
   private List<String> run(Class<?> program, String setting) throws Exception {
     List<String> command = HostJvm.java();
     command.add(program.getName());
-    return HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended().out();
+    return CommandRun.program(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended().out();
   }
 }

@@ -1,16 +1,17 @@
 package io.holdfast.cli;
 
-import static io.holdfast.cli.VerticleHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.VersionChange.Column;
 import io.holdfast.cli.VersionSources.Subject;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
-import io.holdfast.journal.Events;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
@@ -136,7 +137,7 @@ class VersionChangesIT {
         .flatMap(each -> Stream.of(actor(each, version, "state"), actor(each, version, "entry"))).toList();
     List<String> all = Stream.concat(waiting.stream(), resting.stream()).toList();
     write(all);
-    Events.until(() -> errors().keySet().containsAll(waiting), "all calls being held back");
+    until("all calls being held back", () -> errors().keySet().containsAll(waiting));
     Map<String, String> reported = findings(next.preflight());
 
     next.deploy();
@@ -215,7 +216,7 @@ class VersionChangesIT {
   /** Waits until the new version has run or declined the call of each actor. */
   private static Map<String, String> verdictsOfCalls(List<String> actors) {
     Map<String, String> verdicts = new HashMap<>();
-    Events.until(() -> {
+    until("a verdict on each call", () -> {
       Collection<FailedMessage> errors = errors().values();
       forAll(errors.stream().filter(call -> call.error().contains(HELD_BACK)).map(FailedMessage::actor).toList(),
           actor -> host.objects.host().retryMessages(actor, "").recover(why -> // the next poll retries a busy actor
@@ -226,7 +227,7 @@ class VersionChangesIT {
       ((DictValue) await(host.objects.call("verdicts", "copy"))).entries().forEach((actor, verdict) ->
           verdicts.put(JavaValues.toJava(actor, String.class), JavaValues.toJava(verdict, String.class)));
       return verdicts.keySet().containsAll(actors);
-    }, "a verdict on each call");
+    });
     return verdicts;
   }
 
@@ -285,11 +286,11 @@ class VersionChangesIT {
 
   private static final class PythonRelease implements Release, AutoCloseable {
     private final Path home;
-    private final HoldfastProcess process;
+    private final CommandRun process;
 
     PythonRelease(int version, List<Subject> subjects) throws IOException {
       home = VersionSources.writePython(directory, version, subjects);
-      process = HoldfastProcess.startCommand(home, PreflightHost.environment(),
+      process = CommandRun.program(home, PreflightHost.environment(),
           List.of(PreflightHost.python(), "-c", "import shop; shop.obey('" + host.address + "')"));
     }
 

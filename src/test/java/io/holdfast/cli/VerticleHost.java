@@ -2,7 +2,6 @@ package io.holdfast.cli;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.server.HostVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -12,10 +11,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -70,17 +65,5 @@ public final class VerticleHost {
   static JsonObject config(Path directory, int expect) throws IOException {
     return config(directory).put("cluster", JsonObject.of("address", ClusterOfHosts.freeAddress(), "expect", expect,
         "secretFile", Files.writeString(directory.resolve("secret"), "a secret that all hosts have").toString()));
-  }
-
-  static <T> T await(Future<T> future) {
-    try {
-      return future.await(90, TimeUnit.SECONDS);
-    } catch (TimeoutException late) {
-      throw new AssertionError("the future did not complete", late);
-    }
-  }
-
-  static void until(Vertx vertx, String what, BooleanSupplier condition) {
-    await(LocalCluster.until(vertx, what, Duration.ofSeconds(60), condition));
   }
 }

@@ -2,8 +2,9 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import java.nio.file.Files;
@@ -40,9 +41,9 @@ class VertxClusterExampleIT {
         .toList();
     String addresses = String.join(" ", ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(),
         ClusterOfHosts.freeAddress());
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory,
+    try (CommandRun run = CommandRun.program(directory,
         Map.of("CLUSTER_XML", file.toString(), "ADDRESSES", addresses), List.of(EXAMPLE.resolve("run").toString()))) {
-      run.awaitLine("the leader", HoldfastProcess.BUILD_S);
+      run.awaitLine("the leader", CommandRun.BUILD_S);
       Ended ended = run.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
       assertThat(ended.out()).as("%s", ended).isEqualTo(shown);

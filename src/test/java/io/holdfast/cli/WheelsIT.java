@@ -3,7 +3,8 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.PythonScript.Interpreter;
 import io.holdfast.kit.ReleaseTest;
@@ -60,7 +61,7 @@ class WheelsIT {
       }
     });
     all.addAll(command);
-    return HoldfastProcess.startCommand(home, Map.of(), all).ended(DEADLINE_S);
+    return CommandRun.program(home, Map.of(), all).ended(DEADLINE_S);
   }
 
   private Path buildWheels(Interpreter python) throws Exception {

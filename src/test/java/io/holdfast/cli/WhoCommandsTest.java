@@ -1,13 +1,14 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.session.ClientInfo;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
 import io.holdfast.types.SharedLock;
@@ -16,7 +17,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -49,10 +49,6 @@ class WhoCommandsTest {
 
   private static SharedLock lock(SharedObjects client) {
     return client.object(SharedLock.class, "stock", DictValue.of());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   @AfterEach

@@ -1,19 +1,21 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
@@ -22,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,17 +52,16 @@ class WorkerExamplesIT {
   }
 
   private void assertServes(String... program) throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
-      String ready = host.awaitLine("READY ");
-      String bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
+    try (TestHost host = TestHost.serve(directory)) {
+      String bridge = host.at("bridge");
       List<String> command = new ArrayList<>(List.of(program));
       command.addAll(List.of(bridge, "data/authkey"));
-      try (HoldfastProcess worker = HoldfastProcess.startCommand(directory, Map.of(), command)) {
+      try (CommandRun worker = CommandRun.program(directory, Map.of(), command)) {
         worker.awaitLine("ATTACHED");
         Ended called = CommandRun.run(directory, Map.of(), "call", "--at", bridge, "workers", "call", "fahrenheit",
             "[20]");
         assertShown("call fahrenheit", called.out());
-        assertPythonIsServed(ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1"));
+        assertPythonIsServed(host.at("python"));
         assertJavaIsServed(bridge, worker);
       }
     }
@@ -76,7 +76,7 @@ class WorkerExamplesIT {
   }
 
   /** An object is gone with its worker, and its callers hear of it. */
-  private void assertJavaIsServed(String at, HoldfastProcess worker) throws Exception {
+  private void assertJavaIsServed(String at, CommandRun worker) throws Exception {
     Vertx vertx = Vertx.vertx();
     try {
       SharedObjects objects = await(SharedObjects.connect(vertx, at,
@@ -88,16 +88,12 @@ class WorkerExamplesIT {
       assertThatThrownBy(() -> {
         await(objects.call("workers", "invoke", hall, "warm", List.of(1))); // the host may not know yet
         throw new AssertionError("nobody can have run this");
-      }).hasCauseInstanceOf(HoldfastException.class);
+      }).isInstanceOf(HoldfastException.class);
       assertThatThrownBy(() -> await(objects.call("workers", "invoke", hall, "warm", List.of(1))))
-          .hasCauseInstanceOf(ObjectGone.class);
+          .isInstanceOf(ObjectGone.class);
     } finally {
       await(vertx.close());
     }
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   /** The README shows what a command prints, behind it. */

@@ -3,9 +3,11 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -36,7 +38,7 @@ class WorkerIT {
     return CommandRun.run(directory, Map.of(), arguments);
   }
 
-  private HoldfastProcess work(String python, String... more) throws Exception {
+  private CommandRun work(String python, String... more) throws Exception {
     Files.copy(Path.of("examples/employees/staff.py"), directory.resolve("staff.py"));
     Files.writeString(directory.resolve("staff.py"), """
 
@@ -58,7 +60,7 @@ class WorkerIT {
     if (!arguments.contains("--dev")) {
       arguments.add("--processes=1");
     }
-    return HoldfastProcess.start(directory, Map.of("PATH", path), arguments.toArray(new String[0]));
+    return CommandRun.fork(directory, Map.of("PATH", path), arguments.toArray(new String[0]));
   }
 
   @Test
@@ -66,12 +68,10 @@ class WorkerIT {
     run("users", "add", "ana", "--key-file", "ana.key");
     run("users", "allow", "ana", "workers", "call:score");
     Files.writeString(directory.resolve("conf.json"), "{\"access\": {\"users\": \"conf/users.json\"}}");
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0",
-        "--config", "conf.json")) {
-      String ready = host.awaitLine("READY ");
-      String bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
-      String python = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
-      try (HoldfastProcess workers = work(python, "--name", "night")) {
+    try (TestHost host = TestHost.serve(directory, "--config", "conf.json")) {
+      String bridge = host.at("bridge");
+      String python = host.at("python");
+      try (CommandRun workers = work(python, "--name", "night")) {
         workers.awaitLine("READY night-");
         workers.awaitLine("READY night-");
         String[] ana = {"call", "--at", bridge, "--user", "ana", "--authkey-file", "ana.key",
@@ -87,21 +87,19 @@ class WorkerIT {
     }
   }
 
-  private HoldfastProcess call(String bridge, int number) throws Exception {
-    return HoldfastProcess.start(directory, Map.of(), "call", "--at", bridge, "workers", "call", "wait",
-        "[" + number + "]");
+  private CommandRun call(String bridge, int number) throws Exception {
+    return CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "workers", "call", "wait", "[" + number + "]");
   }
 
   @Test
   void theFirstSignalLetsACallFinishAndTheSecondDoesNot() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
-      String ready = host.awaitLine("READY ");
-      String bridge = ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1");
-      String python = ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1");
-      try (HoldfastProcess workers = work(python)) {
+    try (TestHost host = TestHost.serve(directory)) {
+      String bridge = host.at("bridge");
+      String python = host.at("python");
+      try (CommandRun workers = work(python)) {
         workers.awaitLine("READY staff-");
         workers.awaitLine("READY staff-");
-        try (HoldfastProcess first = call(bridge, 1)) {
+        try (CommandRun first = call(bridge, 1)) {
           workers.awaitLine("waits 1");
           workers.terminate().awaitError("processes finish their calls, for 30 s at most");
           Files.writeString(directory.resolve("gate"), "open"); // waits until the function reads it
@@ -111,10 +109,10 @@ class WorkerIT {
       }
       Files.delete(directory.resolve("gate"));
       Files.delete(directory.resolve("staff.py"));
-      try (HoldfastProcess workers = work(python, "--grace", "1000")) {
+      try (CommandRun workers = work(python, "--grace", "1000")) {
         workers.awaitLine("READY staff-");
         workers.awaitLine("READY staff-");
-        try (HoldfastProcess second = call(bridge, 2)) {
+        try (CommandRun second = call(bridge, 2)) {
           workers.awaitLine("waits 2");
           List<ProcessHandle> started = workers.descendants();
           workers.terminate().awaitError("for 1000 s at most");
@@ -129,8 +127,8 @@ class WorkerIT {
 
   @Test
   void noProcessIsLeftWhenTheCommandIsKilled() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "off");
-        HoldfastProcess workers = work(host.awaitPython())) {
+    try (TestHost host = TestHost.serve(directory, "--bridge", "off");
+        CommandRun workers = work(host.at("python"))) {
       workers.awaitLine("READY staff-");
       workers.awaitLine("READY staff-");
       List<ProcessHandle> started = workers.descendants();
@@ -144,12 +142,11 @@ class WorkerIT {
 
   @Test
   void withDevTheDebuggerReadsTheInputOfTheCommand() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "127.0.0.1:0")) {
-      String ready = host.awaitLine("READY ");
-      try (HoldfastProcess worker = work(ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1"), "--dev")) {
+    try (TestHost host = TestHost.serve(directory)) {
+      try (CommandRun worker = work(host.at("python"), "--dev")) {
         worker.awaitLine("READY staff-");
         worker.type("number += 41\ncontinue");
-        assertThat(run("call", "--at", ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1"), "workers", "call",
+        assertThat(run("call", "--at", host.at("bridge"), "workers", "call",
             "debugged", "[1]").out()).containsExactly("42");
         List<ProcessHandle> started = worker.descendants();
         worker.kill();
@@ -162,16 +159,16 @@ class WorkerIT {
 
   @Test
   void whatKeepsWorkersFromStartingIsSaidInOneLine() throws Exception {
-    try (HoldfastProcess host = HoldfastProcess.start(directory, Map.of(), "serve", "--bridge", "off")) {
-      String at = host.awaitPython();
+    try (TestHost host = TestHost.serve(directory, "--bridge", "off")) {
+      String at = host.at("python");
       Files.writeString(directory.resolve("other.key"), "another key");
-      try (HoldfastProcess workers = work(at, "--authkey-file", "other.key")) {
+      try (CommandRun workers = work(at, "--authkey-file", "other.key")) {
         Ended refused = workers.ended();
         assertThat(refused.code()).as("%s", refused).isEqualTo(2);
         assertThat(refused.err()).allMatch(line -> line.endsWith("the host at " + at + " has another key"));
       }
       Files.delete(directory.resolve("staff.py"));
-      Ended missing = HoldfastProcess.run(directory, "worker", "staff", "--at", at);
+      Ended missing = CommandRun.fork(directory, Map.of(), "worker", "staff", "--at", at).ended();
       assertThat(missing.code()).isEqualTo(2);
       assertThat(missing.onlyError()).contains("there is no module 'staff' in this directory");
     }

@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,10 +42,6 @@ class ClusterClientTest {
   @AfterAll
   static void leave() {
     cluster.close();
-  }
-
-  private static <T> T await(Future<T> future) {
-    return LocalCluster.await(future, "an answer");
   }
 
   /** An object keeps 10,000 answers of a session. */

@@ -1,7 +1,7 @@
 package io.holdfast.client;
 
-import static io.holdfast.client.SharedObjectsTest.await;
-import static io.holdfast.client.SharedObjectsTest.failureOf;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Cancelled;

@@ -1,9 +1,8 @@
 package io.holdfast.client;
 
-import static io.holdfast.client.SharedObjectsTest.await;
-import static io.holdfast.client.SharedObjectsTest.failureOf;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;

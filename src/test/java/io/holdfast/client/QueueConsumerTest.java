@@ -1,10 +1,10 @@
 package io.holdfast.client;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.QueuedJob;
 import io.holdfast.types.SharedQueue;
@@ -31,10 +31,6 @@ class QueueConsumerTest {
   @AfterEach
   void close() {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) {
-    return LocalCluster.await(future, "the loop or its queue");
   }
 
   private String nextError() {

@@ -1,6 +1,6 @@
 package io.holdfast.client;
 
-import static io.holdfast.client.SharedObjectsTest.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.model.Wait;
 import io.holdfast.types.pool.HostedClass;

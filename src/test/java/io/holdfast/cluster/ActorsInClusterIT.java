@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.ShopExample;
@@ -9,6 +10,7 @@ import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,12 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of {@code examples/java-actors} on three hosts, under load. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:clusters") @Tag("actor")
 class ActorsInClusterIT {
@@ -91,14 +91,14 @@ class ActorsInClusterIT {
     cluster.hosts().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=-Dholdfast.test.checkpointEntries=500")));
     cluster.startAll();
     objects = cluster.connect(vertx, cluster.others().get(0), cluster.others().get(1), cluster.owner());
-    Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
+    await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
     shoppers = new Shoppers(vertx, objects);
   }
 
   @AfterEach
   void end() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   @Test
@@ -112,13 +112,13 @@ class ActorsInClusterIT {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     do {
       shoppers.awaitCalls(1_000);
-      HostProcess paused = cluster.owner();
+      TestHost paused = cluster.owner();
       paused.signal("STOP");
       shoppers.until("another leader", () -> Future.future(other -> other.complete(leader() != paused)));
       paused.signal("CONT");
 
       shoppers.awaitCalls(1_000);
-      HostProcess killed = cluster.owner();
+      TestHost killed = cluster.owner();
       killed.kill();
       Replays.compare(killed.data().resolve("journal"));
       shoppers.awaitCalls(200);
@@ -126,7 +126,7 @@ class ActorsInClusterIT {
     } while (System.nanoTime() < end);
   }
 
-  private HostProcess leader() {
+  private TestHost leader() {
     try {
       return cluster.owner();
     } catch (Exception e) {
@@ -142,38 +142,38 @@ class ActorsInClusterIT {
     ShopExample.compile(second, "Employee", ShopExample.block("class Employee").replace("Version(1)", "Version(2)")
         .replace("public void restore", "public State upgrade(long version, Map<String, Object> parts) {\n"
             + "return new State((Double) parts.get(\"salary\"), Optional.of(\"new\")); }\npublic void restore"));
-    List<HostProcess> hosts = List.of(cluster.others().get(0), cluster.others().get(1), cluster.owner());
+    List<TestHost> hosts = List.of(cluster.others().get(0), cluster.others().get(1), cluster.owner());
     Stock untouched = objects.actor(Stock.class, "untouched");
 
     replace(hosts.get(0), second);
     lead(hosts.get(0));
-    assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
-    assertThat(Calls.await(untouched.reserved(), "a read")).isEqualTo(7);
+    assertThat(await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
+    assertThat(await(untouched.reserved(), "a read")).isEqualTo(7);
     shoppers.until("a stock of version 2", () -> objects.describe("stock/tea")
         .map(tea -> tea.get("state_version").equals(Value.of(2))));
 
     lead(hosts.get(1));
     assertThat(cluster.owner()).as("the older class cannot take the states").isSameAs(hosts.get(0));
-    assertThat(Calls.await(objects.actor(Stock.class, "tea").reserved(), "a later state")).isNotNull();
-    assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
-    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary())
+    assertThat(await(objects.actor(Stock.class, "tea").reserved(), "a later state")).isNotNull();
+    assertThat(await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1100.0));
+    assertThat(await(objects.host().clusterStatus(), "the status").summary())
         .contains("has an older class than host", "actors of the type stock");
 
     replace(hosts.get(1), second);
     replace(hosts.get(2), second);
     lead(hosts.get(2));
-    assertThat(Calls.await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
-    assertThat(Calls.await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
-    assertThat(Calls.await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("class");
+    assertThat(await(objects.call("ann", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
+    assertThat(await(objects.call("bob", "raise", 10), "a raise")).isEqualTo(Value.of(1210.0));
+    assertThat(await(objects.host().clusterStatus(), "the status").summary()).doesNotContain("class");
   }
 
-  private void replace(HostProcess host, Path classes) throws Exception {
+  private void replace(TestHost host, Path classes) throws Exception {
     host.stop();
     host.replaceVersion(classes.toString());
     host.start().awaitReady();
   }
 
-  private void lead(HostProcess host) throws Exception {
+  private void lead(TestHost host) throws Exception {
     shoppers.until("the move to " + host, () -> objects.host().clusterMove(Optional.of(cluster.placeOf(host).cluster()))
         .map(true));
     shoppers.awaitCalls(200);

@@ -1,13 +1,14 @@
 package io.holdfast.cluster;
 
-import static io.holdfast.cluster.Calls.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
@@ -26,12 +27,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts from the launcher, with default settings, hold a queue that is larger than their heap. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:heaps") @Tag("types") @Tag("journal")
 class BacklogIT {
   private static final int JOB_BYTES = 10_000;
@@ -45,12 +44,12 @@ class BacklogIT {
   private Path directory;
   private final Vertx vertx = Vertx.vertx();
   private final NumberedJobs jobs = new NumberedJobs(JOB_BYTES);
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
 
   @AfterEach
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
-    hosts.forEach(HostProcess::awaitEnd);
+    hosts.forEach(TestHost::close);
+    hosts.forEach(TestHost::awaitEnd);
     await(vertx.close(), "the end of the clients");
   }
 
@@ -58,28 +57,28 @@ class BacklogIT {
     return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
   }
 
-  private HostProcess single(String name) {
-    hosts.add(new HostProcess(directory.resolve(name),
+  private TestHost single(String name) {
+    hosts.add(new TestHost(directory.resolve(name),
         List.of("--bridge", "127.0.0.1:0", "--python", "off", "--http", "127.0.0.1:0")).byLauncher(SINGLE));
     return hosts.get(hosts.size() - 1);
   }
 
   private SharedObjects connect(JsonObject ready) throws Exception {
-    return await(SharedObjects.connect(vertx, ready.getString("bridge"), HostProcess.KEY), "a connection");
+    return await(SharedObjects.connect(vertx, ready.getString("bridge"), TestHost.KEY), "a connection");
   }
 
-  private void journal(String command, HostProcess host) throws Exception {
-    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", SINGLE),
-        List.of(HostProcess.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
+  private void journal(String command, TestHost host) throws Exception {
+    try (CommandRun tool = CommandRun.program(directory, Map.of("HOLDFAST_JAVA_OPTS", SINGLE),
+        List.of(TestHost.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
       assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
-      HoldfastProcess.Ended ended = tool.ended();
+      CommandRun.Ended ended = tool.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
   }
 
   private static double bytesInMetrics(JsonObject ready) throws Exception {
     HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ready.getString("http") + "/metrics"))
-        .header("Authorization", "Bearer " + HostProcess.KEY).version(HttpClient.Version.HTTP_1_1).build();
+        .header("Authorization", "Bearer " + TestHost.KEY).version(HttpClient.Version.HTTP_1_1).build();
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofLines()).body()
         .filter(line -> line.startsWith("holdfast_queues_on_disk_bytes"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
@@ -87,7 +86,7 @@ class BacklogIT {
 
   @Test
   void aBacklogOutlivesAKillAnExportAndAnImport() throws Exception {
-    HostProcess host = single("first");
+    TestHost host = single("first");
     JsonObject ready = host.start().awaitReady();
     SharedObjects client = connect(ready);
     jobs.put(queue(client), JOBS);
@@ -114,7 +113,7 @@ class BacklogIT {
     assertThat(host.data().resolve("journal/scratch")).doesNotExist();
     assertThat(Replays.compare(host.data().resolve("journal"))).isTrue();
 
-    HostProcess copy = single("copy");
+    TestHost copy = single("copy");
     journal("export", host);
     journal("import", copy);
     SharedQueue<String> imported = queue(connect(copy.start().awaitReady()));
@@ -128,9 +127,9 @@ class BacklogIT {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       cluster.add(3, "--expect", "3").forEach(place -> hosts.add(place.host().byLauncher(VOTER)));
       cluster.startAll();
-      HostProcess first = cluster.owner();
-      HostProcess late = cluster.others().get(0);
-      HostProcess third = cluster.others().get(1);
+      TestHost first = cluster.owner();
+      TestHost late = cluster.others().get(0);
+      TestHost third = cluster.others().get(1);
       SharedObjects client = cluster.connect(vertx, first);
       jobs.put(queue(client), 100);
       late.kill();
@@ -139,7 +138,7 @@ class BacklogIT {
       late.start().awaitReady(); // the log was shortened, so it gets a snapshot
       third.kill();
       jobs.take(queue(client), 1_000); // which needs the late one for its quorum
-      for (HostProcess next : List.of(late, first)) {
+      for (TestHost next : List.of(late, first)) {
         await(client.host().clusterMove(Optional.of(cluster.placeOf(next).cluster())), "a move");
         jobs.take(queue(client), 1_000);
       }

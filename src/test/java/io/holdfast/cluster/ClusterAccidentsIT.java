@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,6 +13,7 @@ import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Skips;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedDict;
@@ -37,13 +39,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accidents that the random faults of {@code ClusterFaultsIT} bring about only by chance, one by one. */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:clusters") @Tag("journal/raft") @Tag("host/cluster")
 class ClusterAccidentsIT {
@@ -55,21 +55,21 @@ class ClusterAccidentsIT {
   private final List<Process> programs = new ArrayList<>();
   private ClusterOfHosts cluster;
   private SmallDisks disks;
-  private HostProcess owner;
-  private List<HostProcess> others;
+  private TestHost owner;
+  private List<TestHost> others;
 
   @BeforeAll
   void begin(@TempDir Path directory) throws Exception {
     cluster = new ClusterOfHosts(directory);
     cluster.add(3, "--expect", "3", "--declare", "first=list", "--declare", "second=list");
-    disks = SmallDisks.mount(cluster.hosts().stream().map(HostProcess::data).toList());
+    disks = SmallDisks.mount(cluster.hosts().stream().map(TestHost::data).toList());
   }
 
   @BeforeEach
   void heal() throws Exception {
     disks.heal();
     cluster.startAll();
-    for (HostProcess host : cluster.hosts()) {
+    for (TestHost host : cluster.hosts()) {
       awaitSpare(host, 1);
     }
     owner = cluster.owner();
@@ -84,25 +84,25 @@ class ClusterAccidentsIT {
     });
     cluster.close();
     disks.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   private <T> void until(String what, Supplier<Future<T>> question, Predicate<T> isSo) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!isSo.test(Calls.await(vertx.timer(20).compose(next -> question.get()), what))) {
+    while (!isSo.test(await(vertx.timer(20).compose(next -> question.get()), what))) {
       assertThat(System.nanoTime()).as(() -> what + "\n" + cluster.logs()).isLessThan(end);
     }
   }
 
-  private void awaitSpare(HostProcess asked, int spare) throws Exception {
+  private void awaitSpare(TestHost asked, int spare) throws Exception {
     SharedObjects objects = cluster.connect(vertx, asked);
     until("the cluster can lose " + spare + " hosts", objects.host()::clusterStatus,
         status -> status.available() && status.spare() == spare);
-    Calls.await(objects.close(), "the end of a client");
+    await(objects.close(), "the end of a client");
   }
 
   /** More than the log has set aside on the disk. */
-  private void writeMuch(HostProcess through) throws Exception {
+  private void writeMuch(TestHost through) throws Exception {
     writeMuch(cluster.connect(vertx, through));
   }
 
@@ -112,7 +112,7 @@ class ClusterAccidentsIT {
       until("a change is accepted", () -> texts.set("long", "x".repeat(300_000)).map(true)
           .recover(e -> e instanceof Unavailable ? Future.succeededFuture(false) : Future.failedFuture(e)), so -> so);
     }
-    Calls.await(objects.close(), "the end of a client");
+    await(objects.close(), "the end of a client");
   }
 
   @Test
@@ -122,11 +122,11 @@ class ClusterAccidentsIT {
         StockPythonClient two = StockPythonClient.start(cluster.placeOf(others.get(1)).python(), "second").get()) {
       for (int round = 0; round < ROUNDS; round++) {
         long before = one.awaitAnswer() + two.awaitAnswer();
-        for (HostProcess host : cluster.hosts()) {
+        for (TestHost host : cluster.hosts()) {
           host.signal("STOP");
         }
-        Calls.await(vertx.timer(PAUSE_MS), "the end of the pause");
-        for (HostProcess host : cluster.hosts()) {
+        await(vertx.timer(PAUSE_MS), "the end of the pause");
+        for (TestHost host : cluster.hosts()) {
           host.signal("CONT");
         }
         assertThat(one.awaitAnswer() + two.awaitAnswer()).isGreaterThan(before);
@@ -149,7 +149,7 @@ class ClusterAccidentsIT {
   @Test
   void aVoterStartsAgainThoughItsDiskWasFullDuringAnElection() throws Exception {
     assumeMachine(disks.areThere(), "no disk can be mounted");
-    HostProcess full = others.get(0);
+    TestHost full = others.get(0);
     disks.fill(full.data());
     owner.kill();
     owner.start().awaitReady();
@@ -175,25 +175,25 @@ class ClusterAccidentsIT {
       planners.add(cluster.connect(vertx, others.get(i % 2), owner, others.get(1 - i % 2)));
     }
     SharedCounter runs = planners.get(0).counter("runs");
-    Calls.await(runs.set(0), "the counter");
+    await(runs.set(0), "the counter");
     for (int night = 1; night <= ROUNDS; night++) {
       heal();
       long timeMs = System.currentTimeMillis() + PLANNING_MS;
-      Calls.await(Future.all(planners.stream().map(each -> each.schedule("plans").at("nightly", timeMs,
+      await(Future.all(planners.stream().map(each -> each.schedule("plans").at("nightly", timeMs,
           ObjectCall.of("runs", "add", 1))).toList()), "the plans");
       long killMs = timeMs + night % 10 * 3 - 3; // before the run, amid it, or after it
-      Calls.await(vertx.timer(Math.max(1, killMs - System.currentTimeMillis())), "the time of the job");
+      await(vertx.timer(Math.max(1, killMs - System.currentTimeMillis())), "the time of the job");
       owner.kill();
       until("the job is done", planners.get(0).schedule("plans")::size, jobs -> jobs == 0);
-      assertThat(Calls.await(runs.get(), "the runs")).isEqualTo(night);
+      assertThat(await(runs.get(), "the runs")).isEqualTo(night);
     }
-    Calls.await(Future.all(planners.stream().map(SharedObjects::close).toList()), "the end of the clients");
+    await(Future.all(planners.stream().map(SharedObjects::close).toList()), "the end of the clients");
   }
 
   private Process start(String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("PYTHONPATH", "clients/python" + File.pathSeparator + "examples/employees");
-    builder.environment().put("HOLDFAST_AUTHKEY", HostProcess.KEY);
+    builder.environment().put("HOLDFAST_AUTHKEY", TestHost.KEY);
     programs.add(builder.start());
     return programs.get(programs.size() - 1);
   }
@@ -215,19 +215,19 @@ class ClusterAccidentsIT {
         types -> types.stream().anyMatch(type -> type.name().equals("Employee")));
     List<String> employees = new ArrayList<>();
     for (Optional<String> name : List.of(Optional.of("ann"), Optional.<String>empty())) {
-      employees.add(Calls.await(objects.host().create("Employee", name, DictValue.of("args", List.of("ann", 100))),
+      employees.add(await(objects.host().create("Employee", name, DictValue.of("args", List.of("ann", 100))),
           "an object in the worker").name());
     }
     List<Process> clients = new ArrayList<>(List.of(start(python, "src/test/python/owner_is_killed.py",
-        HostProcess.KEY, first.bridge(), next.bridge(), next.python().split(":")[1])));
+        TestHost.KEY, first.bridge(), next.bridge(), next.python().split(":")[1])));
     if (start("sh", "-c", "command -v node").waitFor() == 0) {
-      clients.add(start("node", "src/test/node/owner-is-killed.mjs", HostProcess.KEY,
+      clients.add(start("node", "src/test/node/owner-is-killed.mjs", TestHost.KEY,
           first.bridge() + "," + next.bridge()));
     } else {
       Skips.goOnWithout("node");
     }
     SharedLock lock = objects.lock("java-lock");
-    Calls.await(lock.acquire(), "the lock");
+    await(lock.acquire(), "the lock");
     for (Process client : clients) {
       assertThat(line(client)).isEqualTo("ready");
     }
@@ -238,9 +238,9 @@ class ClusterAccidentsIT {
       client.outputWriter().append('\n').close();
     }
     for (String employee : employees) {
-      assertThat(Calls.await(objects.call(employee, "raise_salary", 10), employee)).isEqualTo(Value.of(110));
+      assertThat(await(objects.call(employee, "raise_salary", 10), employee)).isEqualTo(Value.of(110));
     }
-    assertThat(Calls.await(objects.lock("java-lock").acquire(), "the lock, for another holder")).isTrue();
+    assertThat(await(objects.lock("java-lock").acquire(), "the lock, for another holder")).isTrue();
     for (Process client : clients) {
       assertThat(line(client)).isEqualTo("done");
     }
@@ -248,6 +248,6 @@ class ClusterAccidentsIT {
     check.addAll(List.of("journal", "check", "--data", owner.data().toString()));
     assertThat(new ProcessBuilder(check).redirectErrorStream(true).start().inputReader().lines())
         .anyMatch(line -> line.contains(" objects, ")).noneMatch(line -> line.contains("schema"));
-    Calls.await(objects.close(), "the end of a client");
+    await(objects.close(), "the end of a client");
   }
 }

@@ -1,11 +1,13 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -17,19 +19,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast cluster} with real hosts. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster(electionTimeoutMs = 1_500) // the leader changes by commands, and not by load
 @Tag("lane:clusters") @Tag("host/cluster") @Tag("cli")
 class ClusterCommandIT {
@@ -56,10 +55,10 @@ class ClusterCommandIT {
   @AfterEach
   void close() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
-  private Printed run(HostProcess at, String command, String... arguments) throws Exception {
+  private Printed run(TestHost at, String command, String... arguments) throws Exception {
     List<String> line = new ArrayList<>(List.of("cluster", command, "--at", cluster.placeOf(at).bridge()));
     line.addAll(List.of(arguments));
     return run(line.toArray(new String[0]));
@@ -68,14 +67,13 @@ class ClusterCommandIT {
   private Printed run(String... line) throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    Terminal terminal = new Terminal(InputStream.nullInputStream(), print, print,
-        Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY), directory, false);
+    Terminal terminal = new Terminal(InputStream.nullInputStream(), print, print, TestHost.WITH_KEY, directory, false);
     int code = HoldfastCommand.run(terminal, line).toCompletionStage().toCompletableFuture()
         .get(DEADLINE_S, TimeUnit.SECONDS);
     return new Printed(code, out.toString(StandardCharsets.UTF_8));
   }
 
-  private Printed done(HostProcess at, String command, String... arguments) throws Exception {
+  private Printed done(TestHost at, String command, String... arguments) throws Exception {
     Printed printed = run(at, command, arguments);
     assertThat(printed.code()).as("%s: %s", command, printed.text()).isZero();
     return printed;
@@ -90,29 +88,29 @@ class ClusterCommandIT {
   }
 
   /** Starts a host without a cluster. */
-  private void assertCountedAlone(Path data, HostProcess formerly, long expected) throws Exception {
-    HostProcess alone = new HostProcess(data.getParent(), List.of("--bridge", cluster.placeOf(formerly).bridge(),
-        "--python", "off"));
+  private void assertCountedAlone(Path data, TestHost formerly, long expected) throws Exception {
+    TestHost alone = new TestHost(data.getParent(), List.of("--bridge", cluster.placeOf(formerly).bridge(),
+        "--python", "off")).asProcess();
     try {
       alone.start().awaitReady();
-      assertThat(Calls.await(cluster.connect(vertx, formerly).counter("hits").get(), "get")).isEqualTo(expected);
+      assertThat(await(cluster.connect(vertx, formerly).counter("hits").get(), "get")).isEqualTo(expected);
     } finally {
       alone.close();
     }
   }
 
-  private String address(HostProcess host) {
+  private String address(TestHost host) {
     return cluster.placeOf(host).cluster();
   }
 
   /** What the cluster says about a host. */
-  private JsonObject described(HostProcess at, HostProcess host) throws Exception {
+  private JsonObject described(TestHost at, TestHost host) throws Exception {
     JsonArray hosts = run(at, "status", "--json").json().getJsonArray("hosts");
     return hosts.stream().map(JsonObject.class::cast).filter(each -> address(host).equals(each.getString("address")))
         .findFirst().orElseThrow(() -> new AssertionError("no " + address(host) + " in " + hosts));
   }
 
-  private boolean votes(HostProcess at, HostProcess host) throws Exception {
+  private boolean votes(TestHost at, TestHost host) throws Exception {
     return described(at, host).getBoolean("voter");
   }
 
@@ -120,16 +118,16 @@ class ClusterCommandIT {
   void theObjectsMoveAndTheLastVoterCanBeAlone() throws Exception {
     cluster.add(2, "--expect", "2", "--declare", "hits=counter");
     cluster.startAll();
-    HostProcess before = cluster.owner();
-    HostProcess next = cluster.others().get(0);
+    TestHost before = cluster.owner();
+    TestHost next = cluster.others().get(0);
     SharedObjects objects = cluster.connect(vertx, next);
-    assertThat(Calls.await(objects.counter("hits").add(), "add")).isEqualTo(1);
+    assertThat(await(objects.counter("hits").add(), "add")).isEqualTo(1);
 
     assertThat(done(before, "status").text()).contains(address(before)).contains(address(next)).contains("owner")
         .contains("does not survive the loss of a host that votes");
     assertThat(done(next, "move").text()).contains("is the leader");
     assertThat(described(next, next).getBoolean("owner")).isTrue();
-    assertThat(Calls.await(objects.counter("hits").add(), "add")).isEqualTo(2);
+    assertThat(await(objects.counter("hits").add(), "add")).isEqualTo(2);
     journal("export", "exported 1 objects", "--at", cluster.placeOf(before).bridge(), "running");
     assertThat(directory.resolve("running")).content().contains("[\"became\",{\"value\":2}]");
 
@@ -137,7 +135,7 @@ class ClusterCommandIT {
     done(next, "remove", address(before));
     assertThat(votes(next, before)).isFalse();
     assertThat(run(before, "remove", address(next)).text()).contains("the last host that votes");
-    assertThat(Calls.await(cluster.connect(vertx, before).counter("hits").get(), "get")).isEqualTo(2);
+    assertThat(await(cluster.connect(vertx, before).counter("hits").get(), "get")).isEqualTo(2);
     done(before, "add", address(before));
     assertThat(votes(before, before)).isTrue();
     done(next, "remove", address(before));
@@ -151,9 +149,9 @@ class ClusterCommandIT {
   void aLostHostIsReplacedAndAMinorityKnowsThatItIsOne() throws Exception {
     cluster.add(3, "--expect", "3", "--declare", "hits=counter");
     cluster.startAll();
-    HostProcess owner = cluster.owner();
-    HostProcess lost = cluster.others().get(0);
-    HostProcess other = cluster.others().get(1);
+    TestHost owner = cluster.owner();
+    TestHost lost = cluster.others().get(0);
+    TestHost other = cluster.others().get(1);
     assertThat(done(other, "status").text()).contains("survives the loss of any one host");
     assertThatARemovedHostStaysRemoved(owner, lost, other);
 
@@ -162,7 +160,7 @@ class ClusterCommandIT {
     assertThat(run(other, "add", address(lost)).code()).isEqualTo(1);
     assertThat(run(owner, "remove", address(other)).text()).contains("First remove or start").contains(address(lost));
     done(other, "remove", address(lost));
-    HostProcess fresh = cluster.add(1).get(0).host();
+    TestHost fresh = cluster.add(1).get(0).host();
     fresh.start().awaitReady();
     awaitVote(owner, fresh);
     assertThat(done(fresh, "status").text()).contains("survives the loss of any one host");
@@ -187,27 +185,26 @@ class ClusterCommandIT {
   }
 
   /** A removed host that comes back does not vote again, unless somebody says so. */
-  private void assertThatARemovedHostStaysRemoved(HostProcess owner, HostProcess away, HostProcess there)
-      throws Exception {
+  private void assertThatARemovedHostStaysRemoved(TestHost owner, TestHost away, TestHost there) throws Exception {
     away.stop();
     done(there, "remove", address(away));
     away.start().awaitReady();
     assertThat(votes(owner, away)).isFalse();
-    assertThat(Calls.await(cluster.connect(vertx, away).counter("hits").add(), "add")).isEqualTo(1);
+    assertThat(await(cluster.connect(vertx, away).counter("hits").add(), "add")).isEqualTo(1);
     done(away, "add", described(owner, away).getString("id").substring(0, 6));
     assertThat(votes(owner, away)).isTrue();
     assertThat(done(away, "status").text()).contains("survives the loss of any one host");
   }
 
-  private void awaitVote(HostProcess at, HostProcess host) throws Exception {
+  private void awaitVote(TestHost at, TestHost host) throws Exception {
     until(host + " votes", () -> votes(at, host));
   }
 
-  private void awaitAway(HostProcess at, HostProcess host) throws Exception {
+  private void awaitAway(TestHost at, TestHost host) throws Exception {
     until("the cluster notices that " + host + " is away", () -> !described(at, host).getBoolean("present"));
   }
 
-  private void awaitStatus(HostProcess at, String text) throws Exception {
+  private void awaitStatus(TestHost at, String text) throws Exception {
     until("the status says '" + text + "'", () -> run(at, "status").text().contains(text));
     assertThat(run(at, "status").code()).isEqualTo(1);
   }
@@ -216,7 +213,7 @@ class ClusterCommandIT {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
     while (!isSo.call()) {
       assertThat(System.nanoTime()).as(() -> what + " in time\n" + cluster.logs()).isLessThan(end);
-      Calls.await(vertx.timer(200), "the next look"); // the hosts need the processors
+      await(vertx.timer(200), "the next look"); // the hosts need the processors
     }
   }
 }

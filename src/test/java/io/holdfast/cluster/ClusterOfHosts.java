@@ -1,9 +1,12 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.host.hazelcast.ClusterPorts;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +33,7 @@ public final class ClusterOfHosts implements AutoCloseable {
   private static final long OWNER_S = 60;
 
   /** One of the hosts, and where its clients find it. */
-  public record Place(HostProcess host, String cluster, String bridge, String python) {
+  public record Place(TestHost host, String cluster, String bridge, String python) {
   }
 
   private final Path directory;
@@ -39,7 +42,7 @@ public final class ClusterOfHosts implements AutoCloseable {
 
   public ClusterOfHosts(Path directory) throws IOException {
     this.directory = directory;
-    secret = directory.resolve("secret");
+    secret = directory.resolve("secret").toAbsolutePath();
     Files.writeString(secret, "a secret that all hosts have");
   }
 
@@ -74,7 +77,8 @@ public final class ClusterOfHosts implements AutoCloseable {
       if (!all.contains("--cluster-secret-file")) {
         all.addAll(List.of("--cluster-secret-file", secret.toString()));
       }
-      places.add(new Place(new HostProcess(directory.resolve("host" + places.size()), all), address, bridge, python));
+      places.add(new Place(new TestHost(directory.resolve("host" + places.size()), all).asProcess(), address, bridge,
+          python));
     }
     return List.copyOf(places.subList(places.size() - count, places.size()));
   }
@@ -85,31 +89,31 @@ public final class ClusterOfHosts implements AutoCloseable {
     places.remove(place);
   }
 
-  public List<HostProcess> hosts() {
+  public List<TestHost> hosts() {
     return places.stream().map(Place::host).toList();
   }
 
-  public Place placeOf(HostProcess host) {
+  public Place placeOf(TestHost host) {
     return places.stream().filter(place -> place.host == host).findFirst().orElseThrow();
   }
 
   /** Starts all hosts that do not run, and waits until they serve. */
   public void startAll() throws Exception {
-    for (HostProcess host : hosts()) {
+    for (TestHost host : hosts()) {
       if (!host.isAlive()) {
         host.start();
       }
     }
-    for (HostProcess host : hosts()) {
+    for (TestHost host : hosts()) {
       host.awaitReady();
     }
   }
 
   /** The host that owns the objects. Waits for an election to end, if the last owner does not run any more. */
-  public HostProcess owner() throws Exception {
+  public TestHost owner() throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(OWNER_S);
     while (System.nanoTime() < end) {
-      HostProcess latest = hosts().stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
+      TestHost latest = hosts().stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
       if (latest.isAlive() && !latest.latest(OWNS).isEmpty()) {
         return latest;
       }
@@ -121,34 +125,34 @@ public final class ClusterOfHosts implements AutoCloseable {
   }
 
   /** As the host of that client knows it. */
-  public HostProcess leaderOfFirstPartition(SharedObjects client) throws InterruptedException {
-    String address = Calls.await(client.host().clusterStatus(), "the status").hosts().stream()
+  public TestHost leaderOfFirstPartition(SharedObjects client) throws InterruptedException {
+    String address = await(client.host().clusterStatus(), "the status").hosts().stream()
         .filter(ClusterHost::owner).findAny().orElseThrow().address();
     return places.stream().filter(place -> place.cluster.equals(address)).findAny().orElseThrow().host;
   }
 
   /** The hosts that do not own the objects. */
-  public List<HostProcess> others() throws Exception {
-    HostProcess owner = owner();
+  public List<TestHost> others() throws Exception {
+    TestHost owner = owner();
     return hosts().stream().filter(host -> host != owner).toList();
   }
 
   /** A client that knows these hosts, and uses the first while it can. */
-  BridgeAddress address(HostProcess... hosts) {
+  BridgeAddress address(TestHost... hosts) {
     return BridgeAddress.of(String.join(",", Stream.of(hosts).map(host -> placeOf(host).bridge).toList()),
-        HostProcess.KEY);
+        TestHost.KEY);
   }
 
-  public SharedObjects connect(Vertx vertx, HostProcess... hosts) throws Exception {
-    return Calls.await(SharedObjects.connect(vertx, address(hosts)), "a connection to " + hosts[0]);
+  public SharedObjects connect(Vertx vertx, TestHost... hosts) throws Exception {
+    return await(SharedObjects.connect(vertx, address(hosts)), "a connection to " + hosts[0]);
   }
 
   public String logs() {
-    return String.join("\n\n", hosts().stream().map(HostProcess::log).toList());
+    return String.join("\n\n", hosts().stream().map(TestHost::log).toList());
   }
 
   @Override
   public void close() {
-    hosts().forEach(HostProcess::close);
+    hosts().forEach(TestHost::close);
   }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unknown;
@@ -52,10 +54,10 @@ final class CountingClient implements AutoCloseable {
       boolean adds = call % 2 == 0;
       long start = System.nanoTime();
       try {
-        answered(start, adds, Calls.await(adds ? counter.add(1) : counter.get(), "an answer to " + name));
+        answered(start, adds, await(adds ? counter.add(1) : counter.get(), "an answer to " + name));
       } catch (HoldfastException e) {
         failed(adds && e instanceof Unknown, e);
-      } catch (InterruptedException | AssertionError e) {
+      } catch (AssertionError e) {
         failed(adds, e);
       }
       if (System.nanoTime() - awaitedNs > BUSY_NS) {
@@ -141,7 +143,7 @@ final class CountingClient implements AutoCloseable {
   public void close() {
     try {
       stop();
-      Calls.await(objects.close(), "the end of the client");
+      await(objects.close(), "the end of the client");
     } catch (InterruptedException e) {
       throw new AssertionError("interrupted while a client ended", e);
     }

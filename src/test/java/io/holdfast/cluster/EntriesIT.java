@@ -1,15 +1,16 @@
 package io.holdfast.cluster;
 
-import static io.holdfast.cluster.Calls.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Room.Post;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -24,12 +25,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts from the launcher hold one actor that is more than twice as large as their heap. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:heaps") @Tag("actor")
 class EntriesIT {
   private static final int POST_BYTES = 4_000;
@@ -42,13 +41,13 @@ class EntriesIT {
   @TempDir
   private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private long posted;
 
   @AfterEach
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
-    hosts.forEach(HostProcess::awaitEnd);
+    hosts.forEach(TestHost::close);
+    hosts.forEach(TestHost::awaitEnd);
     await(vertx.close(), "the end of the clients");
   }
 
@@ -79,32 +78,32 @@ class EntriesIT {
     }
   }
 
-  private HostProcess single(String name) throws IOException {
+  private TestHost single(String name) throws IOException {
     Path settings = Files.writeString(directory.resolve("settings.json"),
         "{\"quotas\": [{\"names\": \"room/small\", \"bytes\": 5000}]}");
     List<String> arguments = new ArrayList<>(ROOMS);
     arguments.addAll(List.of("--bridge", "127.0.0.1:0", "--python", "off", "--config", settings.toString()));
-    hosts.add(new HostProcess(directory.resolve(name), arguments).byLauncher(JAVA));
+    hosts.add(new TestHost(directory.resolve(name), arguments).byLauncher(JAVA));
     return hosts.get(hosts.size() - 1);
   }
 
-  private SharedObjects start(HostProcess host) throws Exception {
-    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), HostProcess.KEY),
+  private SharedObjects start(TestHost host) throws Exception {
+    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), TestHost.KEY),
         "a connection");
   }
 
-  private void journal(String command, HostProcess host) throws Exception {
-    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_JAVA_OPTS", JAVA),
-        List.of(HostProcess.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
+  private void journal(String command, TestHost host) throws Exception {
+    try (CommandRun tool = CommandRun.program(directory, Map.of("HOLDFAST_JAVA_OPTS", JAVA),
+        List.of(TestHost.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
       assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
-      HoldfastProcess.Ended ended = tool.ended();
+      CommandRun.Ended ended = tool.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
   }
 
   @Test
   void aRoomOutlivesAKillAnExportAndAnImportAndCountsForItsQuota() throws Exception {
-    HostProcess host = single("first");
+    TestHost host = single("first");
     SharedObjects client = start(host);
     post(client, POSTS);
     await(client.actor(Room.class, "small").post(postOf(0)), "a post");
@@ -122,7 +121,7 @@ class EntriesIT {
     await(client.close(), "the end of the session");
     host.stop();
 
-    HostProcess copy = single("copy");
+    TestHost copy = single("copy");
     journal("export", host);
     journal("import", copy);
     readAll(start(copy));
@@ -136,8 +135,8 @@ class EntriesIT {
       String[] arguments = Stream.concat(Stream.of("--expect", "3"), ROOMS.stream()).toArray(String[]::new);
       cluster.add(3, arguments).forEach(place -> hosts.add(place.host().byLauncher(JAVA)));
       cluster.startAll();
-      HostProcess first = cluster.owner();
-      SharedObjects client = cluster.connect(vertx, cluster.others().toArray(HostProcess[]::new));
+      TestHost first = cluster.owner();
+      SharedObjects client = cluster.connect(vertx, cluster.others().toArray(TestHost[]::new));
       post(client, POSTS);
       first.kill();
       post(client, 1_000);

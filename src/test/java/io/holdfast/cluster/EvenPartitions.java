@@ -3,7 +3,7 @@ package io.holdfast.cluster;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.PartitionCopy;
 import io.holdfast.host.HostOperations.PartitionStatus;
-import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.Await;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class EvenPartitions {
   public static List<PartitionStatus> await(HostOperations host, int count, int hosts) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_S);
     while (true) {
-      List<PartitionStatus> partitions = LocalCluster.await(host.partitions(), "the partitions");
+      List<PartitionStatus> partitions = Await.await(host.partitions(), "the partitions");
       if (partitions.size() == count && partitions.stream().allMatch(EvenPartitions::isWhole)
           && areEven(partitions, hosts)) {
         return partitions;

@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import io.holdfast.durability.HostNetwork;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedLock;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -25,12 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts, each behind the firewall of docs/cluster.md. No other port is open but that of the bridge. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:clusters") @Tag("host/network")
 class FirewallIT {
@@ -43,8 +43,8 @@ class FirewallIT {
 
   @TempDir
   Path directory;
-  private final List<HostProcess> all = new ArrayList<>();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> all = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private HostNetwork network;
   private Vertx vertx;
 
@@ -65,7 +65,7 @@ class FirewallIT {
     }
     for (int i = 0; i <= HOSTS; i++) { // the last comes later, and is in nobody's list
       network.filter(i, documentedRules());
-      all.add(new HostProcess(directory.resolve("host" + i), List.of("--cluster", network.address(i) + ":" + CLUSTER,
+      all.add(new TestHost(directory.resolve("host" + i), List.of("--cluster", network.address(i) + ":" + CLUSTER,
           "--join", i < HOSTS ? String.join(",", seeds) : seeds.get(0), "--expect", "3", "--cluster-secret-file",
           secret.toString(), "--bridge", network.address(i) + ":" + BRIDGE, "--python", "off", "--config",
           settings.toString(), "--classpath", classes.toString(), "--actors", "shop.CartActor,shop.StockActor",
@@ -88,27 +88,27 @@ class FirewallIT {
 
   @AfterEach
   void end() throws Exception {
-    all.forEach(HostProcess::close);
+    all.forEach(TestHost::close);
     if (network != null) {
       network.close();
-      Calls.await(vertx.close(), "the end of Vert.x");
+      await(vertx.close(), "the end of Vert.x");
     }
   }
 
-  private SharedObjects connect(HostProcess host, long leaseMs) throws Exception {
-    return Calls.await(SharedObjects.connect(vertx, BridgeAddress.of(network.address(hosts.indexOf(host)) + ":"
-        + BRIDGE, HostProcess.KEY).withLeaseMs(leaseMs)), "a connection to " + host);
+  private SharedObjects connect(TestHost host, long leaseMs) throws Exception {
+    return await(SharedObjects.connect(vertx, BridgeAddress.of(network.address(hosts.indexOf(host)) + ":"
+        + BRIDGE, TestHost.KEY).withLeaseMs(leaseMs)), "a connection to " + host);
   }
 
-  private HostProcess leader() {
+  private TestHost leader() {
     return hosts.stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
   }
 
   private void startAll() throws Exception {
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.start();
     }
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.awaitReady();
     }
   }
@@ -119,27 +119,27 @@ class FirewallIT {
       network.filter(i, "insert rule inet holdfast input tcp dport { 7880, 8210 } drop\n");
     }
     startAll();
-    SharedObjects objects = Calls.await(SharedObjects.connect(vertx, BridgeAddress.of(String.join(",",
-        IntStream.range(0, HOSTS).mapToObj(i -> network.address(i) + ":" + BRIDGE).toList()), HostProcess.KEY)),
+    SharedObjects objects = await(SharedObjects.connect(vertx, BridgeAddress.of(String.join(",",
+        IntStream.range(0, HOSTS).mapToObj(i -> network.address(i) + ":" + BRIDGE).toList()), TestHost.KEY)),
         "a connection");
     Shoppers shoppers = new Shoppers(vertx, objects, 200);
     shoppers.awaitCalls(50);
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.kill();
     }
     startAll();
     shoppers.awaitCalls(50);
 
-    HostProcess fourth = all.get(HOSTS);
+    TestHost fourth = all.get(HOSTS);
     hosts.add(fourth);
     assertThat(fourth.start().awaitReady().getJsonObject("cluster").getInteger("members")).isEqualTo(HOSTS + 1);
     SharedObjects atFourth = connect(fourth, 0);
-    Calls.await(atFourth.host().clusterAdd(network.address(HOSTS) + ":" + CLUSTER), "a vote for the fourth");
+    await(atFourth.host().clusterAdd(network.address(HOSTS) + ":" + CLUSTER), "a vote for the fourth");
     shoppers.awaitCalls(50);
     shoppers.audit();
 
     fourth.await("the word on Hazelcast", line -> line.contains(NO_HAZELCAST));
-    assertThat(Calls.await(atFourth.host().clusterStatus(), "the status").summary())
+    assertThat(await(atFourth.host().clusterStatus(), "the status").summary())
         .startsWith("The cluster survives the loss of any one host").contains(NO_HAZELCAST, "event-bus messages");
     assertThat(fourth.log()).containsOnlyOnce(NO_HAZELCAST);
   }
@@ -147,16 +147,16 @@ class FirewallIT {
   @Test
   void hostsNeedOnlyTheDocumentedPortsAndGoOnWithoutHazelcast() throws Exception {
     startAll();
-    HostProcess restarted = leader();
+    TestHost restarted = leader();
     restarted.kill();
     assertThat(restarted.start().awaitReady().getJsonObject("cluster").getInteger("voters")).isEqualTo(HOSTS);
 
     List<SharedObjects> holders = new ArrayList<>();
     List<CountingClient> clients = new ArrayList<>();
     try {
-      for (HostProcess host : hosts) {
+      for (TestHost host : hosts) {
         holders.add(connect(host, 5_000));
-        Calls.await(holders.get(holders.size() - 1).lock("of-" + host).acquire(), "a lock at " + host);
+        await(holders.get(holders.size() - 1).lock("of-" + host).acquire(), "a lock at " + host);
         clients.add(new CountingClient(connect(host, BridgeAddress.DEFAULT_LEASE_MS), "at-" + host));
       }
       restarted.await("all members of Hazelcast", line -> line.contains("Members {size:3,"));
@@ -165,16 +165,16 @@ class FirewallIT {
         client.awaitAnswer();
       }
 
-      HostProcess leader = leader();
+      TestHost leader = leader();
       clients.remove(hosts.indexOf(leader)).close();
       leader.kill();
-      List<HostProcess> survivors = hosts.stream().filter(host -> host != leader).toList();
+      List<TestHost> survivors = hosts.stream().filter(host -> host != leader).toList();
       // The leader's client has lost its lock, so the others would have lost theirs by now.
-      Calls.await(connect(survivors.get(0), 0).lock("of-" + leader).acquire(), "the lock of the leader's client");
-      for (HostProcess host : survivors) {
+      await(connect(survivors.get(0), 0).lock("of-" + leader).acquire(), "the lock of the leader's client");
+      for (TestHost host : survivors) {
         SharedLock held = connect(host, 0).lock("of-" + host);
-        assertThat(Calls.await(held.locked(), "a call of a new client")).as("the lock at %s", host).isTrue();
-        assertThat(Calls.await(holders.get(hosts.indexOf(host)).counter("after").add(1), "a call of the holder"))
+        assertThat(await(held.locked(), "a call of a new client")).as("the lock at %s", host).isTrue();
+        assertThat(await(holders.get(hosts.indexOf(host)).counter("after").add(1), "a call of the holder"))
             .isEqualTo(survivors.indexOf(host) + 1);
       }
       for (CountingClient client : clients) {
@@ -189,12 +189,12 @@ class FirewallIT {
 
   /** Returns when Hazelcast takes each host for the only one. */
   private void blockHazelcast() throws Exception {
-    hosts.forEach(HostProcess::skipSaid);
+    hosts.forEach(TestHost::skipSaid);
     for (int i = 0; i < HOSTS; i++) {
       network.filter(i, "insert rule inet holdfast input tcp dport " + CLUSTER + " drop\n"
           + "insert rule inet holdfast input tcp sport " + CLUSTER + " drop\n");
     }
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.await("Hazelcast's loss of the others", line -> line.contains("Members {size:1,"));
     }
   }

@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -8,6 +9,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -23,12 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts with data that were alone, and what becomes of the data in a cluster. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:upgrades") @Tag("journal/raft") @Tag("host/cluster")
 class GrownClusterIT {
@@ -50,7 +50,7 @@ class GrownClusterIT {
   @AfterEach
   void end() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -71,16 +71,16 @@ class GrownClusterIT {
   void aHostThatWasAloneIsTheFirstOfThreeAndTheLastIsAloneAgain() throws Exception {
     Place founder = cluster.add(3, "--expect", "3").get(0);
     copy(GOLDEN, founder.host().data());
-    HostProcess alone = founder.host().with("--bridge", founder.bridge(), "--python", founder.python()).start();
+    TestHost alone = founder.host().with("--bridge", founder.bridge(), "--python", founder.python()).start();
     alone.awaitReady();
     SharedObjects objects = cluster.connect(vertx, founder.host());
-    Calls.await(objects.dict("new", String.class, String.class).put("a", "b", Optional.empty()), "an entry");
-    Calls.await(objects.close(), "the end of the client");
+    await(objects.dict("new", String.class, String.class).put("a", "b", Optional.empty()), "an entry");
+    await(objects.close(), "the end of the client");
     alone.stop();
 
     JsonObject ready = founder.host().start().awaitReady();
     assertThat(ready.getJsonObject("cluster").getMap()).isEqualTo(Map.of("members", 1, "voters", 1));
-    try (CountingClient client = new CountingClient(cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new)),
+    try (CountingClient client = new CountingClient(cluster.connect(vertx, cluster.hosts().toArray(TestHost[]::new)),
         "grown")) {
       client.awaitAnswer();
       cluster.startAll();
@@ -102,44 +102,44 @@ class GrownClusterIT {
 
     reduceTo(last);
     last.host().stop();
-    HostProcess aloneAgain = last.host().with("--bridge", last.bridge(), "--python", last.python()).start();
+    TestHost aloneAgain = last.host().with("--bridge", last.bridge(), "--python", last.python()).start();
     aloneAgain.awaitReady();
     assertEverythingIsAt(last.host());
     aloneAgain.stop();
   }
 
-  private void assertEverythingIsAt(HostProcess host) throws Exception {
+  private void assertEverythingIsAt(TestHost host) throws Exception {
     SharedObjects objects = cluster.connect(vertx, host);
-    assertThat(Calls.await(objects.call("counter", "get"), "a counter")).isEqualTo(Value.of(44));
-    assertThat(Calls.await(objects.call("long", "get", 0), "an item")).isEqualTo(Value.of("x".repeat(LONG)));
-    assertThat(Calls.await(objects.call("new", "get", "a"), "an entry")).isEqualTo(Value.of("b"));
-    Calls.await(objects.close(), "the end of the client");
+    assertThat(await(objects.call("counter", "get"), "a counter")).isEqualTo(Value.of(44));
+    assertThat(await(objects.call("long", "get", 0), "an item")).isEqualTo(Value.of("x".repeat(LONG)));
+    assertThat(await(objects.call("new", "get", "a"), "an entry")).isEqualTo(Value.of("b"));
+    await(objects.close(), "the end of the client");
   }
 
   /** Takes the votes of all other hosts away, first of those that are gone. */
   private void reduceTo(Place last) throws Exception {
     SharedObjects objects = cluster.connect(vertx, last.host());
     HostOperations operations = objects.host();
-    Calls.await(operations.clusterMove(Optional.of(last.cluster())), "the hand-over");
-    Calls.await(objects.call("counter", "get"), "a call, which waits for the next owner");
-    List<ClusterHost> others = Calls.await(operations.clusterStatus(), "the hosts").hosts().stream()
+    await(operations.clusterMove(Optional.of(last.cluster())), "the hand-over");
+    await(objects.call("counter", "get"), "a call, which waits for the next owner");
+    List<ClusterHost> others = await(operations.clusterStatus(), "the hosts").hosts().stream()
         .filter(host -> !host.address().equals(last.cluster()))
         .sorted(Comparator.comparing(ClusterHost::present)).toList();
     assertThat(others).hasSize(2);
     for (ClusterHost other : others) {
-      Calls.await(operations.clusterRemove(other.id()), "the removal of " + other);
+      await(operations.clusterRemove(other.id()), "the removal of " + other);
     }
-    Calls.await(objects.close(), "the end of the client");
+    await(objects.close(), "the end of the client");
   }
 
   /** Ratis would step down, and the host would read all its objects again. */
   @Test
   void theOnlyVoterKeepsItsTermThoughItsJvmIsPaused() throws Exception {
-    HostProcess only = cluster.add(1, "--expect", "1").get(0).host();
+    TestHost only = cluster.add(1, "--expect", "1").get(0).host();
     cluster.startAll();
     try (CountingClient client = new CountingClient(cluster.connect(vertx, only), "paused")) {
       only.signal("STOP");
-      Calls.await(vertx.timer(2_000), "the end of the pause");
+      await(vertx.timer(2_000), "the end of the pause");
       only.signal("CONT");
       for (int i = 0; i < 5; i++) {
         client.awaitAnswer();
@@ -153,7 +153,7 @@ class GrownClusterIT {
     cluster.add(1, "--expect", "1");
     cluster.startAll();
     Place stranger = cluster.add(1).get(0);
-    HostProcess alone = stranger.host().with("--bridge", stranger.bridge(), "--python", stranger.python()).start();
+    TestHost alone = stranger.host().with("--bridge", stranger.bridge(), "--python", stranger.python()).start();
     alone.awaitReady();
     alone.stop();
     try (CountingClient client = new CountingClient(cluster.connect(vertx, cluster.hosts().get(0)), "at-home")) {
@@ -170,18 +170,18 @@ class GrownClusterIT {
 
   @Test
   void twoClustersThatMeetWhileTheyServeKeepTheirOwnObjectsAndWarnOnce() throws Exception {
-    HostProcess first = cluster.add(1, "--expect", "1").get(0).host();
-    HostProcess second = cluster.add(1, "--expect", "1").get(0).host(); // only this one knows the other's address
+    TestHost first = cluster.add(1, "--expect", "1").get(0).host();
+    TestHost second = cluster.add(1, "--expect", "1").get(0).host(); // only this one knows the other's address
     second.start().awaitReady();
     second.signal("STOP");
     first.start().awaitReady();
     second.signal("CONT");
-    for (HostProcess host : cluster.hosts()) {
+    for (TestHost host : cluster.hosts()) {
       host.await("the warning", line -> line.contains("different clusters"));
     }
-    Calls.await(vertx.timer(1_500), "three more greetings");
-    for (HostProcess host : cluster.hosts()) {
-      assertThat(Calls.await(cluster.connect(vertx, host).counter("own").add(1), "a change")).isEqualTo(1);
+    await(vertx.timer(1_500), "three more greetings");
+    for (TestHost host : cluster.hosts()) {
+      assertThat(await(cluster.connect(vertx, host).counter("own").add(1), "a change")).isEqualTo(1);
       assertThat(host.log()).containsOnlyOnce("different clusters");
     }
   }

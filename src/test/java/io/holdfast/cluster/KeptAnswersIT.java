@@ -1,15 +1,16 @@
 package io.holdfast.cluster;
 
-import static io.holdfast.cluster.Calls.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Till;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.BufferedWriter;
@@ -28,12 +29,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The answers for idempotency keys in the files of real hosts, whose heap could not hold them. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:heaps") @Tag("actor")
 class KeptAnswersIT {
   private static final int ANSWERS = Integer.getInteger("holdfast.test.answers", TestExtent.of(250_000, 1_000_000));
@@ -46,27 +45,27 @@ class KeptAnswersIT {
   @TempDir
   private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private SharedObjects client;
 
   @AfterEach
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
-    hosts.forEach(HostProcess::awaitEnd);
+    hosts.forEach(TestHost::close);
+    hosts.forEach(TestHost::awaitEnd);
     await(vertx.close(), "the end of the clients");
     assertThat(hosts).noneMatch(host -> host.log().contains("OutOfMemory"));
   }
 
-  private HostProcess single(String name, String java) {
+  private TestHost single(String name, String java) {
     List<String> arguments = new ArrayList<>(TILLS);
     arguments.addAll(List.of("--bridge", "127.0.0.1:0", "--python", "off"));
-    hosts.add(new HostProcess(directory.resolve(name), arguments).byLauncher(java));
+    hosts.add(new TestHost(directory.resolve(name), arguments).byLauncher(java));
     return hosts.get(hosts.size() - 1);
   }
 
-  private String start(HostProcess host) throws Exception {
+  private String start(TestHost host) throws Exception {
     String bridge = host.start().awaitReady().getString("bridge");
-    client = await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+    client = await(SharedObjects.connect(vertx, bridge, TestHost.KEY), "a connection");
     return bridge;
   }
 
@@ -75,16 +74,16 @@ class KeptAnswersIT {
   }
 
   private void run(String... arguments) throws Exception {
-    try (HoldfastProcess tool = HoldfastProcess.startCommand(directory,
-        Map.of("HOLDFAST_JAVA_OPTS", JAVA, "HOLDFAST_AUTHKEY", HostProcess.KEY),
-        Stream.concat(Stream.of(HostProcess.LAUNCHER), Stream.of(arguments)).toList())) {
+    try (CommandRun tool = CommandRun.program(directory,
+        Map.of("HOLDFAST_JAVA_OPTS", JAVA, "HOLDFAST_AUTHKEY", TestHost.KEY),
+        Stream.concat(Stream.of(TestHost.LAUNCHER), Stream.of(arguments)).toList())) {
       assertThat(tool.endsWithin(PATIENCE.toMillis())).as("the end of %s", List.of(arguments)).isTrue();
-      HoldfastProcess.Ended ended = tool.ended();
+      CommandRun.Ended ended = tool.ended();
       assertThat(ended.code()).as("%s", ended).isZero();
     }
   }
 
-  private static List<Path> filesOf(HostProcess host) {
+  private static List<Path> filesOf(TestHost host) {
     try (Stream<Path> all = Files.walk(host.data())) {
       return all.filter(Files::isRegularFile).toList();
     } catch (UncheckedIOException deletedMeanwhile) {
@@ -95,7 +94,7 @@ class KeptAnswersIT {
   }
 
   /** Leaves out the log, which a snapshot shortens only after it has grown by some more. */
-  private static long bytesOf(HostProcess host) {
+  private static long bytesOf(TestHost host) {
     return filesOf(host).stream().filter(file -> !file.getFileName().toString().startsWith("log_"))
         .mapToLong(file -> file.toFile().length()).sum();
   }
@@ -112,7 +111,7 @@ class KeptAnswersIT {
 
   /** A test cannot wait for a day, so it moves the times in an export back. Then all answers expire at once. */
   private void fillAndExpire(IntFunction<Future<Long>> call, long total) throws Exception {
-    HostProcess host = single("first", JAVA);
+    TestHost host = single("first", JAVA);
     start(host);
     long[] answers = new long[ANSWERS];
     NumberedJobs.call(ANSWERS, IN_FLIGHT,
@@ -129,12 +128,11 @@ class KeptAnswersIT {
 
     run("journal", "export", "export.jsonl", "--data", host.data().toString());
     assertThat(age(directory.resolve("export.jsonl"), directory.resolve("aged.jsonl"))).isGreaterThan(ANSWERS);
-    HostProcess later = single("later", JAVA);
+    TestHost later = single("later", JAVA);
     run("journal", "import", "aged.jsonl", "--data", later.data().toString());
     long full = bytesOf(later);
     start(later);
-    LocalCluster.until(vertx, "the space of " + full + " bytes is free", PATIENCE, () -> bytesOf(later) < full / 5)
-        .await();
+    until("the space of " + full + " bytes is free", PATIENCE, () -> bytesOf(later) < full / 5);
     assertThat(await(till("one", "key 0").pay(1, "EUR"), "a late repeat")).isEqualTo(total + 1);
   }
 
@@ -156,7 +154,7 @@ class KeptAnswersIT {
 
   @Test
   void answersOutliveACheckpointAnErasureAndAnImportButThoseOfADeletedActorAreErased() throws Exception {
-    HostProcess host = single("first", JAVA + " -Dholdfast.test.checkpointEntries=5");
+    TestHost host = single("first", JAVA + " -Dholdfast.test.checkpointEntries=5");
     start(host);
     await(till("forget-me", "a").print("a-secret-", 2), "an answer");
     await(till("forget-me", "b").close(), "a deletion");
@@ -176,11 +174,11 @@ class KeptAnswersIT {
           .matches(text -> !text.contains("a-secret-") && !text.contains("forget-me"));
     }
     host.signal("CONT");
-    client = await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+    client = await(SharedObjects.connect(vertx, bridge, TestHost.KEY), "a connection");
     repeatAll();
     host.stop();
 
-    HostProcess copy = single("copy", JAVA);
+    TestHost copy = single("copy", JAVA);
     run("journal", "export", "export.jsonl", "--data", host.data().toString());
     run("journal", "import", "export.jsonl", "--data", copy.data().toString());
     start(copy);

@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,6 +13,7 @@ import io.holdfast.http.Program;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -25,12 +27,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts get a new key and a new secret by the table in docs/security.md, while a client works. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:upgrades") @Tag("host/network") @Tag("bridge")
 class KeyChangeIT {
@@ -52,7 +52,7 @@ class KeyChangeIT {
     if (cluster != null) {
       cluster.close();
     }
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   /** The files of that round, by their settings. */
@@ -93,7 +93,7 @@ class KeyChangeIT {
   }
 
   private SharedObjects connect(String key) throws Exception {
-    return Calls.await(SharedObjects.connect(vertx, BridgeAddress.of(places.stream().map(Place::bridge)
+    return await(SharedObjects.connect(vertx, BridgeAddress.of(places.stream().map(Place::bridge)
         .collect(Collectors.joining(",")), key)), "a connection");
   }
 
@@ -148,7 +148,7 @@ class KeyChangeIT {
     assertUndisturbed(before);
 
     configure(Map.of("authkeyFile", "new.key", "cluster.secretFile", "new.secret"));
-    HostProcess forgetful = places.get(0).host();
+    TestHost forgetful = places.get(0).host();
     forgetful.stop();
     assertThat(forgetful.start().awaitExit()).isNotZero();
     assertThat(forgetful.log()).contains("has another seal key");

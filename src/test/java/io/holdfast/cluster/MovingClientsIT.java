@@ -1,16 +1,18 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.HostNetwork;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedLock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,7 +34,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -40,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
  * and another makes a call.
  */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lane:clusters") @Tag("bridge") @Tag("client") @Tag("clients/python") @Tag("clients/node")
@@ -52,9 +52,9 @@ class MovingClientsIT {
   private static final long MOVE_MS = Long.getLong("holdfast.move.ms", 3_000);
   private static final String OWNS = "this host owns the objects of the cluster now";
 
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
   private final List<SharedObjects> clients = new ArrayList<>();
-  private final Map<String, HoldfastProcess> programs = new LinkedHashMap<>();
+  private final Map<String, CommandRun> programs = new LinkedHashMap<>();
   private HostNetwork network;
   private Vertx vertx;
   private int round;
@@ -69,21 +69,21 @@ class MovingClientsIT {
     assumeTrue(network.canLosePackets(), "nft is not installed");
     Path secret = Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     for (int i = 0; i < HOSTS; i++) {
-      hosts.add(new HostProcess(directory.resolve("host" + i), List.of("--cluster", network.address(i) + ":" + CLUSTER,
+      hosts.add(new TestHost(directory.resolve("host" + i), List.of("--cluster", network.address(i) + ":" + CLUSTER,
           "--join", addresses(0, CLUSTER), "--expect", "3", "--cluster-secret-file", secret.toString(), "--bridge",
           network.address(i) + ":" + BRIDGE, "--python", "off")).on(network.on(i)).start());
     }
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.awaitReady();
     }
   }
 
   @AfterEach
   void recover() throws Exception {
-    programs.values().forEach(HoldfastProcess::close);
+    programs.values().forEach(CommandRun::close);
     programs.clear();
     heal();
-    Calls.await(Future.join(clients.stream().map(SharedObjects::close).toList()), "the end of the clients");
+    await(Future.join(clients.stream().map(SharedObjects::close).toList()), "the end of the clients");
     clients.clear();
     for (int i = 0; i < HOSTS; i++) {
       awaitService(i);
@@ -92,11 +92,11 @@ class MovingClientsIT {
 
   @AfterAll
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
-    hosts.forEach(HostProcess::awaitEnd);
+    hosts.forEach(TestHost::close);
+    hosts.forEach(TestHost::awaitEnd);
     if (network != null) {
       network.close();
-      Calls.await(vertx.close(), "the end of Vert.x");
+      await(vertx.close(), "the end of Vert.x");
     }
   }
 
@@ -132,7 +132,7 @@ class MovingClientsIT {
     IntStream.range(0, HOSTS).forEach(this::cutOff);
 
     Future<Long> answer = call();
-    Calls.await(vertx.timer(2 * MOVE_MS, TimeUnit.MILLISECONDS), "twice the time in which they would move");
+    await(vertx.timer(2 * MOVE_MS, TimeUnit.MILLISECONDS), "twice the time in which they would move");
 
     assertThat(answer.isComplete()).isFalse();
     assertThat(connectionsAt(own)).containsAll(connections).hasSizeGreaterThanOrEqualTo(2 * (programs.size() + 1));
@@ -144,7 +144,7 @@ class MovingClientsIT {
   private void assertThatClientsLeave(int own, String which, Runnable trouble) throws Exception {
     startClients(own);
     String witness = "witness-" + round;
-    Calls.await(connect(network.address(own) + ":" + BRIDGE).lock(witness).acquire(), "a lock");
+    await(connect(network.address(own) + ":" + BRIDGE).lock(witness).acquire(), "a lock");
     SharedObjects elsewhere = connect(network.address((own + 1) % HOSTS) + ":" + BRIDGE);
 
     trouble.run();
@@ -154,7 +154,7 @@ class MovingClientsIT {
     System.out.println("all clients left " + which + " within " + took.toMillis() + " ms");
 
     // The client with one address has lost its lock, so the others would have lost theirs by now.
-    Calls.await(elsewhere.lock(witness).acquire(), "the lock of a client that cannot move");
+    await(elsewhere.lock(witness).acquire(), "the lock of a client that cannot move");
     releaseLocks();
     assertThat(took).isLessThan(Duration.ofMillis(MOVE_MS));
   }
@@ -164,29 +164,29 @@ class MovingClientsIT {
   private void startClients(int own) throws Exception {
     String all = addresses(own, BRIDGE);
     round++;
-    programs.put("node", NodeProgram.start(Path.of("."), "src/test/node/moving.mjs", HostProcess.KEY, all,
+    programs.put("node", NodeProgram.start(Path.of("."), "src/test/node/moving.mjs", TestHost.KEY, all,
         "node-" + round));
     PythonScript.Interpreter python = PythonScript.newest().orElseGet(() -> abort("no Python is installed"));
     for (String kind : List.of("threads", "asyncio")) {
-      programs.put(kind, HoldfastProcess.startCommand(Path.of("."), Map.of("PYTHONPATH", "clients/python"), List.of(
-          python.program().toString(), "src/test/python/moving.py", HostProcess.KEY, all, kind + "-" + round, kind)));
+      programs.put(kind, CommandRun.program(Path.of("."), Map.of("PYTHONPATH", "clients/python"), List.of(
+          python.program().toString(), "src/test/python/moving.py", TestHost.KEY, all, kind + "-" + round, kind)));
     }
     held = connect(all).lock("java-" + round);
     active = connect(all);
-    Calls.await(held.acquire(), "a lock");
-    Calls.await(active.counter("calls-" + round).add(1), "a call");
-    for (HoldfastProcess program : programs.values()) {
+    await(held.acquire(), "a lock");
+    await(active.counter("calls-" + round).add(1), "a call");
+    for (CommandRun program : programs.values()) {
       program.awaitLine("ready");
     }
   }
 
   private SharedObjects connect(String addresses) throws Exception {
-    clients.add(Calls.await(SharedObjects.connect(vertx, addresses, HostProcess.KEY), "a connection"));
+    clients.add(await(SharedObjects.connect(vertx, addresses, TestHost.KEY), "a connection"));
     return clients.get(clients.size() - 1);
   }
 
   private void tellPrograms() throws IOException {
-    for (HoldfastProcess program : programs.values()) {
+    for (CommandRun program : programs.values()) {
       program.type("go on");
     }
   }
@@ -197,8 +197,8 @@ class MovingClientsIT {
   }
 
   private void awaitAnswers(Future<Long> ofJava) throws Exception {
-    assertThat(Calls.await(ofJava, "the answer")).isEqualTo(2);
-    for (Map.Entry<String, HoldfastProcess> program : programs.entrySet()) {
+    assertThat(await(ofJava, "the answer")).isEqualTo(2);
+    for (Map.Entry<String, CommandRun> program : programs.entrySet()) {
       assertThat(program.getValue().awaitLine("answered")).as(program.getKey()).isEqualTo("answered 2");
     }
   }
@@ -206,8 +206,8 @@ class MovingClientsIT {
   /** This fails for a client that has lost its lock. */
   private void releaseLocks() throws Exception {
     tellPrograms();
-    Calls.await(held.release(), "the release");
-    for (HoldfastProcess program : programs.values()) {
+    await(held.release(), "the release");
+    for (CommandRun program : programs.values()) {
       program.awaitLine("released");
     }
   }
@@ -225,13 +225,12 @@ class MovingClientsIT {
 
   /** A host opens sessions only while it reaches the leader. */
   private void awaitService(int host) throws Exception {
-    Future<SharedObjects> connected = SharedObjects.connect(vertx, network.address(host) + ":" + BRIDGE,
-        HostProcess.KEY);
+    Future<SharedObjects> connected = SharedObjects.connect(vertx, network.address(host) + ":" + BRIDGE, TestHost.KEY);
     for (int attempt = 0; attempt < 10; attempt++) {
       connected = connected.recover(late -> SharedObjects.connect(vertx, network.address(host) + ":" + BRIDGE,
-          HostProcess.KEY));
+          TestHost.KEY));
     }
-    Calls.await(connected.compose(objects -> objects.counter("served").add(1).eventually(objects::close)), "service");
+    await(connected.compose(objects -> objects.counter("served").add(1).eventually(objects::close)), "service");
   }
 
   private void cutOff(int host) {
@@ -252,7 +251,7 @@ class MovingClientsIT {
   private List<String> connectionsAt(int host) throws Exception {
     List<String> command = new ArrayList<>(network.on(host));
     command.addAll(List.of("ss", "-Htn", "state", "established", "sport", "=", ":" + BRIDGE));
-    try (HoldfastProcess ss = HoldfastProcess.startCommand(Path.of("."), Map.of(), command)) {
+    try (CommandRun ss = CommandRun.program(Path.of("."), Map.of(), command)) {
       return ss.ended().out().stream().map(line -> line.strip().replaceFirst(".*\\s", "")).toList();
     }
   }

@@ -1,33 +1,32 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.ShopExample;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.host.HostOperations.PartitionStatus;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shop of {@code examples/java-actors} with 12 partitions, on hosts that the launcher starts. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:clusters") @Tag("actor") @Tag("host/cluster")
 class PartitionedShopIT {
@@ -65,28 +64,28 @@ class PartitionedShopIT {
   @AfterEach
   void end() throws Exception {
     cluster.close();
-    cluster.hosts().forEach(HostProcess::awaitEnd);
-    Calls.await(vertx.close(), "the end of Vert.x");
+    cluster.hosts().forEach(TestHost::awaitEnd);
+    await(vertx.close(), "the end of Vert.x");
   }
 
   @Test
   void stockAndCartsAgreeWhileTheClusterGrowsLosesAHostAndShrinks() throws Exception {
-    List<HostProcess> first = cluster.hosts().subList(0, 3);
-    List<HostProcess> later = cluster.hosts().subList(3, 6);
+    List<TestHost> first = cluster.hosts().subList(0, 3);
+    List<TestHost> later = cluster.hosts().subList(3, 6);
     start(first);
-    objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
-    Calls.await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
+    objects = cluster.connect(vertx, cluster.hosts().toArray(TestHost[]::new));
+    await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
     shoppers = new Shoppers(vertx, objects, PAUSE_MS);
     shopOn(3);
 
     start(later);
     shopOn(6);
 
-    HostProcess lost = cluster.leaderOfFirstPartition(objects); // it has the sessions, and places the partitions
+    TestHost lost = cluster.leaderOfFirstPartition(objects); // it has the sessions, and places the partitions
     lost.kill();
     shopOn(5);
 
-    for (HostProcess host : first.stream().filter(each -> each != lost).toList()) {
+    for (TestHost host : first.stream().filter(each -> each != lost).toList()) {
       remove(host, later.get(2));
       host.stop();
     }
@@ -94,16 +93,16 @@ class PartitionedShopIT {
 
     shoppers.audit();
     assertThat(shoppers.errors()).isEmpty();
-    assertThat(Calls.await(objects.actor(Stock.class, "untouched").reserved(), "a read")).isEqualTo(7);
+    assertThat(await(objects.actor(Stock.class, "untouched").reserved(), "a read")).isEqualTo(7);
     assertThat(OF_MACHINE.matcher(cluster.logs()).replaceAll("").lines().filter(TROUBLE.asPredicate()))
         .isEmpty();
   }
 
-  private static void start(List<HostProcess> hosts) throws Exception {
-    for (HostProcess host : hosts) {
+  private static void start(List<TestHost> hosts) throws Exception {
+    for (TestHost host : hosts) {
       host.start();
     }
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       host.awaitReady();
     }
   }
@@ -116,9 +115,9 @@ class PartitionedShopIT {
     return partitions;
   }
 
-  private void remove(HostProcess host, HostProcess at) throws Exception {
-    try (HoldfastProcess command = HoldfastProcess.startCommand(directory, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY),
-        List.of(HostProcess.LAUNCHER, "cluster", "remove", "--at", cluster.placeOf(at).bridge(),
+  private void remove(TestHost host, TestHost at) throws Exception {
+    try (CommandRun command = CommandRun.program(directory, TestHost.WITH_KEY,
+        List.of(TestHost.LAUNCHER, "cluster", "remove", "--at", cluster.placeOf(at).bridge(),
             cluster.placeOf(host).cluster()))) {
       assertThat(command.endsWithin(TimeUnit.MINUTES.toMillis(10))).as("%s is empty", host).isTrue();
       Ended ended = command.ended();

@@ -1,16 +1,18 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -25,12 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actors whose code is in Python workers, on one host and on a cluster with partitions. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:clusters") @Tag("actor") @Tag("clients/python")
 class PythonActorsIT {
   private static final long SECONDS = Long.getLong("holdfast.crash.seconds", 0);
@@ -88,7 +88,7 @@ class PythonActorsIT {
 
   @TempDir
   private Path directory;
-  private final List<HoldfastProcess> started = new ArrayList<>();
+  private final List<CommandRun> started = new ArrayList<>();
   private final List<String> serve = new ArrayList<>();
   private List<Place> places = List.of();
   private Path python;
@@ -98,7 +98,7 @@ class PythonActorsIT {
   void prepare() throws Exception {
     assumeTrue(PythonScript.newest().filter(found -> found.minor() >= 9).isPresent(), "no Python 3.9 is installed");
     python = PythonScript.newest().orElseThrow().program();
-    key = Files.writeString(directory.resolve("key"), HostProcess.KEY);
+    key = Files.writeString(directory.resolve("key"), TestHost.KEY);
     SourceCode.compile(directory.resolve("classes"), "post.Courier", COURIER);
     Path settings = Files.writeString(directory.resolve("settings.json"), "{\"stuck\": {\"deadlockMs\": 100}}");
     serve.addAll(List.of("--config", settings.toString(), "--classpath", directory + "/classes", "--actors",
@@ -107,7 +107,7 @@ class PythonActorsIT {
 
   @AfterEach
   void end() {
-    started.forEach(HoldfastProcess::close);
+    started.forEach(CommandRun::close);
     places.forEach(place -> place.host().close());
     places.forEach(place -> place.host().awaitEnd());
   }
@@ -116,7 +116,7 @@ class PythonActorsIT {
   void onOneHost() throws Exception {
     for (String line : List.of("add clerk --key-file clerk.key", "allow clerk notebook/allowed write",
         "allow clerk workers attach take leave actor_sends actor_asks offer_actor:notebook offer_actor:purse")) {
-      output(start(HostProcess.LAUNCHER, (Object[]) ("users " + line).split(" ")));
+      output(start(TestHost.LAUNCHER, (Object[]) ("users " + line).split(" ")));
     }
     Path settings = directory.resolve("settings.json");
     Files.writeString(settings, new JsonObject(Files.readString(settings))
@@ -124,7 +124,7 @@ class PythonActorsIT {
     String bridge = ClusterOfHosts.freeAddress();
     String listener = ClusterOfHosts.freeAddress();
     serve.addAll(List.of("--bridge", bridge, "--python", listener));
-    HostProcess host = new HostProcess(directory.resolve("host"), serve);
+    TestHost host = new TestHost(directory.resolve("host"), serve).asProcess();
     places = List.of(new Place(host, "", bridge, listener));
     host.start().awaitReady();
     useNotebooks(places.get(0));
@@ -133,16 +133,16 @@ class PythonActorsIT {
     // The restarted host knows the type, although no worker has told it.
     host.kill();
     host.start().awaitReady();
-    HoldfastProcess waiting = start(python, EXAMPLE.resolve("promote.py"), bridge, key);
+    CommandRun waiting = start(python, EXAMPLE.resolve("promote.py"), bridge, key);
     String top;
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
     do {
-      top = output(start(HostProcess.LAUNCHER, "top", "--once", "--at", bridge, "--authkey-file", key));
+      top = output(start(TestHost.LAUNCHER, "top", "--once", "--at", bridge, "--authkey-file", key));
     } while (!top.contains("actor type") && !waiting.endsWithin(0) && System.nanoTime() < deadline);
     assertThat(top).contains("waits for a worker that has the actor type 'employee'");
     work(places.get(0));
     assertThat(Files.readString(EXAMPLE.resolve("README.md"))).contains("```\n" + output(waiting) + "\n```");
-    assertThat(output(start(HostProcess.LAUNCHER, "call", "--at", bridge, "--authkey-file", key, "employee/bob",
+    assertThat(output(start(TestHost.LAUNCHER, "call", "--at", bridge, "--authkey-file", key, "employee/bob",
         "raise_salary", "1000"))).isEqualTo("52000");
   }
 
@@ -150,7 +150,7 @@ class PythonActorsIT {
   void anOrderEndsOnceWhileItsWorkerAndItsHostAreKilled() throws Exception {
     for (String line : List.of("add clerk --key-file clerk.key", "allow clerk event/gig reserve audit",
         "allow clerk ended put", "allow clerk workers attach take leave actor_sends offer_actor:order")) {
-      output(start(HostProcess.LAUNCHER, (Object[]) ("users " + line).split(" ")));
+      output(start(TestHost.LAUNCHER, (Object[]) ("users " + line).split(" ")));
     }
     Path settings = Files.writeString(directory.resolve("settings.json"),
         JsonObject.of("access", JsonObject.of("users", directory + "/conf/users.json")).encode());
@@ -158,13 +158,13 @@ class PythonActorsIT {
     Files.copy(PROGRAMS.resolve("orders.py"), directory.resolve("orders.py"));
     String bridge = ClusterOfHosts.freeAddress();
     String listener = ClusterOfHosts.freeAddress();
-    HostProcess host = new HostProcess(directory.resolve("host"), List.of("--config", settings.toString(),
+    TestHost host = new TestHost(directory.resolve("host"), List.of("--config", settings.toString(),
         "--classpath", directory + "/classes", "--actors", "tickets.Gig", "--declare", "ended=queue",
-        "--bridge", bridge, "--python", listener));
+        "--bridge", bridge, "--python", listener)).asProcess();
     places = List.of(new Place(host, "", bridge, listener));
     host.start().awaitReady();
     Object[] withKey = {"worker", "orders", "--at", listener, "--authkey-file", key, "--processes", 1};
-    HoldfastProcess worker = start(HostProcess.LAUNCHER, withKey);
+    CommandRun worker = start(TestHost.LAUNCHER, withKey);
     worker.awaitLine("READY", DEADLINE_S);
     worker.awaitLine("READY", DEADLINE_S);
     output(call("order/1", "place", "gig"));
@@ -175,14 +175,14 @@ class PythonActorsIT {
       assertThat(output(command("top", "--once"))).contains("order.charge");
     }
     assertThat(output(command("top", "--once"))).contains("no attached worker has the task 'order.charge'");
-    worker = start(HostProcess.LAUNCHER, withKey);
+    worker = start(TestHost.LAUNCHER, withKey);
     assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
     host.kill();
     host.start().awaitReady();
     assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
     assertThat(worker.terminate().ended().code()).as("it does not wait until its grace is over").isZero();
 
-    worker = start(HostProcess.LAUNCHER, "worker", "orders", "--at", bridge, "--user", "clerk", "--authkey-file",
+    worker = start(TestHost.LAUNCHER, "worker", "orders", "--at", bridge, "--user", "clerk", "--authkey-file",
         "clerk.key", "--processes", 1);
     assertThat(worker.awaitLine("CHARGING", DEADLINE_S)).isEqualTo(attempt);
     Files.createFile(directory.resolve("bank-answers"));
@@ -192,18 +192,18 @@ class PythonActorsIT {
     assertThat(output(call("ended", "get"))).contains("sold out");
     worker.terminate().ended();
 
-    start(HostProcess.LAUNCHER, withKey);
+    start(TestHost.LAUNCHER, withKey);
     output(call("order/3", "doom"));
     assertThat(output(call("ended", "get"))).contains("Unknown: 5 workers were lost");
     assertThat(output(call("ended", "size"))).isEqualTo("0");
   }
 
-  private HoldfastProcess call(Object... arguments) throws Exception {
+  private CommandRun call(Object... arguments) throws Exception {
     return command("call", arguments);
   }
 
-  private HoldfastProcess command(String name, Object... arguments) throws Exception {
-    return start(HostProcess.LAUNCHER, Stream.concat(Stream.of(name, "--at", places.get(0).bridge(), "--authkey-file",
+  private CommandRun command(String name, Object... arguments) throws Exception {
+    return start(TestHost.LAUNCHER, Stream.concat(Stream.of(name, "--at", places.get(0).bridge(), "--authkey-file",
         key), Stream.of(arguments)).toArray());
   }
 
@@ -215,25 +215,25 @@ class PythonActorsIT {
       serve.addAll(List.of("--expect", "3", "--partitions", "3"));
       places = cluster.add(3, serve.toArray(String[]::new));
       cluster.startAll();
-      SharedObjects objects = cluster.connect(vertx, cluster.hosts().toArray(HostProcess[]::new));
-      HostProcess first = cluster.leaderOfFirstPartition(objects);
+      SharedObjects objects = cluster.connect(vertx, cluster.hosts().toArray(TestHost[]::new));
+      TestHost first = cluster.leaderOfFirstPartition(objects);
       useNotebooks(places.stream().filter(place -> place.host() != first).findFirst().orElseThrow(),
           "-kclients", "-kentries", "-kmessages", "-kquestions", "-kversion");
       assertThat(cluster.logs()).doesNotContain("stay in partition 0");
     } finally {
-      Calls.await(vertx.close(), "the end of Vert.x");
+      await(vertx.close(), "the end of Vert.x");
     }
   }
 
   private void useNotebooks(Place at, String... chosen) throws Exception {
-    Stream<?> arguments = Stream.of(PROGRAMS.resolve("use_notebooks.py"), HostProcess.LAUNCHER, at.bridge(),
+    Stream<?> arguments = Stream.of(PROGRAMS.resolve("use_notebooks.py"), TestHost.LAUNCHER, at.bridge(),
         at.python(), key, directory.resolve("clerk.key"));
     start(python, Stream.concat(arguments, Stream.of(chosen)).toArray()).awaitLine("PASSED", DEADLINE_S);
   }
 
-  private void raiseSalariesWhileKilling(HostProcess host) throws Exception {
-    HoldfastProcess worker = work(places.get(0));
-    HoldfastProcess clients = start(python, PROGRAMS.resolve("raise_salaries.py"), places.get(0).bridge(), key);
+  private void raiseSalariesWhileKilling(TestHost host) throws Exception {
+    CommandRun worker = work(places.get(0));
+    CommandRun clients = start(python, PROGRAMS.resolve("raise_salaries.py"), places.get(0).bridge(), key);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     int rounds = 0;
     do {
@@ -251,15 +251,15 @@ class PythonActorsIT {
     worker.terminate().ended();
   }
 
-  private static void awaitRaises(HoldfastProcess clients) throws Exception {
+  private static void awaitRaises(CommandRun clients) throws Exception {
     if (!clients.endsWithin(0)) { // else the next line says why they have ended
       clients.type("\n");
     }
     clients.awaitLine("RAISED", DEADLINE_S);
   }
 
-  private HoldfastProcess work(Place at) throws Exception {
-    HoldfastProcess worker = start(HostProcess.LAUNCHER, "worker", "payroll", "--at", at.python(), "--authkey-file",
+  private CommandRun work(Place at) throws Exception {
+    CommandRun worker = start(TestHost.LAUNCHER, "worker", "payroll", "--at", at.python(), "--authkey-file",
         key, "--processes", 2);
     for (int ready = 0; ready < 4; ready++) {
       worker.awaitLine("READY", DEADLINE_S);
@@ -267,8 +267,8 @@ class PythonActorsIT {
     return worker;
   }
 
-  private HoldfastProcess start(Object program, Object... arguments) throws Exception {
-    HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of(
+  private CommandRun start(Object program, Object... arguments) throws Exception {
+    CommandRun process = CommandRun.program(directory, Map.of(
         "PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath() + File.pathSeparator + EXAMPLE),
         Stream.concat(Stream.of(program), Stream.of(arguments)).map(String::valueOf).toList());
@@ -276,7 +276,7 @@ class PythonActorsIT {
     return process;
   }
 
-  private static String output(HoldfastProcess process) throws Exception {
+  private static String output(CommandRun process) throws Exception {
     Ended ended = process.ended();
     assertThat(ended.code()).as("%s", ended).isZero();
     return String.join("\n", ended.out());

@@ -1,23 +1,24 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations.Listed;
-import io.holdfast.host.LocalCluster;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.format.Protocol;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.Arguments;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -42,7 +43,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +51,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Three hosts of a released version, with its own libraries, are replaced by those of this build while clients use
  * them. See {@code src/test/released/README.md}.
  */
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:upgrades") @Tag("host/cluster")
 class ReleasedUpgradeIT {
@@ -76,7 +75,7 @@ class ReleasedUpgradeIT {
   @AfterEach
   void end() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
     for (CountingClient client : clients) {
       client.stop();
     }
@@ -111,17 +110,17 @@ class ReleasedUpgradeIT {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar, Stream.concat(Stream.of("--partitions", "3", "--config", RELEASED + "/small.json", "--classpath",
         jar.resolveSibling("programs.jar").toString()), Stream.of(actors)).toArray(String[]::new));
-    List<HostProcess> hosts = cluster.hosts();
+    List<TestHost> hosts = cluster.hosts();
     assertThat(values("write", hosts.get(0))).endsWith("values are written");
     for (String script : scripts) {
       assertThat(pending(script, "write", hosts.get(0))).isEqualTo("all work is pending");
     }
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
           "{" + host + "}calls"));
     }
 
-    for (HostProcess host : hosts) {
+    for (TestHost host : hosts) {
       awaitAnswers();
       host.stop();
       awaitAnswers();
@@ -141,8 +140,8 @@ class ReleasedUpgradeIT {
   void aCallWithAnIdempotencyKeyIsRefusedUntilAllHostsAreUpgraded() throws Exception {
     Path jar = RELEASED.resolve("49d6d624").resolve("host.jar");
     startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
-    HostProcess leader = cluster.owner();
-    List<HostProcess> others = cluster.others();
+    TestHost leader = cluster.owner();
+    List<TestHost> others = cluster.others();
     upgrade(others.get(0));
     SharedObjects objects = cluster.connect(vertx, others.get(0));
     Supplier<Future<Value>> walk = () -> objects.idempotentCall("a", "postman/1", "walk", Arguments.none(), null);
@@ -152,7 +151,7 @@ class ReleasedUpgradeIT {
     upgrade(others.get(1));
     upgrade(leader);
     awaitOwnProtocol(jar);
-    Calls.await(walk.get(), "the call");
+    await(walk.get(), "the call");
   }
 
   @ReleaseTest
@@ -160,10 +159,10 @@ class ReleasedUpgradeIT {
   void aReleasedHostOrLeaderRefusesToSortAndToCount() throws Exception {
     Path jar = RELEASED.resolve("124251ae").resolve("host.jar");
     startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
-    HostProcess leader = cluster.owner();
-    HostProcess upgraded = cluster.others().get(0);
+    TestHost leader = cluster.owner();
+    TestHost upgraded = cluster.others().get(0);
     upgrade(upgraded);
-    for (HostProcess host : List.of(leader, upgraded)) {
+    for (TestHost host : List.of(leader, upgraded)) {
       ActorSearch<?> all = cluster.connect(vertx, host).states("postman/", DictValue.class);
       for (Future<?> refused : List.of(all.page(1), all.count(), all.orderBy().toList())) {
         assertThatThrownBy(refused::await)
@@ -178,8 +177,8 @@ class ReleasedUpgradeIT {
   @Test
   void aReleasedLeaderKeepsTheDeadLettersOfAQueueThatAnUpgradedOneHasCreated() throws Exception {
     startCluster(RELEASED.resolve("7164afd0").resolve("host.jar"));
-    HostProcess released = cluster.owner();
-    HostProcess upgraded = cluster.others().get(0);
+    TestHost released = cluster.owner();
+    TestHost upgraded = cluster.others().get(0);
     upgrade(upgraded);
     makeLeader(upgraded);
     SharedObjects objects = cluster.connect(vertx, released);
@@ -193,8 +192,8 @@ class ReleasedUpgradeIT {
         Future.all(Stream.generate(() -> objects.call(queue, "set_aside")).limit(100).toList()).await();
       }
     }
-    Events.until(() -> objects.host().overview().await().queues().stream().anyMatch(queue -> queue.name()
-        .equals("limited")), "a queue near its limit in the overview of a released host");
+    until("a queue near its limit in the overview of a released host",
+        () -> objects.host().overview().await().queues().stream().anyMatch(queue -> queue.name().equals("limited")));
     makeLeader(released);
     assertThat(objects.call("jobs", "requeue_dead_letters").await()).isEqualTo(Value.of(1_200));
   }
@@ -206,8 +205,8 @@ class ReleasedUpgradeIT {
   void aHostGoesBackBeforeTheLastIsUpgraded(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);
-    List<HostProcess> hosts = cluster.hosts();
-    for (HostProcess host : hosts) {
+    List<TestHost> hosts = cluster.hosts();
+    for (TestHost host : hosts) {
       clients.add(new CountingClient(cluster.connect(vertx, host, hosts.get(0), hosts.get(1), hosts.get(2)),
           "at-" + host));
     }
@@ -229,14 +228,14 @@ class ReleasedUpgradeIT {
   void hostsOfAnEarlierReleaseAreReplacedThenTheClusterIsDividedAndNoCallFails(String version) throws Exception {
     Path jar = RELEASED.resolve(version).resolve("host.jar");
     startCluster(jar);
-    HostProcess owner = cluster.owner();
-    List<HostProcess> others = cluster.others();
+    TestHost owner = cluster.owner();
+    List<TestHost> others = cluster.others();
     assertThat(values("write", owner)).endsWith("values are written");
     SharedObjects objects = cluster.connect(vertx, owner, others.get(0), others.get(1));
     for (String name : FORMER_NAMES) {
-      Calls.await(objects.counter(name).add(name.hashCode()), name);
+      await(objects.counter(name).add(name.hashCode()), name);
     }
-    for (HostProcess host : cluster.hosts()) {
+    for (TestHost host : cluster.hosts()) {
       clients.add(new CountingClient(cluster.connect(vertx, host, owner, others.get(0), others.get(1)), "at-" + host));
     }
 
@@ -261,8 +260,8 @@ class ReleasedUpgradeIT {
   private void awaitOwnProtocol(Path jar) throws Exception {
     int protocol = Protocol.OWN.latest();
     if (protocol > latestProtocolOf(jar)) {
-      Events.until(() -> cluster.logs().contains("all hosts that vote read protocol " + protocol),
-          "the protocol of this build");
+      until("the protocol of this build",
+          () -> cluster.logs().contains("all hosts that vote read protocol " + protocol));
     }
   }
 
@@ -279,25 +278,24 @@ class ReleasedUpgradeIT {
     command(cluster.owner(), "partitions", String.valueOf(PARTITIONS));
     EvenPartitions.await(objects.host(), PARTITIONS, 3);
     List<String> tagged = IntStream.range(0, 10 * PARTITIONS).mapToObj(n -> "{new" + n + "}visits").toList();
-    Calls.await(Future.all(tagged.stream().map(name -> objects.counter(name).add(name.hashCode())).toList()),
-        "new objects");
-    Events.until(() -> LocalCluster.await(objects.host().partitions(), "the partitions").stream()
-        .allMatch(partition -> partition.objects() > 0), "objects in each partition");
+    await(Future.all(tagged.stream().map(name -> objects.counter(name).add(name.hashCode())).toList()), "new objects");
+    until("objects in each partition", () -> await(objects.host().partitions(), "the partitions").stream()
+        .allMatch(partition -> partition.objects() > 0));
 
     // The next leader of partition 0 has only the log to know which tags were in use.
-    HostProcess leader = cluster.leaderOfFirstPartition(objects);
+    TestHost leader = cluster.leaderOfFirstPartition(objects);
     leader.stop();
     leader.start().awaitReady();
 
     List<String> names = Stream.concat(FORMER_NAMES.stream(), tagged.stream()).toList();
     for (String name : names) {
-      assertThat(Calls.await(objects.call(name, "get"), name)).as(name).isEqualTo(Value.of(name.hashCode()));
+      assertThat(await(objects.call(name, "get"), name)).as(name).isEqualTo(Value.of(name.hashCode()));
     }
-    assertThat(Calls.await(objects.host().list("", "counter", "", 1_000), "a listing").objects())
+    assertThat(await(objects.host().list("", "counter", "", 1_000), "a listing").objects())
         .extracting(Listed::name).doesNotHaveDuplicates().containsAll(names);
     SharedCounter later = objects.counter("{ann}later");
-    Calls.await(later.add(1), "a new object with a former tag");
-    Calls.await(objects.together(calls -> List.of(later, objects.counter("{ann}visits"), objects.counter("cart/7"))
+    await(later.add(1), "a new object with a former tag");
+    await(objects.together(calls -> List.of(later, objects.counter("{ann}visits"), objects.counter("cart/7"))
         .forEach(counter -> calls.of(counter).add(1))), "a batch with objects that were there before");
   }
 
@@ -310,30 +308,30 @@ class ReleasedUpgradeIT {
     String classPath = jar + File.pathSeparator + librariesOf(jar);
     cluster.hosts().forEach(host -> host.replaceClassPath(classPath));
     cluster.startAll();
-    for (HostProcess host : cluster.hosts()) {
+    for (TestHost host : cluster.hosts()) {
       assertThat(host.awaitReady().getString("version")).isEqualTo(packageOf(jar).getImplementationVersion());
     }
   }
 
-  private void upgrade(HostProcess host) throws Exception {
+  private void upgrade(TestHost host) throws Exception {
     awaitAnswers();
     host.stop();
     startUpgraded(host);
   }
 
-  private static void startUpgraded(HostProcess host) throws Exception {
+  private static void startUpgraded(TestHost host) throws Exception {
     host.replaceClassPath(HostJvm.CLASS_PATH);
     host.start().awaitReady();
   }
 
-  private void makeLeader(HostProcess host) throws Exception {
+  private void makeLeader(TestHost host) throws Exception {
     command(host, "move", cluster.placeOf(host).cluster());
   }
 
-  private void command(HostProcess at, String name, String argument) throws Exception {
+  private void command(TestHost at, String name, String argument) throws Exception {
     List<String> command = HostJvm.command();
     command.addAll(List.of("cluster", name, "--at", cluster.placeOf(at).bridge(), argument));
-    require(command, Map.of("HOLDFAST_AUTHKEY", HostProcess.KEY));
+    require(command, TestHost.WITH_KEY);
   }
 
   private void awaitAnswers() throws InterruptedException {
@@ -342,17 +340,17 @@ class ReleasedUpgradeIT {
     }
   }
 
-  private String values(String action, HostProcess at) throws Exception {
+  private String values(String action, TestHost at) throws Exception {
     Place place = cluster.placeOf(at);
     return lastLineOf("values.py", action, place.bridge(), place.python(), keyFile());
   }
 
-  private String pending(String script, String action, HostProcess at) throws Exception {
+  private String pending(String script, String action, TestHost at) throws Exception {
     return lastLineOf(script, action, cluster.placeOf(at).bridge(), keyFile());
   }
 
   private Path keyFile() throws Exception {
-    return Files.writeString(directory.resolve("authkey"), HostProcess.KEY);
+    return Files.writeString(directory.resolve("authkey"), TestHost.KEY);
   }
 
   private static String lastLineOf(String script, Object... arguments) throws Exception {
@@ -370,7 +368,7 @@ class ReleasedUpgradeIT {
   }
 
   private void require(List<String> command, Map<String, String> environment) throws Exception {
-    Ended ended = HoldfastProcess.startCommand(directory, environment, command).ended();
+    Ended ended = CommandRun.program(directory, environment, command).ended();
     assertThat(ended.code()).as("%s: %s", command, ended).isZero();
   }
 

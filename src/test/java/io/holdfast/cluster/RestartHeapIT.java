@@ -1,16 +1,17 @@
 package io.holdfast.cluster;
 
-import static io.holdfast.cluster.Calls.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.TaskUse;
@@ -36,7 +37,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:heaps") @Tag("actor") @Tag("types") @Tag("journal")
 class RestartHeapIT {
   private static final String JAVA = "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Dholdfast.test.electionTimeoutMs=3000 -D"
@@ -62,23 +61,23 @@ class RestartHeapIT {
   @TempDir
   private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private final List<HostProcess> hosts = new ArrayList<>();
+  private final List<TestHost> hosts = new ArrayList<>();
 
   @AfterEach
   void end() throws Exception {
-    hosts.forEach(HostProcess::close);
-    hosts.forEach(HostProcess::awaitEnd);
+    hosts.forEach(TestHost::close);
+    hosts.forEach(TestHost::awaitEnd);
     await(vertx.close(), "the end of the clients");
   }
 
-  private HostProcess single() {
-    hosts.add(new HostProcess(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off")));
+  private TestHost single() {
+    hosts.add(new TestHost(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off")));
     return hosts.get(0);
   }
 
-  private SharedObjects start(HostProcess host, String javaOptions) throws Exception {
+  private SharedObjects start(TestHost host, String javaOptions) throws Exception {
     String bridge = host.byLauncher(javaOptions).start().awaitReady().getString("bridge");
-    return await(SharedObjects.connect(vertx, bridge, HostProcess.KEY), "a connection");
+    return await(SharedObjects.connect(vertx, bridge, TestHost.KEY), "a connection");
   }
 
   private static SharedQueue<String> queue(SharedObjects client) {
@@ -104,15 +103,15 @@ class RestartHeapIT {
   private void clearAndAwaitTheSpace(SharedQueue<String> queue, int jobs) throws Exception {
     assertThat(await(queue.job(jobs / 2), "a job").orElseThrow().error()).contains("e".repeat(500) + jobs / 2);
     assertThat(await(queue.clear(), "the end of the backlog")).isEqualTo(jobs);
-    for (HostProcess host : hosts) {
-      Events.until(() -> bytesOf(host.data().toFile()) < 20 << 20, "the space of the backlog");
+    for (TestHost host : hosts) {
+      until("the space of the backlog", () -> bytesOf(host.data().toFile()) < 20 << 20);
       assertThat(host.log()).doesNotContain("OutOfMemory");
     }
   }
 
   @Test
   void aBacklogWhoseJobsAllFailOutlivesAKillAndItsSpaceComesBack() throws Exception {
-    HostProcess host = single();
+    TestHost host = single();
     SharedObjects client = start(host, SMALL);
     putAndFail(queue(client), 40_000, 2_000);
     await(client.close(), "the end of the session");
@@ -132,7 +131,7 @@ class RestartHeapIT {
       cluster.startAll();
       SharedQueue<String> queue = queue(cluster.connect(vertx, cluster.owner()));
       putAndFail(queue, 12_000, 10_000);
-      HostProcess follower = cluster.others().get(0);
+      TestHost follower = cluster.others().get(0);
       follower.kill();
       follower.start().awaitReady();
       clearAndAwaitTheSpace(queue, 12_000);
@@ -149,8 +148,8 @@ class RestartHeapIT {
 
   // ---------------------------------------------------------------- actors
 
-  private HostProcess withActors() throws Exception {
-    hosts.add(new HostProcess(directory,
+  private TestHost withActors() throws Exception {
+    hosts.add(new TestHost(directory,
         Stream.concat(Stream.of("--bridge", "127.0.0.1:0", "--python", "off"), Hoard.deployment().stream()).toList()));
     return hosts.get(0);
   }
@@ -169,7 +168,7 @@ class RestartHeapIT {
     return use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum();
   }
 
-  private SharedObjects restart(HostProcess host, SharedObjects client, String javaOptions) throws Exception {
+  private SharedObjects restart(TestHost host, SharedObjects client, String javaOptions) throws Exception {
     await(queue(client).put("unrelated"), "a put");
     await(client.close(), "the end of the session");
     host.kill();
@@ -181,9 +180,9 @@ class RestartHeapIT {
   private void assertEachMailIsCountedOnce(SharedObjects client, int actors, int each) throws Exception {
     for (int key = 0; key < actors; key++) {
       Hoard actor = client.actor(Hoard.class, "" + key);
-      Events.until(() -> actor.mails().await() >= each, "the mails of actor " + key);
+      until("the mails of actor " + key, () -> actor.mails().await() >= each);
     }
-    Events.until(() -> pending(client) == 0, "empty outboxes");
+    until("empty outboxes", () -> pending(client) == 0);
     NumberedJobs.call(actors, 16, key -> client.actor(Hoard.class, "" + key).mails().expecting(all -> all == each));
     hosts.forEach(host -> assertThat(host.log()).doesNotContain("OutOfMemory"));
   }
@@ -192,13 +191,13 @@ class RestartHeapIT {
   @ParameterizedTest
   @EnumSource
   void aHostStartsAgainWithTheHeapThatItRanWith(Input input) throws Exception {
-    HostProcess host = withActors();
+    TestHost host = withActors();
     SharedObjects first = start(host, SMALL);
     pile(first, input, TEXTS, 1, 50_000);
     SharedObjects client = restart(host, first, SMALL);
 
     int waiting = input == Input.TASK ? TEXTS : input == Input.MESSAGE || input == Input.REQUEST ? TEXTS - 100 : 0;
-    Events.until(() -> pending(client) == waiting, waiting + " calls that wait");
+    until(waiting + " calls that wait", () -> pending(client) == waiting);
     assertThat(use(client, "hoard").kept()).isEqualTo(input == Input.FAILED ? TEXTS : 0);
     assertThat(use(client, "hoard").actors()).isBetween(TEXTS - 100L, (long) TEXTS);
     assertThat(host.log()).doesNotContain("OutOfMemory");
@@ -208,7 +207,7 @@ class RestartHeapIT {
   @ParameterizedTest
   @CsvSource({TEXTS + ", 1, 50000, -Xmx80m", "15, 4200, 1000, -Xmx128m"})
   void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, String options) throws Exception {
-    HostProcess host = withActors();
+    TestHost host = withActors();
     String heap = JAVA + options;
     SharedObjects first = start(host, heap);
     for (int part = 0; part < each; part += 1_400) {
@@ -221,7 +220,7 @@ class RestartHeapIT {
   @ParameterizedTest
   @CsvSource({"12, 2400, 128", TEXTS + "," + TEXTS + ", 80"})
   void changesWaitForAFullQueueAndArriveInOrder(int baskets, int changes, int megabytes) throws Exception {
-    HostProcess host = withActors();
+    TestHost host = withActors();
     String heap = JAVA + "-Xmx" + megabytes + "m";
     SharedObjects first = start(host, heap);
     NumberedJobs.call(changes, 12, i -> first.actor(Hoard.Basket.class, "" + i % baskets).change(50_000));
@@ -233,18 +232,18 @@ class RestartHeapIT {
       assertThat(change.get("state").equals(DictValue.of("changes", seen.merge(change.get("actor"), 1, Integer::sum),
           "text", "x".repeat(50_000)))).as("change %d is whole, and the next of its actor", i).isTrue();
     }
-    Events.until(() -> use(client, "basket").waiting() == 0, "empty outboxes");
+    until("empty outboxes", () -> use(client, "basket").waiting() == 0);
     assertThat(host.log()).doesNotContain("OutOfMemory");
   }
 
   @Test
   void aBacklogThatVersion04CouldNotFitIntoTheHeapIsDelivered() throws Exception {
-    HostProcess host = withActors();
+    TestHost host = withActors();
     host.replaceClassPath(Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath() + File.pathSeparator
         + Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(path -> path.endsWith(".jar"))
             .collect(Collectors.joining(File.pathSeparator)));
     SharedObjects first = await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"),
-        HostProcess.KEY), "a connection");
+        TestHost.KEY), "a connection");
     pile(first, Input.TASK, 700, 1, 50_000);
 
     assertEachMailIsCountedOnce(restart(host, first, SMALL + MAIL_IS_UP), 700, 1);
@@ -257,9 +256,9 @@ class RestartHeapIT {
       cluster.add(3, Stream.concat(Stream.of("--expect", "3"), Hoard.deployment().stream()).toArray(String[]::new))
           .forEach(place -> hosts.add(place.host().byLauncher(SMALL_VOTER)));
       cluster.startAll();
-      HostProcess leader = cluster.owner();
-      List<HostProcess> followers = cluster.others();
-      for (HostProcess follower : followers) { // only they can reach the mail server
+      TestHost leader = cluster.owner();
+      List<TestHost> followers = cluster.others();
+      for (TestHost follower : followers) { // only they can reach the mail server
         follower.kill();
         follower.byLauncher(SMALL_VOTER + MAIL_IS_UP).start().awaitReady();
       }
@@ -280,7 +279,7 @@ class RestartHeapIT {
   }
 
   /** Returns the options with the heap that it has advised. */
-  private static String failToStart(HostProcess host, String javaOptions) throws Exception {
+  private static String failToStart(TestHost host, String javaOptions) throws Exception {
     assertThat(host.byLauncher(javaOptions).start().awaitExit()).as(host::log).isEqualTo(1);
     String log = host.log();
     Matcher advice = Pattern.compile("does not fit into its heap.*HOLDFAST_JAVA_OPTS=(-Xmx\\d{3}m)").matcher(log);
@@ -291,7 +290,7 @@ class RestartHeapIT {
 
   @Test
   void aHostThatHasFilledItsHeapStartsWithItAndOneWithMoreDataSaysWhatItNeeds() throws Exception {
-    HostProcess host = single();
+    TestHost host = single();
     SharedObjects first = start(host, SMALL);
     assertThatThrownBy(() -> fillDicts(first, 5_000)).hasMessageContaining("memory is nearly full");
     host.kill();
@@ -308,7 +307,7 @@ class RestartHeapIT {
   @StartsCluster
   void soDoesAHostWithPartitions() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
-      HostProcess host = cluster.add(1, "--expect", "1", "--partitions", "6").get(0).host().byLauncher(LARGE);
+      TestHost host = cluster.add(1, "--expect", "1", "--partitions", "6").get(0).host().byLauncher(LARGE);
       hosts.add(host);
       cluster.startAll();
       fillDicts(cluster.connect(vertx, host), 7_500);

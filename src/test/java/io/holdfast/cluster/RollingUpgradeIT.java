@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.types.SharedCounter;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * is this one with a later protocol, and with a counter whose {@code set} writes a fact that this version cannot read.
  */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:upgrades") @Tag("host/cluster")
 class RollingUpgradeIT {
@@ -45,7 +45,7 @@ class RollingUpgradeIT {
   @AfterEach
   void end() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   private String nextVersion() throws Exception {
@@ -77,25 +77,25 @@ class RollingUpgradeIT {
   @Test
   void oneHostAfterTheOtherIsReplacedAndNoCallFails() throws Exception {
     String next = nextVersion();
-    HostProcess owner = cluster.owner();
-    List<HostProcess> others = cluster.others();
+    TestHost owner = cluster.owner();
+    List<TestHost> others = cluster.others();
     SharedObjects objects = cluster.connect(vertx, others.get(0), others.get(1), owner);
     SharedCounter counter = objects.counter("set-by-both-versions");
-    assertThat(Calls.await(counter.set(1), "a call of this version")).isZero();
+    assertThat(await(counter.set(1), "a call of this version")).isZero();
     List<CountingClient> clients = new ArrayList<>();
-    for (HostProcess host : cluster.hosts()) {
+    for (TestHost host : cluster.hosts()) {
       clients.add(new CountingClient(cluster.connect(vertx, host, owner, others.get(0), others.get(1)), "at-" + host));
     }
-    for (HostProcess host : List.of(others.get(0), others.get(1), owner)) {
+    for (TestHost host : List.of(others.get(0), others.get(1), owner)) {
       for (CountingClient client : clients) {
         client.awaitAnswer();
       }
       host.stop();
       if (host == owner) { // it may come back as it was
         cluster.owner();
-        assertThatThrownBy(() -> Calls.await(counter.set(2), "what one host may not be able to read"))
+        assertThatThrownBy(() -> await(counter.set(2), "what one host may not be able to read"))
             .isInstanceOf(Unavailable.class).hasMessageContaining("'holdfast cluster status' lists them");
-        assertThat(Calls.await(counter.get(), "its value")).isEqualTo(1);
+        assertThat(await(counter.get(), "its value")).isEqualTo(1);
       }
       host.replaceVersion(next);
       host.start().awaitReady();
@@ -109,7 +109,7 @@ class RollingUpgradeIT {
       }
     }
     cluster.owner().await("the next protocol", line -> line.contains("all hosts that vote read protocol 7"));
-    assertThat(Calls.await(counter.set(2), "the next version's call")).isEqualTo(1);
+    assertThat(await(counter.set(2), "the next version's call")).isEqualTo(1);
     for (CountingClient client : clients) {
       client.awaitAnswer();
       client.close();
@@ -117,13 +117,13 @@ class RollingUpgradeIT {
       assertThat(client.failures()).isEmpty();
     }
 
-    HostProcess back = cluster.others().get(0);
+    TestHost back = cluster.others().get(0);
     back.stop();
     back.replaceVersion("");
     assertThat(back.start().awaitExit()).isNotZero();
     assertThat(back.log()).as("another host tells it, or it meets an entry first").containsAnyOf(
         "cannot read them; start this host with that version", "Use the version that wrote it, or a later one");
-    assertThat(Calls.await(counter.get(), "its value at the others")).isEqualTo(2);
-    Calls.await(objects.close(), "the end of the client");
+    assertThat(await(counter.get(), "its value at the others")).isEqualTo(2);
+    await(objects.close(), "the end of the client");
   }
 }

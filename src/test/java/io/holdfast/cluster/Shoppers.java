@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -132,7 +133,7 @@ final class Shoppers {
     Promise<Void> so = Promise.promise();
     ask(isSo, so);
     try {
-      Calls.await(so.future(), what);
+      await(so.future(), what);
     } finally {
       so.tryComplete();
     }
@@ -151,7 +152,7 @@ final class Shoppers {
   private <T> List<T> ofAllCarts(Function<String, Future<T>> question) throws InterruptedException {
     List<T> answers = new ArrayList<>();
     for (int from = 0; from < customers.get(); from += 500) {
-      answers.addAll(Calls.await(Future.all(IntStream.range(from, Math.min(from + 500, customers.get()))
+      answers.addAll(await(Future.all(IntStream.range(from, Math.min(from + 500, customers.get()))
           .mapToObj(key -> question.apply("" + key)).toList()), "the answers of the carts").list());
     }
     return answers;
@@ -160,7 +161,7 @@ final class Shoppers {
   /** Ends the shopping, waits for all reminders and messages, and compares the books. */
   void audit() throws InterruptedException {
     stopped = true;
-    Calls.await(Future.all(ended), "the last customers");
+    await(Future.all(ended), "the last customers");
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
     while (ofAllCarts(key -> objects.describe("cart/" + key)).stream().anyMatch(cart ->
         !cart.get("reminders").equals(DictValue.of()) || !cart.get("outbox").equals(Value.of(0)))) {
@@ -177,14 +178,14 @@ final class Shoppers {
       }
     }
     for (String article : ARTICLES) {
-      assertThat(Calls.await(objects.actor(Stock.class, article).reserved(), "the stock")).as("reserved %s", article)
+      assertThat(await(objects.actor(Stock.class, article).reserved(), "the stock")).as("reserved %s", article)
           .isEqualTo(inCarts.get(article));
     }
 
     SharedQueue<Abandoned> queue = objects.queue("abandoned", Abandoned.class);
     List<Abandoned> abandoned = new ArrayList<>();
-    while (Calls.await(queue.size(), "the abandoned carts") > 0) {
-      abandoned.addAll(Calls.await(queue.getMany(500, Wait.none()), "the abandoned carts"));
+    while (await(queue.size(), "the abandoned carts") > 0) {
+      abandoned.addAll(await(queue.getMany(500, Wait.none()), "the abandoned carts"));
     }
     assertThat(abandoned).isNotEmpty().as("a cart that is abandoned twice is empty the second time")
         .noneMatch(cart -> cart.items().isEmpty());

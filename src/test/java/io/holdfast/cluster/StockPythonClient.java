@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import io.holdfast.kit.PythonScript;
+import io.holdfast.kit.TestHost;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class StockPythonClient implements AutoCloseable {
   static Optional<StockPythonClient> start(String at, String list) throws IOException {
     Optional<PythonScript.Interpreter> python = PythonScript.newest();
     return python.isEmpty() ? Optional.empty() : Optional.of(new StockPythonClient(new ProcessBuilder(
-        python.get().program().toString(), SCRIPT, at, HostProcess.KEY, list)
+        python.get().program().toString(), SCRIPT, at, TestHost.KEY, list)
         .redirectError(ProcessBuilder.Redirect.INHERIT).start()));
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Bridge;
@@ -17,7 +18,6 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +57,7 @@ class StoppingHostTest {
       calls.add(client.call(name, "run", i));
     }
     Vertx clock = Vertx.vertx();
-    await(LocalCluster.until(clock, "some calls run", Duration.ofSeconds(60), () -> witness.ran.size() > 20), "calls");
+    until("some calls run", () -> witness.ran.size() > 20);
     await(stop.get(), "the stop");
     await(Future.join(calls).otherwiseEmpty(), "the end of all calls");
     await(clock.close(), "the end of the clock");

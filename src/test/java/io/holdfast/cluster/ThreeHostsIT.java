@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -7,6 +8,7 @@ import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -21,13 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts of one cluster, each a process, that are killed, paused and stopped while clients use them. */
 @ReleaseTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(HostLogs.class)
 @StartsCluster
 @Tag("lane:clusters") @Tag("journal/raft") @Tag("host/cluster")
 class ThreeHostsIT {
@@ -57,7 +57,7 @@ class ThreeHostsIT {
   @AfterAll
   void end() throws Exception {
     cluster.close();
-    Calls.await(vertx.close(), "the end of Vert.x");
+    await(vertx.close(), "the end of Vert.x");
   }
 
   private static void print(String what, long ms) {
@@ -78,15 +78,15 @@ class ThreeHostsIT {
     }
   }
 
-  private CountingClient counting(String name, HostProcess... hosts) throws Exception {
-    CountingClient client = new CountingClient(Calls.await(SharedObjects.connect(vertx, cluster.address(hosts)
+  private CountingClient counting(String name, TestHost... hosts) throws Exception {
+    CountingClient client = new CountingClient(await(SharedObjects.connect(vertx, cluster.address(hosts)
         .withLeaseMs(LONG_LEASE_MS)), "a connection to " + hosts[0]), name);
     client.awaitAnswer();
     return client;
   }
 
   /** As above, at a host that the others took for dead: it refuses clients until it is in the cluster again. */
-  private CountingClient countingWhenBack(String name, HostProcess host) throws Exception {
+  private CountingClient countingWhenBack(String name, TestHost host) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_RETURN_S);
     while (true) {
       try {
@@ -103,8 +103,8 @@ class ThreeHostsIT {
 
   @Test
   void clientsDoNotNoticeThatTheOwnerWasKilled() throws Exception {
-    HostProcess victim = cluster.owner();
-    List<HostProcess> left = cluster.hosts().stream().filter(host -> host != victim).toList();
+    TestHost victim = cluster.owner();
+    List<TestHost> left = cluster.hosts().stream().filter(host -> host != victim).toList();
     Optional<StockPythonClient> python = StockPythonClient.start(cluster.placeOf(left.get(0)).python(), "appended");
     try (CountingClient one = counting("killed-1", left.get(0));
         CountingClient two = counting("killed-2", left.get(1));
@@ -133,7 +133,7 @@ class ThreeHostsIT {
   /** Its connection stays open, so the client notices only that nothing comes any more. */
   @Test
   void aClientOfAHostThatIsPausedGoesOnAtTheNext() throws Exception {
-    HostProcess paused = cluster.others().get(0);
+    TestHost paused = cluster.others().get(0);
     try (CountingClient client = new CountingClient(cluster.connect(vertx, paused, cluster.owner()), "left-paused")) {
       client.awaitAnswer();
       paused.signal("STOP");
@@ -153,13 +153,13 @@ class ThreeHostsIT {
 
   @Test
   void everythingAcknowledgedIsThereAfterAllHostsWereKilled() throws Exception {
-    HostProcess[] hosts = cluster.hosts().toArray(HostProcess[]::new);
+    TestHost[] hosts = cluster.hosts().toArray(TestHost[]::new);
     try (CountingClient one = counting("all-killed-1", hosts);
         CountingClient two = counting("all-killed-2", hosts[1], hosts[2], hosts[0])) {
-      for (HostProcess host : hosts) {
+      for (TestHost host : hosts) {
         host.signal("KILL");
       }
-      for (HostProcess host : hosts) {
+      for (TestHost host : hosts) {
         host.awaitExit();
       }
       long start = System.nanoTime();
@@ -181,9 +181,9 @@ class ThreeHostsIT {
       assertThat(ready.getJsonObject("cluster").getMap()).isEqualTo(Map.of("members", 4, "voters", 3));
       client.stop();
       SharedObjects objects = cluster.connect(vertx, fourth.host());
-      assertThat(Calls.await(objects.counter("before-the-fourth").get(), "a read")).isEqualTo(client.value());
-      assertThat(Calls.await(objects.counter("before-the-fourth").add(), "a call")).isEqualTo(client.value() + 1);
-      Calls.await(objects.close(), "the end of the client");
+      assertThat(await(objects.counter("before-the-fourth").get(), "a read")).isEqualTo(client.value());
+      assertThat(await(objects.counter("before-the-fourth").add(), "a call")).isEqualTo(client.value() + 1);
+      await(objects.close(), "the end of the client");
       fourth.host().stop();
     } finally {
       cluster.forget(fourth);
@@ -202,7 +202,7 @@ class ThreeHostsIT {
       try {
         assertThat(stranger.host().start().awaitExit()).as("exit code with another " + each.getKey()).isNotZero();
         assertThat(stranger.host().log()).contains(" has another " + each.getKey());
-        for (HostProcess host : cluster.hosts()) {
+        for (TestHost host : cluster.hosts()) {
           if (host != stranger.host()) {
             host.await("the refusal of another " + each.getKey(), line -> line.contains("refused the host at ")
                 && line.endsWith("it has another " + each.getKey()));

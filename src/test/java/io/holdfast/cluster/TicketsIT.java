@@ -2,8 +2,8 @@ package io.holdfast.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.TicketsExample;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import java.nio.file.Path;
@@ -22,8 +22,7 @@ class TicketsIT {
 
   @Test
   void theCommandOfTheExamplePrintsWhatItsReadmeShows() throws Exception {
-    try (HoldfastProcess run = HoldfastProcess.startCommand(directory,
-        Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED),
+    try (CommandRun run = CommandRun.program(directory, Map.of("HOLDFAST_JAVA_OPTS", HostJvm.SHORT_LIVED),
         List.of(TicketsExample.DIRECTORY.resolve("run").toAbsolutePath().toString()))) {
       run.awaitLine("the host was killed");
       assertThat(String.join("\n", run.ended().out())).matches("20 orders are placed\nthe host was killed, and starts "

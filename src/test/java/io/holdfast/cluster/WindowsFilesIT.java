@@ -1,17 +1,18 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Notebook;
 import io.holdfast.kit.NotebookActor;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
+import io.holdfast.kit.TestHost;
 import io.holdfast.kit.windows.WindowsRules;
 import io.holdfast.model.Wait;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
@@ -23,12 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs durable hosts and their tools on a file system with {@link WindowsRules}. */
 @ReleaseTest
-@ExtendWith(HostLogs.class)
 @Tag("lane:upgrades") @Tag("journal")
 class WindowsFilesIT {
   private static final String CLASS_PATH =
@@ -41,13 +40,13 @@ class WindowsFilesIT {
   @TempDir
   Path directory;
   private String config;
-  private HostProcess host;
+  private TestHost host;
 
   @BeforeEach
   void prepare() throws Exception {
     config = "--config=" + Files.writeString(directory.resolve("small.json"),
         "{\"journal\": {\"snapshotBytes\": 100000, \"spillBytes\": 1}}");
-    host = onWindows(new HostProcess(directory, List.of(config, ACTORS, "--bridge=127.0.0.1:0", "--python=off")), "");
+    host = onWindows(new TestHost(directory, List.of(config, ACTORS, "--bridge=127.0.0.1:0", "--python=off")), "");
   }
 
   @AfterEach
@@ -105,7 +104,7 @@ class WindowsFilesIT {
     run("users", "allow", "ana", "orders/*", "reads");
     Files.writeString(directory.resolve("access.json"), "{\"access\": {\"users\": \"conf/users.json\"}}");
     for (String more : List.of("--config=access.json", "--data=other")) {
-      try (HoldfastProcess served = command("serve", more, "--bridge=127.0.0.1:0", "--python=127.0.0.1:0",
+      try (CommandRun served = command("serve", more, "--bridge=127.0.0.1:0", "--python=127.0.0.1:0",
           "--http=127.0.0.1:0")) {
         served.awaitBridge();
         assertThat(served.terminate().ended().toString()).doesNotContain(COMPLAINTS);
@@ -123,7 +122,7 @@ class WindowsFilesIT {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       cluster.add(3, "--expect=3", config, ACTORS).forEach(place -> onWindows(place.host(), ""));
       cluster.startAll();
-      HostProcess late = cluster.others().get(0);
+      TestHost late = cluster.others().get(0);
       late.kill();
       write(cluster.connect(vertx, cluster.owner()), pages);
       cluster.startAll();
@@ -133,30 +132,26 @@ class WindowsFilesIT {
     }
   }
 
-  private static HostProcess onWindows(HostProcess host, String option) {
+  private static TestHost onWindows(TestHost host, String option) {
     host.replaceClassPath(CLASS_PATH);
     return host.on(List.of("env", "JDK_JAVA_OPTIONS=" + WindowsRules.OPTIONS + " -Dholdfast.test.scrubRestMs=500 "
         + option));
   }
 
   private SharedObjects start() throws Exception {
-    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), HostProcess.KEY));
+    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), TestHost.KEY));
   }
 
-  private HoldfastProcess command(String... arguments) throws Exception {
+  private CommandRun command(String... arguments) throws Exception {
     List<String> command = new ArrayList<>(HostJvm.command(WindowsRules.OPTIONS.split(" ")));
     command.set(command.indexOf(HostJvm.CLASS_PATH), CLASS_PATH);
     command.addAll(List.of(arguments));
-    return HoldfastProcess.startCommand(directory, Map.of(), command);
+    return CommandRun.program(directory, Map.of(), command);
   }
 
   private void run(String... arguments) throws Exception {
-    HoldfastProcess.Ended ended = command(arguments).ended();
+    CommandRun.Ended ended = command(arguments).ended();
     assertThat(ended.code()).as("%s", ended).isZero();
-  }
-
-  private static <T> T await(Future<T> answer) throws Exception {
-    return Calls.await(answer, "an answer");
   }
 
   private static String text(int page) {

@@ -1,5 +1,7 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.bridge.CuttingProxy;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
@@ -53,11 +55,11 @@ final class CaseRun {
   /** Leads to a bridge, for clients that lose their connections. */
   record Network(Vertx vertx, int port, byte[] key) {
     private CuttingProxy proxy() {
-      return ContractHost.await(new CuttingProxy(vertx, port).open());
+      return await(new CuttingProxy(vertx, port).open());
     }
 
     private CallPath connect(CuttingProxy through) {
-      return ContractHost.await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", through.port(), key)));
+      return await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", through.port(), key)));
     }
   }
 
@@ -94,8 +96,8 @@ final class CaseRun {
       now.makeObjects();
       now.steps();
     } finally {
-      now.clients.values().forEach(client -> ContractHost.await(client.path().close()));
-      now.proxies.values().forEach(proxy -> ContractHost.await(proxy.close()));
+      now.clients.values().forEach(client -> await(client.path().close()));
+      now.proxies.values().forEach(proxy -> await(proxy.close()));
     }
   }
 
@@ -136,7 +138,7 @@ final class CaseRun {
         proxies.get(each.get("lose")).refuse(true);
         proxies.get(each.get("lose")).cut();
       } else {
-        ContractHost.await(client((String) each.get("close")).path().close());
+        await(client((String) each.get("close")).path().close());
       }
     }
   }

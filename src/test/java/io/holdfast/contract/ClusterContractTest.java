@@ -1,6 +1,7 @@
 package io.holdfast.contract;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -12,7 +13,6 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Vertx;
@@ -75,9 +75,8 @@ class ClusterContractTest {
     Iterator<String> tags = IntStream.iterate(0, n -> n + 1).mapToObj(n -> "{" + n + "}")
         .filter(tag -> third.layout().partitionOf(tag) != 0).iterator();
     return Stream.concat(ContractCase.all().stream().map(each -> test(each, tags.next(), entrance)),
-        Stream.of(DynamicTest.dynamicTest("the objects are in all partitions", () -> Events.until(() ->
-            await(host.partitions(), "the partitions").stream().allMatch(partition -> partition.objects() > 50),
-            "objects in each partition"))));
+        Stream.of(DynamicTest.dynamicTest("the objects are in all partitions", () -> until("objects in each partition",
+        () -> await(host.partitions(), "the partitions").stream().allMatch(partition -> partition.objects() > 50)))));
   }
 
   private DynamicTest test(ContractCase each, String tag, Bridge through) {

@@ -1,9 +1,11 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.Await;
 import io.holdfast.types.SharedArray;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedList;
@@ -63,7 +65,7 @@ class CollectionProxiesContractTest extends ContractHost {
       changes.add(dict.at("sums").asDict().increment(Value.of("n"), 1));
       changes.add(dict.at("seen").asSet().add(Value.of(i)));
     }
-    changes.forEach(ContractHost::await);
+    changes.forEach(Await::await);
     assertThat(await(clients.get(0).dict(name).getAt(List.of(Value.of("sums"), Value.of("n"))))).isEqualTo(
         Value.of(60));
     assertThat(await(clients.get(1).dict(name).at("seen").asSet(Long.class).length())).isEqualTo(60);

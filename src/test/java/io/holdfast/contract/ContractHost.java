@@ -1,5 +1,7 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.BridgeAddress;
@@ -12,15 +14,13 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.ReplayCheck;
 import io.holdfast.journal.KeepingJournal;
+import io.holdfast.kit.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -119,27 +119,7 @@ abstract class ContractHost {
         KEY.getBytes(StandardCharsets.US_ASCII))));
   }
 
-  static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof HoldfastException failure) {
-        throw failure;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException e) {
-      throw new AssertionError("no answer within a minute", e);
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   static HoldfastException failureOf(Future<?> future) {
-    try {
-      Object result = await(future);
-      throw new AssertionError("the call should have failed, but gave " + result);
-    } catch (HoldfastException expected) {
-      return expected;
-    }
+    return (HoldfastException) Await.failureOf(future);
   }
 }

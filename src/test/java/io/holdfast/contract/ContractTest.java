@@ -1,5 +1,7 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.bridge.VertxBridge;
 import io.vertx.core.net.NetClient;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.holdfast.contract;
 
-import static io.holdfast.contract.ContractHost.await;
+import static io.holdfast.kit.Await.await;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;

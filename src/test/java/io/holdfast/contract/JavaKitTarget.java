@@ -2,6 +2,7 @@ package io.holdfast.contract;
 
 import io.holdfast.actor.ActorKit;
 import io.holdfast.error.HoldfastException.NoSuchObject;
+import io.holdfast.kit.Await;
 import io.holdfast.model.JavaValues;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class JavaKitTarget implements ActorTarget {
         throw new AssertionError("the call has no answer");
       }
     }
-    return ContractHost.await(answer);
+    return Await.await(answer);
   }
 
   @Override

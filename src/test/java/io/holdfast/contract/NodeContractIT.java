@@ -1,9 +1,10 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
@@ -25,7 +26,7 @@ class NodeContractIT extends ContractHost {
 
   private static void assertHolds(int port, String extent, int seconds) throws Exception {
     String key = HexFormat.of().formatHex(KEY.getBytes(StandardCharsets.US_ASCII));
-    try (HoldfastProcess client = NodeProgram.start(Path.of("."), "src/test/node/contract_cases.mjs",
+    try (CommandRun client = NodeProgram.start(Path.of("."), "src/test/node/contract_cases.mjs",
         "127.0.0.1:" + port, key, extent, Integer.toString(seconds))) {
       String done = client.awaitLine("DONE ", seconds + 60);
       assertThat(client.ended().out()).as("what failed").containsExactly(done);

@@ -1,5 +1,6 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -9,6 +10,7 @@ import io.holdfast.client.WatchEvent.Changed;
 import io.holdfast.client.WatchEvent.Gap;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.kit.Await;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -274,6 +276,6 @@ class WatchContractTest extends ContractHost {
         await(add);
       }
     });
-    done.forEach(ContractHost::await);
+    done.forEach(Await::await);
   }
 }

@@ -1,6 +1,6 @@
 package io.holdfast.drill;
 
-import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import java.io.IOException;
 import java.time.Instant;
@@ -8,7 +8,7 @@ import java.time.Instant;
 /** {@code holdfast backup run}, which copies the cluster to the directory {@code archive} during all acts. */
 final class BackupService {
   private final Operator operator;
-  private HoldfastProcess process;
+  private CommandRun process;
 
   BackupService(Operator operator) {
     this.operator = operator;

@@ -1,6 +1,6 @@
 package io.holdfast.drill;
 
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import java.util.random.RandomGenerator;
 
 /** Steps 2 and 3 of {@code docs/deploy.md}, in both languages. */
@@ -13,7 +13,7 @@ final class Deploy implements Act {
     drill.operator.run("preflight @production --fail-on-warnings " + TicketHosts.code(2));
     drill.operator.run("preflight @production --fail-on-warnings " + WalletWorkers.module(2));
     drill.hosts.install(2);
-    for (HostProcess host : drill.hosts.leaderLast(random)) {
+    for (TestHost host : drill.hosts.leaderLast(random)) {
       host.stop();
       host.start().awaitReady();
       host.await("a look of its list page", line -> line.startsWith(TicketService.LOOKED));

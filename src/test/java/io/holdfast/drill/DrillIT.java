@@ -3,7 +3,6 @@ package io.holdfast.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cluster.HostLogs;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
@@ -18,7 +17,6 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000)
-@ExtendWith(HostLogs.class)
 @Tag("lane:faults") @Tag("actor") @Tag("journal") @Tag("journal/raft") @Tag("host/cluster") @Tag("undo")
 @Tag("archive") @Tag("clients/python") @Tag("examples")
 class DrillIT {

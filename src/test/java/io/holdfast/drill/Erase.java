@@ -2,11 +2,11 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.MarkedData;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.TestHost;
 import io.holdfast.schema.SortKey;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -30,14 +30,14 @@ final class Erase implements Act {
     for (String order : List.of(DELETED, EDITED)) { // for a seat that does not exist, so the books stay as they are
       Patience.await(client.actor(TicketBuyer.Order.class, order).place(CUSTOMER, "gig0", List.of(-1)));
     }
-    MarkedData marked = new MarkedData(client).store(hosts.all().stream().map(HostProcess::data).toList());
+    MarkedData marked = new MarkedData(client).store(hosts.all().stream().map(TestHost::data).toList());
     WalletOwner.awaitSums(client, "GONE-owner", 5);
     awaitInIndex(client, CUSTOMER, 2);
     Pattern row = Pattern.compile(SortKey.of(CUSTOMER), Pattern.LITERAL);
     Patience.until(() -> assertThat(hosts.all()).as("hosts with a row of the index on disk")
         .anyMatch(host -> !MarkedData.findIn(host.data(), row).isEmpty()));
 
-    HostProcess away = hosts.any(random);
+    TestHost away = hosts.any(random);
     away.stop();
     drill.operator.run("state @production event/GONE-party --delete");
     drill.operator.run("state @production wallet/GONE-owner --delete");
@@ -45,14 +45,14 @@ final class Erase implements Act {
     drill.operator.run("state @production order/" + EDITED + " --set customer=anonymous");
     marked.remove();
     String said = drill.operator.run(1, "erase @production");
-    for (HostProcess host : hosts.all()) {
+    for (TestHost host : hosts.all()) {
       assertThat(said).contains("(" + hosts.address(host) + (host == away ? "): away" : "): erased"), "1 of 3 hosts");
       assertThat(MarkedData.findIn(host.data())).as("%s", host).matches(found -> found.isEmpty() == (host != away));
     }
 
     away.start();
     hosts.awaitHealth();
-    HoldfastProcess second = drill.operator.start(HostJvm.command(), "erase", "@production");
+    CommandRun second = drill.operator.start(HostJvm.command(), "erase", "@production");
     drill.operator.run("erase @production");
     hosts.all().forEach(host -> assertThat(MarkedData.findIn(host.data())).as("%s", host).isEmpty());
     assertThat(second.ended()).matches(ended -> ended.code() == 0);

@@ -1,6 +1,6 @@
 package io.holdfast.drill;
 
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import java.util.random.RandomGenerator;
 
 /** Kills a drawn host, and later the leader of partition 0. The other two hosts must serve meanwhile. */
@@ -11,7 +11,7 @@ final class KillHost implements Act {
     kill(drill, drill.hosts.leader());
   }
 
-  private static void kill(Drill drill, HostProcess victim) throws Exception {
+  private static void kill(Drill drill, TestHost victim) throws Exception {
     victim.kill();
     drill.customers.awaitProgress();
     victim.start();

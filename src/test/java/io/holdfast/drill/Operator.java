@@ -2,9 +2,8 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.CommandRun;
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +24,7 @@ final class Operator {
   final Path python = PythonScript.newest().orElseThrow().program();
 
   private final Map<String, String> environment;
-  private final List<HoldfastProcess> started = new ArrayList<>();
+  private final List<CommandRun> started = new ArrayList<>();
 
   Operator(Path directory) {
     this.directory = directory;
@@ -47,15 +46,15 @@ final class Operator {
     return ended.toString();
   }
 
-  HoldfastProcess start(List<String> program, String... arguments) throws IOException {
-    HoldfastProcess process = HoldfastProcess.startCommand(directory, environment,
+  CommandRun start(List<String> program, String... arguments) throws IOException {
+    CommandRun process = CommandRun.program(directory, environment,
         Stream.concat(program.stream(), Stream.of(arguments)).toList());
     started.add(process);
     return process;
   }
 
   void killAll() {
-    started.forEach(HoldfastProcess::close);
+    started.forEach(CommandRun::close);
     started.clear();
   }
 }

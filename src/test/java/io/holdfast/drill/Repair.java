@@ -3,11 +3,11 @@ package io.holdfast.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.drill.ParcelLocker.Standing;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.TestHost;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.StoredState;
@@ -51,7 +51,7 @@ final class Repair implements Act {
 
   private final List<Site> sites = new ArrayList<>();
   private Drill drill;
-  private HoldfastProcess worker;
+  private CommandRun worker;
 
   /** One locker, and how many of its reports have taken effect. */
   private final class Site {
@@ -135,7 +135,7 @@ final class Repair implements Act {
   }
 
   private void deployWorker(String module) throws Exception {
-    HoldfastProcess old = worker;
+    CommandRun old = worker;
     worker = drill.operator.start(HostJvm.command("-Xmx64m"), "worker", module, "--processes", "1", "@production");
     worker.awaitLine("READY ");
     if (old != null) {
@@ -169,7 +169,7 @@ final class Repair implements Act {
   }
 
   private void awaitHosts(String said) throws Exception {
-    for (HostProcess host : drill.hosts.all()) {
+    for (TestHost host : drill.hosts.all()) {
       host.await(said, said::equals);
     }
   }
@@ -183,7 +183,7 @@ final class Repair implements Act {
     assertThat(runForBoth(0, guide.get(1))).allMatch(said -> said.contains("3 actors would get"));
     assertThat(runForBoth(0, guide.get(2))).allMatch(said -> said.contains("Reverted 3 of 3"));
 
-    HostProcess leader = drill.hosts.leader();
+    TestHost leader = drill.hosts.leader();
     CompletableFuture<List<String>> fields = CompletableFuture.supplyAsync(() -> runForBoth(1, guide.get(3)));
     Site first = sites.get(FIRST_BUSY);
     while (!fields.isDone() && !first.standing().city().equals("Bern")) {

@@ -2,7 +2,7 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import io.holdfast.system.WorkDirectory;
 import java.nio.file.Files;
 import java.util.random.RandomGenerator;
@@ -36,7 +36,7 @@ final class Restore implements Act {
     String into = "restored-" + drill.copies.size();
     drill.operator.run(copy.restore() + " --hosts 3 --data " + into);
     int number = 0;
-    for (HostProcess host : drill.hosts.all()) {
+    for (TestHost host : drill.hosts.all()) {
       WorkDirectory.deleteAll(host.data());
       Files.move(drill.operator.directory.resolve(into + "/host-" + ++number), host.data());
     }

@@ -2,7 +2,7 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cluster.HostProcess;
+import io.holdfast.kit.TestHost;
 import java.util.random.RandomGenerator;
 
 /** Step 5 of {@code docs/deploy.md}, in both languages. */
@@ -13,7 +13,7 @@ final class RollBack implements Act {
     downgrade(drill.operator, "wallet/", WalletWorkers.module(1));
     drill.customers.awaitProgress();
     drill.hosts.install(1);
-    for (HostProcess host : drill.hosts.leaderLast(random)) {
+    for (TestHost host : drill.hosts.leaderLast(random)) {
       host.stop();
       host.start().awaitReady();
     }

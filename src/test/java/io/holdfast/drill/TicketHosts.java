@@ -9,8 +9,8 @@ import io.holdfast.cli.TicketsExample;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.cluster.HostProcess;
 import io.holdfast.host.HostOperations.PartitionCopy;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class TicketHosts {
       place.host().runAs(TicketService.class,
           Files.writeString(file(place.host() + ".json"), config.encode()).toString());
     }
-    Files.writeString(file("authkey"), HostProcess.KEY);
+    Files.writeString(file("authkey"), TestHost.KEY);
     Files.writeString(file("production"), "--at " + bridges() + " --authkey-file authkey --trust host.pem");
   }
 
@@ -93,40 +93,40 @@ final class TicketHosts {
   void startAll(String bank) throws Exception {
     all().forEach(host -> host.on(List.of("env", "JAVA_TOOL_OPTIONS=-Dtickets.bank=" + bank)));
     cluster.startAll();
-    client = connect(BridgeAddress.of(bridges(), HostProcess.KEY).withName("office"));
+    client = connect(BridgeAddress.of(bridges(), TestHost.KEY).withName("office"));
   }
 
   void killAll() {
     cluster.close();
-    all().forEach(HostProcess::awaitEnd);
+    all().forEach(TestHost::awaitEnd);
   }
 
   /** Waits until the cluster would survive the loss of any host. */
   void awaitHealth() throws Exception {
-    for (HostProcess host : all()) {
+    for (TestHost host : all()) {
       host.awaitReady();
     }
     Patience.until(() -> assertThat(Patience.await(client.host().partitions())).allMatch(partition ->
         partition.runs() && partition.copies().stream().filter(PartitionCopy::works).count() == all().size()));
   }
 
-  List<HostProcess> all() {
+  List<TestHost> all() {
     return cluster.hosts();
   }
 
-  HostProcess any(RandomGenerator random) {
+  TestHost any(RandomGenerator random) {
     return all().get(random.nextInt(all().size()));
   }
 
   /** The leader of partition 0, through which the calls of Python actors pass. */
-  HostProcess leader() throws InterruptedException {
+  TestHost leader() throws InterruptedException {
     return cluster.leaderOfFirstPartition(client);
   }
 
   /** All hosts in a drawn order, but the leader last. */
-  List<HostProcess> leaderLast(RandomGenerator random) throws InterruptedException {
-    HostProcess leader = leader();
-    List<HostProcess> order = new ArrayList<>(all());
+  List<TestHost> leaderLast(RandomGenerator random) throws InterruptedException {
+    TestHost leader = leader();
+    List<TestHost> order = new ArrayList<>(all());
     order.remove(leader);
     Collections.rotate(order, random.nextInt(order.size()));
     order.add(leader);
@@ -134,7 +134,7 @@ final class TicketHosts {
   }
 
   /** How commands name this host. */
-  String address(HostProcess host) {
+  String address(TestHost host) {
     return cluster.placeOf(host).cluster();
   }
 

@@ -2,9 +2,9 @@ package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.overview.ActorUse.Stall;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Two commands {@code holdfast worker}, each with one process for actors. */
 final class WalletWorkers {
   /** One command, and the name under which the hosts show its process. */
-  record Running(String name, HoldfastProcess command) {
+  record Running(String name, CommandRun command) {
     ProcessHandle process() {
       return ProcessHandle.of(Long.parseLong(name.substring(name.lastIndexOf('-') + 1))).orElseThrow();
     }
@@ -69,7 +69,7 @@ final class WalletWorkers {
         + " --trust host.pem --user wallets --authkey-file wallets.key").split(" ")));
   }
 
-  private static Running ready(HoldfastProcess command) throws Exception {
+  private static Running ready(CommandRun command) throws Exception {
     return new Running(command.awaitLine("READY ").split(" ")[1], command);
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
@@ -59,7 +59,7 @@ class BankIT {
 
   private final Random random = Seeds.random(5);
   private final Vertx vertx = Vertx.vertx();
-  private final List<HoldfastProcess> programs = new ArrayList<>();
+  private final List<CommandRun> programs = new ArrayList<>();
   private final AtomicInteger sums = new AtomicInteger();
   private volatile boolean closed;
 
@@ -110,7 +110,7 @@ class BankIT {
 
   @AfterEach
   void end() throws Exception {
-    programs.forEach(HoldfastProcess::close);
+    programs.forEach(CommandRun::close);
     await(vertx.close());
   }
 
@@ -126,11 +126,11 @@ class BankIT {
     String accounts = String.valueOf(ACCOUNTS);
     for (int i = 0; i < IN_EACH_OTHER_LANGUAGE; i++) {
       String seed = String.valueOf(Seeds.of(i));
-      programs.add(HoldfastProcess.startCommand(Path.of("."), Map.of("PYTHONPATH", "clients/python"),
+      programs.add(CommandRun.program(Path.of("."), Map.of("PYTHONPATH", "clients/python"),
           List.of(python, "src/test/python/bank.py", address(hosts), KEY, accounts, seed)));
       programs.add(NodeProgram.start(Path.of("."), "src/test/node/bank.mjs", address(hosts), KEY, accounts, seed));
     }
-    for (HoldfastProcess program : programs) {
+    for (CommandRun program : programs) {
       program.awaitLine("connected");
     }
   }
@@ -161,7 +161,7 @@ class BankIT {
       closed = true;
       await(first.bank.event("closed").set());
       await(Future.all(tellers.stream().map(teller -> teller.done.future()).toList()));
-      for (HoldfastProcess program : programs) {
+      for (CommandRun program : programs) {
         System.out.println(program.awaitLine("paid "));
       }
       hosts.killAll();

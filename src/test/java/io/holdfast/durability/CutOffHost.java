@@ -1,7 +1,8 @@
 package io.holdfast.durability;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.bridge.CuttingProxy;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -63,10 +64,6 @@ final class CutOffHost implements Victim {
     } catch (InterruptedException | ExecutionException e) {
       throw new AssertionError(e);
     }
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.holdfast.durability;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Replays;
 import java.net.InetSocketAddress;
@@ -25,7 +25,7 @@ final class KilledHost implements Victim {
 
   private final Path directory;
   private final List<String> arguments;
-  private HoldfastProcess process;
+  private CommandRun process;
   private int port; // 0 until the first start
   private volatile CompletableFuture<Integer> up = new CompletableFuture<>();
 
@@ -65,7 +65,7 @@ final class KilledHost implements Victim {
     List<String> command = HostJvm.command("-Xmx512m", Replays.OFTEN);
     command.addAll(List.of("serve", "--python", "off", "--http", "off", "--bridge", "127.0.0.1:" + port));
     command.addAll(arguments);
-    process = HoldfastProcess.startCommand(directory,
+    process = CommandRun.program(directory,
         Map.of("HOLDFAST_AUTHKEY", new String(RawClient.KEY, StandardCharsets.UTF_8)), command);
   }
 

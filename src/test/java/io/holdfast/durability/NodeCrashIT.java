@@ -1,8 +1,8 @@
 package io.holdfast.durability;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.cli.NodeProgram;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class NodeCrashIT {
   void busyClientsSurviveTheirHost() throws Exception {
     try (KilledHost host = new KilledHost(directory, List.of())) {
       host.start();
-      try (HoldfastProcess clients = NodeProgram.start(Path.of("."), "src/test/node/crash_cases.mjs",
+      try (CommandRun clients = NodeProgram.start(Path.of("."), "src/test/node/crash_cases.mjs",
           "127.0.0.1:" + host.awaitUp().getPort(), HexFormat.of().formatHex(RawClient.KEY))) {
         for (int kills = 0; kills < KILLS; kills++) {
           clients.type("next");

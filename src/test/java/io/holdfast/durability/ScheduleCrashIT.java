@@ -1,5 +1,6 @@
 package io.holdfast.durability;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
@@ -11,13 +12,11 @@ import io.holdfast.types.ScheduledJob;
 import io.holdfast.types.SharedSchedule;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,10 +30,6 @@ class ScheduleCrashIT {
 
   @TempDir
   Path directory;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   private static long number(Object dict, String part) {
     return ((IntValue) ((DictValue) dict).get(part)).value();

@@ -1,7 +1,7 @@
 package io.holdfast.durability;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Skips;
 import io.vertx.core.Vertx;
@@ -88,7 +88,7 @@ final class ThreeHosts implements Victim {
   }
 
   private static final class Member {
-    private volatile HoldfastProcess process; // null while there is none
+    private volatile CommandRun process; // null while there is none
     private volatile CompletableFuture<Void> ready = new CompletableFuture<>();
     private boolean paused;
   }
@@ -201,7 +201,7 @@ final class ThreeHosts implements Victim {
     announce();
   }
 
-  private CompletableFuture<Void> ready(int host, HoldfastProcess process) {
+  private CompletableFuture<Void> ready(int host, CommandRun process) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Thread waiting = new Thread(() -> {
       try {
@@ -218,7 +218,7 @@ final class ThreeHosts implements Victim {
     return ready;
   }
 
-  private HoldfastProcess launch(int host) throws IOException {
+  private CommandRun launch(int host) throws IOException {
     String seeds = String.join(",", IntStream.range(0, HOSTS).mapToObj(i -> network.address(i) + ":" + CLUSTER)
         .toList());
     List<String> command = new ArrayList<>(network.on(host));
@@ -238,7 +238,7 @@ final class ThreeHosts implements Victim {
         "--cluster-secret-file", "secret"));
     command.addAll(host < VOTERS ? List.of("--data", data(host).getFileName().toString()) : List.of("--in-memory"));
     command.addAll(arguments);
-    return HoldfastProcess.startCommand(directory,
+    return CommandRun.program(directory,
         Map.of("HOLDFAST_AUTHKEY", new String(RawClient.KEY, StandardCharsets.UTF_8)), command);
   }
 

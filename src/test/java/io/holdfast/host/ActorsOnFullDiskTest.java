@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,11 +73,7 @@ class ActorsOnFullDiskTest {
   private final Vertx vertx = Vertx.vertx();
   private volatile long room = Long.MAX_VALUE;
 
-  private void until(String what, BooleanSupplier isSo) {
-    await(LocalCluster.until(vertx, what, Duration.ofSeconds(60), isSo));
-  }
-
-  private void until(Bell bell, Predicate<BellActor.State> isSo) {
+  private void untilHeard(Bell bell, Predicate<BellActor.State> isSo) {
     AtomicBoolean was = new AtomicBoolean();
     until("the bell", () -> {
       bell.heard().onSuccess(state -> was.compareAndSet(false, isSo.test(state)));
@@ -93,7 +89,7 @@ class ActorsOnFullDiskTest {
           new DiskJournal.Surroundings(System::currentTimeMillis, () -> room, Runnable::run, progress -> { })))));
       Bell bell = await(SharedObjects.connect(vertx)).actor(Bell.class, "church");
       await(bell.start());
-      until(bell, state -> state.counted() > 0);
+      untilHeard(bell, state -> state.counted() > 0);
 
       room = new JournalOptions(data).getReserveBytes() * 3 / 4; // what was accepted can still be written
       until("a reminder that waits", () -> host.actors().get(0).delay()
@@ -102,7 +98,7 @@ class ActorsOnFullDiskTest {
       int rung = await(bell.heard()).rung();
 
       room = Long.MAX_VALUE;
-      until(bell, state -> state.rung() > rung && state.counted() == state.rung());
+      untilHeard(bell, state -> state.rung() > rung && state.counted() == state.rung());
       assertThat(host.actors().get(0).failed()).isZero();
     } finally {
       await(vertx.close());

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -9,7 +11,6 @@ import io.holdfast.actor.Actors;
 import io.holdfast.cluster.RoomActor;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.Replica;
@@ -37,7 +38,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -85,10 +85,6 @@ class CheckpointTest {
     logger.detachAppender(logged);
   }
 
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
-  }
-
   private Path path(String name) {
     return directory.resolve("journal").resolve(name);
   }
@@ -129,8 +125,8 @@ class CheckpointTest {
   }
 
   private void awaitSnapshot() {
-    Events.until(() -> path("raft").resolve(LogFiles.GROUP + "/sm").toFile()
-        .list((in, name) -> !name.endsWith("unfinished")).length > 0, "a snapshot");
+    until("a snapshot", () -> path("raft").resolve(LogFiles.GROUP + "/sm").toFile()
+        .list((in, name) -> !name.endsWith("unfinished")).length > 0);
   }
 
   private void stop() {
@@ -298,7 +294,7 @@ class CheckpointTest {
     await(journal.checkpoint());
     assertThat(path("checkpoint")).exists();
     room.set(new JournalOptions(directory).getReserveBytes() - 1);
-    Events.until(() -> !Files.exists(path("checkpoint")), "the checkpoint making way");
+    until("the checkpoint making way", () -> !Files.exists(path("checkpoint")));
     stop();
     assertThat(path("checkpoint")).doesNotExist();
     room.set(Long.MAX_VALUE);

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +19,6 @@ import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,12 +89,11 @@ class ClusterMembersTest {
     await(first.listen(changes::incrementAndGet), "a listener");
     Vertx vertx = join(options("the secret of them all"));
     ClusterMembers second = members(vertx);
-    await(LocalCluster.until(vertx, "both see each other", Duration.ofSeconds(60),
-        () -> changes.get() > 0 && first.nodes().size() == 2 && second.nodes().equals(first.nodes())), "membership");
+    until("both see each other",
+        () -> changes.get() > 0 && first.nodes().size() == 2 && second.nodes().equals(first.nodes()));
     assertThat(second.refusal()).isEmpty();
     await(vertx.close(), "the end of the second");
-    await(LocalCluster.until(STARTED.get(0), "the second has left", Duration.ofSeconds(60),
-        () -> first.nodes().size() == 1), "membership");
+    until("the second has left", () -> first.nodes().size() == 1);
     await(first.close(), "the end of the listener");
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,9 +70,8 @@ class ClusterTest {
     second = CLUSTER.host(new HostOptions());
     caller = CLUSTER.host(new HostOptions().setCallsOnly(true));
     stranger = CLUSTER.vertx();
-    await(LocalCluster.until(stranger, "all nodes see each other", Duration.ofSeconds(60),
-        () -> first.otherHosts().size() == 1
-        && second.otherHosts().size() == 1 && caller.otherHosts().size() == 2), "membership");
+    until("all nodes see each other", () -> first.otherHosts().size() == 1
+        && second.otherHosts().size() == 1 && caller.otherHosts().size() == 2);
   }
 
   @AfterAll
@@ -265,7 +265,7 @@ class ClusterTest {
     await(first.create("queue", "cancelled", DictValue.of()), "create");
     TestCall call = new TestCall("cancelled", "get", Caller.anonymous(), Call.NO_DEADLINE);
     second.router().call(call);
-    await(untilWaiting("cancelled", 1), "parking");
+    untilWaiting("cancelled", 1);
     call.cancel();
     assertThatThrownBy(() -> await(call.answer(), "the end of the wait")).isInstanceOf(Cancelled.class);
     await(TestCall.call(first, "cancelled", "put", "item"), "put");
@@ -281,7 +281,7 @@ class ClusterTest {
       caller.router().call(call);
       parked.add(call);
     }
-    await(untilWaiting("bounded", parked.size()), "parking");
+    untilWaiting("bounded", parked.size());
     assertThatThrownBy(() -> await(TestCall.call(caller, "bounded", "park"), "one more"))
         .isInstanceOf(Unavailable.class)
         .hasMessageContaining("10000");
@@ -294,9 +294,9 @@ class ClusterTest {
     assertThat(await(TestCall.call(caller, "bounded", "leave"), "there is room again")).isEqualTo(Value.none());
   }
 
-  private static Future<Void> untilWaiting(String name, int count) {
+  private static void untilWaiting(String name, int count) {
     AtomicLong waiting = new AtomicLong();
-    return LocalCluster.until(stranger, count + " calls are parked in " + name, Duration.ofSeconds(60), () -> {
+    until(count + " calls are parked in " + name, () -> {
       TestCall.call(first, name, "describe").onSuccess(described ->
           waiting.set(((IntValue) ((DictValue) described).get("waiting")).value()));
       return waiting.get() == count;
@@ -396,8 +396,8 @@ class ClusterTest {
     assertThatThrownBy(() -> await(lock(second, "held", holding), "a call of an ended session"))
         .isInstanceOf(Denied.class);
     caller.sessions().end(waiting);
-    await(LocalCluster.until(stranger, "no session of others is left at the owner", Duration.ofSeconds(60),
-        () -> first.sessions().find(holding.id()) == null && first.sessions().find(waiting.id()) == null), "the end");
+    until("no session of others is left at the owner",
+        () -> first.sessions().find(holding.id()) == null && first.sessions().find(waiting.id()) == null);
   }
 
   @Test
@@ -435,11 +435,10 @@ class ClusterTest {
       await(session.kept(), "the session");
       TestCall get = new TestCall(queue, "get", new Caller(session.id(), "", 1, 1), Call.NO_DEADLINE);
       second.router().call(get);
-      await(untilWaiting(queue, 1), "the call waits");
+      untilWaiting(queue, 1);
       second.sessions().detach(session, ATTACHED);
-      await(LocalCluster.until(stranger, "the host of the object has heard of it", Duration.ofSeconds(15),
-          () -> home.ledgers().own().isAway(session.id())
-              || home.ledgers().of(0).filter(ledger -> ledger.isAway(session.id())).isPresent()), "the loss");
+      until("the host of the object has heard of it", Duration.ofSeconds(15), () -> home.ledgers().own()
+          .isAway(session.id()) || home.ledgers().of(0).filter(ledger -> ledger.isAway(session.id())).isPresent());
       await(TestCall.call(first, queue, "put", "item"), "put");
       assertThat(await(TestCall.call(first, queue, "size"), "the item stays")).isEqualTo(Value.of(1));
       Session resumed = await(caller.sessions().resume(session.id(), session.secret(), ATTACHED), "resume elsewhere");

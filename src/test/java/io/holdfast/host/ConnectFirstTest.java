@@ -1,12 +1,12 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.server.HostVerticle;
@@ -89,7 +89,7 @@ class ConnectFirstTest {
     SharedObjects.connect(there);
     Future<?> caller = here.deployVerticle(context -> SharedObjects.connect(here)
         .compose(objects -> objects.counter("hits").add(1)));
-    Events.until(() -> Host.of(here).isPresent() && Host.of(there).isPresent(), "both clients to wait");
+    until("both clients to wait", () -> Host.of(here).isPresent() && Host.of(there).isPresent());
     await(start(how, here), "the host");
     await(caller, "the call");
     Host host = Host.of(here).orElseThrow();

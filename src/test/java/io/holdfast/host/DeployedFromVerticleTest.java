@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,35 +31,31 @@ class DeployedFromVerticleTest {
 
   @AfterEach
   void stop() {
-    join(vertx.close());
-  }
-
-  private static <T> T join(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+    await(vertx.close());
   }
 
   @Test
   void anObjectOutlivesTheVerticleThatMadeIt() {
-    join(Host.start(vertx, new HostOptions()));
-    String id = join(vertx.deployVerticle(new VerticleBase() {
+    await(Host.start(vertx, new HostOptions()));
+    String id = await(vertx.deployVerticle(new VerticleBase() {
       @Override
       public Future<?> start() {
         return SharedObjects.connect(vertx).compose(objects -> objects.counter("made-inside").add(5));
       }
     }));
-    join(vertx.undeploy(id));
-    SharedObjects objects = join(SharedObjects.connect(vertx));
-    assertThat(join(objects.counter("made-inside").get())).isEqualTo(5);
+    await(vertx.undeploy(id));
+    SharedObjects objects = await(SharedObjects.connect(vertx));
+    assertThat(await(objects.counter("made-inside").get())).isEqualTo(5);
     assertThat(request("made-inside", "get")).as("at its address").isEqualTo(5);
   }
 
   private Object request(String object, String operation) {
-    return join(vertx.eventBus().<JsonObject>request("holdfast.object." + object,
+    return await(vertx.eventBus().<JsonObject>request("holdfast.object." + object,
         new JsonObject().put("op", operation))).body().getValue("result");
   }
 
   private void assertIsGone(String object) {
-    assertThatThrownBy(() -> request(object, "count")).cause().isInstanceOfSatisfying(ReplyException.class,
+    assertThatThrownBy(() -> request(object, "count")).isInstanceOfSatisfying(ReplyException.class,
         failure -> assertThat(List.of(failure.failureType(), failure.failureCode()))
             .containsExactly(ReplyFailure.NO_HANDLERS, -1));
   }
@@ -80,59 +77,59 @@ class DeployedFromVerticleTest {
   void aVerticleThatStartsTheHostAndDeploysAnObjectCanBeDeployedAgain(@TempDir Path data) {
     Deployable verticle = sharing(new HostOptions().setData(data), "visits", Visits::new);
     for (int round = 0; round < 2; round++) {
-      String id = join(vertx.deployVerticle(verticle));
+      String id = await(vertx.deployVerticle(verticle));
       assertThat(request("visits", "count")).as("a new object").isEqualTo(1);
-      join(vertx.undeploy(id));
+      await(vertx.undeploy(id));
       assertThat(request("visits", "count")).as("which stays").isEqualTo(2);
     }
-    join(vertx.close()); // before its directory is removed
+    await(vertx.close()); // before its directory is removed
   }
 
   @Test
   void instancesAndDeploymentsShareTheHostAndTheObject(@TempDir Path data) {
     Supplier<Deployable> verticle = () -> sharing(new HostOptions().setData(data), "visits", Visits::new);
-    String first = join(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
-    String second = join(vertx.deployVerticle(verticle.get()));
+    String first = await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
+    String second = await(vertx.deployVerticle(verticle.get()));
     assertThat(request("visits", "count")).isEqualTo(1);
-    join(vertx.undeploy(first));
+    await(vertx.undeploy(first));
     assertThat(request("visits", "count")).isEqualTo(2);
-    join(vertx.undeploy(second));
-    join(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
+    await(vertx.undeploy(second));
+    await(vertx.deployVerticle(verticle, new DeploymentOptions().setInstances(4)));
     assertThat(request("visits", "count")).isEqualTo(1);
-    join(vertx.close());
+    await(vertx.close());
   }
 
   @Test
   void theHostOutlivesTheVerticleThatStartedIt() {
-    String id = join(vertx.deployVerticle(sharing(new HostOptions().setAnonymousIdleMs(1), "visits", Visits::new)));
-    join(vertx.undeploy(id));
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    String id = await(vertx.deployVerticle(sharing(new HostOptions().setAnonymousIdleMs(1), "visits", Visits::new)));
+    await(vertx.undeploy(id));
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open"))).body();
-    join(vertx.eventBus().request(session.getString("address"), session.copy().put("op", "renew")));
+    await(vertx.eventBus().request(session.getString("address"), session.copy().put("op", "renew")));
     Host host = Host.of(vertx).orElseThrow();
-    join(join(SharedObjects.connect(vertx)).host().create("counter", Optional.empty(), DictValue.of()));
-    join(LocalCluster.until(vertx, "its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 1));
+    await(await(SharedObjects.connect(vertx)).host().create("counter", Optional.empty(), DictValue.of()));
+    until("its timer drops the idle object", Duration.ofSeconds(9), () -> host.size() == 1);
   }
 
   @Test
   void whatDoesNotFitTheHostOrTheNameIsRefused(@TempDir Path data) {
-    join(vertx.deployVerticle(sharing(new HostOptions(), "visits", Visits::new)));
-    assertThatThrownBy(() -> join(vertx.deployVerticle(sharing(new HostOptions().setData(data), "b", Visits::new))))
+    await(vertx.deployVerticle(sharing(new HostOptions(), "visits", Visits::new)));
+    assertThatThrownBy(() -> await(vertx.deployVerticle(sharing(new HostOptions().setData(data), "b", Visits::new))))
         .hasMessageContaining("does not have that journal");
-    assertThatThrownBy(() -> join(vertx.deployVerticle(sharing(new HostOptions(), "visits", () -> new Visits() { }))))
-        .hasCauseInstanceOf(WrongType.class);
-    assertThatThrownBy(() -> join(Host.start(vertx, new HostOptions()))).hasMessageContaining("has a host already");
+    assertThatThrownBy(() -> await(vertx.deployVerticle(sharing(new HostOptions(), "visits", () -> new Visits() { }))))
+        .isInstanceOf(WrongType.class);
+    assertThatThrownBy(() -> await(Host.start(vertx, new HostOptions()))).hasMessageContaining("has a host already");
     assertThat(request("visits", "count")).isEqualTo(1);
   }
 
   @Test
   void theObjectOfAChildVerticleEndsWithTheLastParent() {
     Deployable parent = context -> vertx.deployVerticle(SharedVerticle.ofPlain("visits", new Visits()));
-    String first = join(vertx.deployVerticle(parent));
-    String second = join(vertx.deployVerticle(parent));
-    join(vertx.undeploy(first));
+    String first = await(vertx.deployVerticle(parent));
+    String second = await(vertx.deployVerticle(parent));
+    await(vertx.undeploy(first));
     assertThat(request("visits", "count")).isEqualTo(1);
-    join(vertx.undeploy(second));
+    await(vertx.undeploy(second));
     assertIsGone("visits");
   }
 
@@ -141,10 +138,10 @@ class DeployedFromVerticleTest {
     SharedVerticle plain = SharedVerticle.ofPlain("visits", new Visits());
     SharedVerticle declared = SharedVerticle.of("ledger", LedgerObject.class, LedgerObject::new);
     for (int round = 1; round <= 2; round++) {
-      List<String> ids = List.of(join(vertx.deployVerticle(plain)), join(vertx.deployVerticle(declared)));
+      List<String> ids = List.of(await(vertx.deployVerticle(plain)), await(vertx.deployVerticle(declared)));
       assertThat(request("visits", "count")).as("the instance is the same").isEqualTo(round);
       assertThat(request("ledger", "describe")).asString().contains("ledger");
-      ids.forEach(id -> join(vertx.undeploy(id)));
+      ids.forEach(id -> await(vertx.undeploy(id)));
       assertIsGone("visits");
       assertIsGone("ledger");
     }

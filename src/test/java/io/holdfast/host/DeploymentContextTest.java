@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -26,7 +27,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,7 +41,7 @@ class DeploymentContextTest {
   private static final ClassLoader LOADER = new ClassLoader(DeploymentContextTest.class.getClassLoader()) { };
 
   private final Vertx vertx = Vertx.vertx();
-  private final SharedObjects objects = join(SharedObjects.connect(vertx));
+  private final SharedObjects objects = await(SharedObjects.connect(vertx));
   private final Queue<Long> timers = new ConcurrentLinkedQueue<>();
   private final Promise<String> aside = Promise.promise(); // what a factory, close() or refused() has found
 
@@ -114,11 +114,7 @@ class DeploymentContextTest {
 
   @AfterEach
   void stop() {
-    join(vertx.close());
-  }
-
-  private static <T> T join(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    await(vertx.close());
   }
 
   /** Sets a timer, too. */
@@ -135,12 +131,12 @@ class DeploymentContextTest {
   }
 
   private String deploy(Deployable verticle, ThreadingModel model) {
-    return join(vertx.deployVerticle(() -> verticle, new DeploymentOptions().setConfig(JsonObject.of("unit", "K"))
+    return await(vertx.deployVerticle(() -> verticle, new DeploymentOptions().setConfig(JsonObject.of("unit", "K"))
         .setThreadingModel(model).setClassLoader(LOADER).setWorkerPoolName("own" + timers.size())));
   }
 
   private String look(String name) {
-    return join(vertx.eventBus().<JsonObject>request("holdfast.object." + name, JsonObject.of("op", "look"))).body()
+    return await(vertx.eventBus().<JsonObject>request("holdfast.object." + name, JsonObject.of("op", "look"))).body()
         .getString("result");
   }
 
@@ -155,14 +151,14 @@ class DeploymentContextTest {
     String first = deploy(verticle, model);
     assertThat(List.of(look("hall"), look("hall"))).containsOnly(expected(first, model));
     String second = deploy(verticle, model);
-    join(vertx.undeploy(first));
+    await(vertx.undeploy(first));
     assertThat(vertx.cancelTimer(timers.remove())).as("its timer goes on").isTrue();
     long earlier = timers.element();
     assertThat(look("hall")).isEqualTo(expected(first, model));
     timers.retainAll(List.of(earlier)); // Vert.x ends no timer that is set after its deployment
-    join(vertx.undeploy(second));
+    await(vertx.undeploy(second));
     assertThatTheTimersHaveEnded();
-    assertThat(join(aside.future())).as("the thread that closes it").startsWith("own0");
+    assertThat(await(aside.future())).as("the thread that closes it").startsWith("own0");
   }
 
   @Test
@@ -173,9 +169,9 @@ class DeploymentContextTest {
       probe.step = this::around;
       return probe;
     }), ThreadingModel.WORKER);
-    assertThat(join(aside.future())).startsWith(expected(id, ThreadingModel.WORKER).replace("WORKER", ""));
+    assertThat(await(aside.future())).startsWith(expected(id, ThreadingModel.WORKER).replace("WORKER", ""));
     assertThat(look("hall")).isEqualTo(expected(id, ThreadingModel.EVENT_LOOP));
-    join(vertx.undeploy(id));
+    await(vertx.undeploy(id));
     assertThatTheTimersHaveEnded();
   }
 
@@ -196,8 +192,8 @@ class DeploymentContextTest {
     }), ThreadingModel.WORKER);
     String onLoop = expected(id, ThreadingModel.EVENT_LOOP);
     assertThat(look("probe/1")).isEqualTo(expected(id, ThreadingModel.WORKER) + ", " + onLoop);
-    assertThat(join(aside.future())).isEqualTo(onLoop);
-    join(vertx.undeploy(id));
+    assertThat(await(aside.future())).isEqualTo(onLoop);
+    await(vertx.undeploy(id));
     assertThatTheTimersHaveEnded();
   }
 
@@ -209,10 +205,10 @@ class DeploymentContextTest {
       return undeployed.future().map(now -> "" + vertx.cancelTimer(timers.remove()));
     })), ThreadingModel.EVENT_LOOP);
     Future<String> answer = objects.actor(Probe.class, "1").look();
-    join(aside.future());
-    join(vertx.undeploy(id));
+    await(aside.future());
+    await(vertx.undeploy(id));
     undeployed.complete();
-    assertThat(join(answer)).isEqualTo("true");
+    assertThat(await(answer)).isEqualTo("true");
   }
 
   @Test
@@ -241,7 +237,7 @@ class DeploymentContextTest {
     })), ThreadingModel.EVENT_LOOP);
     log.getLoggerContext().resetTurboFilterList(); // as a second start of a Spring application does
     look("probe/1");
-    join(Future.future(done -> ofActor.future().result().runOnContext(later -> {
+    await(Future.future(done -> ofActor.future().result().runOnContext(later -> {
       log.info("other code on its thread");
       done.complete();
     })));

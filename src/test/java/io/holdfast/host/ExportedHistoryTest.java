@@ -1,11 +1,12 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.backup.JournalExport;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.session.Session;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
@@ -100,7 +101,7 @@ class ExportedHistoryTest {
       TestCall taking = new TestCall(object, operation, new Caller(session.id(), "main", ++call, floor),
           Call.NO_DEADLINE, arguments).confirming();
       host.host().router().call(taking);
-      KeptHost.await(taking.answer());
+      await(taking.answer());
       types.forEach(type -> {
         unconfirmed.add(new Taken(call, type));
         sizes.merge(type, -1L, Long::sum);
@@ -110,7 +111,7 @@ class ExportedHistoryTest {
     private void confirmOne() {
       if (!unconfirmed.isEmpty()) {
         long which = unconfirmed.get(random.nextInt(unconfirmed.size())).call;
-        KeptHost.await(host.host().sessions().settle(session, ObjectRuntime.RECEIVED, List.of(Value.of(which))));
+        await(host.host().sessions().settle(session, ObjectRuntime.RECEIVED, List.of(Value.of(which))));
         unconfirmed.removeIf(taken -> taken.call == which);
       }
     }
@@ -163,7 +164,7 @@ class ExportedHistoryTest {
       for (Client client : clients) {
         client.unconfirmed.forEach(taken -> expected.merge(taken.type, 1L, Long::sum));
         if (hasSessions) {
-          KeptHost.await(host.host().sessions().end(host.resume(client.session)));
+          await(host.host().sessions().end(host.resume(client.session)));
           awaitSizes(host, expected);
         }
       }
@@ -176,8 +177,8 @@ class ExportedHistoryTest {
   }
 
   private static void awaitSizes(KeptHost host, Map<String, Long> expected) {
-    expected.forEach((type, size) -> Events.until(() -> Value.of(size.longValue())
-        .equals(host.call(name(type), type.equals("queue") ? "size" : "length")), size + " items in the " + type));
+    expected.forEach((type, size) -> until(size + " items in the " + type, () -> Value.of(size.longValue())
+        .equals(host.call(name(type), type.equals("queue") ? "size" : "length"))));
   }
 
   @Test

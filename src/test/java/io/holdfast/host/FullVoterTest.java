@@ -1,13 +1,11 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,16 +21,12 @@ class FullVoterTest {
       cluster.host(new HostOptions());
       cluster.voter(new HostOptions());
       Host small = cluster.voter(new HostOptions(), room::get);
-      until(small, "it is ready", () -> small.notReady().isEmpty());
+      until("it is ready", () -> small.notReady().isEmpty());
       room.set(0);
-      until(small, "it is not ready", () -> small.notReady().filter(why -> why.contains("is full")).isPresent());
+      until("it is not ready", () -> small.notReady().filter(why -> why.contains("is full")).isPresent());
       assertThat(small.notReady()).get().asString().startsWith("this host keeps no copy of the objects now");
       room.set(Long.MAX_VALUE);
-      until(small, "it is ready again", () -> small.notReady().isEmpty());
+      until("it is ready again", () -> small.notReady().isEmpty());
     }
-  }
-
-  private static void until(Host host, String what, BooleanSupplier condition) {
-    await(LocalCluster.until(host.vertx(), what, Duration.ofSeconds(60), condition), what);
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.backup.JournalExport;
@@ -148,7 +149,7 @@ class GoldenJournalTest {
     try (KeptHost host = KeptHost.start(options.setSnapshotBytes(1).setSnapshotRecords(1))) {
       host.call("counter", "add", 1);
       host.make("counter", "a{1}").make("counter", "a{2}").make("counter", "a{3}");
-      host.eventually("a snapshot", () -> hasSnapshot(made));
+      until("a snapshot", () -> hasSnapshot(made));
     }
     try (KeptHost host = KeptHost.start(options)) {
       Session late = host.session(60_000);

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.ClientInfo;
@@ -41,10 +42,6 @@ class HostOverviewTest {
   @AfterEach
   void stop() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private Future<Value> acquire(String lock, Session session) {

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +15,6 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.LongTest;
@@ -41,9 +42,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -89,19 +87,6 @@ class HostRestartTest {
     await(host.stop());
     await(vertx.close());
     start(options);
-  }
-
-  private static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException known) {
-        throw known;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within a minute", e);
-    }
   }
 
   private Created create(String type, String name, Object... options) {
@@ -484,11 +469,11 @@ class HostRestartTest {
       assertThatThrownBy(() -> call("f", "add", 1)).isInstanceOf(HoldfastException.class);
       Set<Path> before = snapshots();
       create("dict", "d");
-      Events.until(() -> {
+      until("a snapshot", () -> {
         await(TestCall.call(host, "f", "describe").otherwiseEmpty());
         await(TestCall.call(host, "d", "put", "key", "x".repeat(20_000)));
         return !snapshots().equals(before);
-      }, "a snapshot");
+      });
     }
     FragileObject.breaks = false;
     restart(options);

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,7 +87,7 @@ class HostedActorsTest {
   }
 
   private void awaitDelivery() {
-    kept.eventually("an empty outbox", () -> host.actors().stream().allMatch(type -> type.waiting() == 0));
+    until("an empty outbox", () -> host.actors().stream().allMatch(type -> type.waiting() == 0));
   }
 
   private List<String> names() {
@@ -137,7 +138,7 @@ class HostedActorsTest {
     assertThat(await(host.vertx().eventBus().<JsonObject>request("holdfast.object.cart/42", add)).body()
         .getInteger("result")).isEqualTo(2);
     await(objects.schedule("later").after("once", 0, ObjectCall.of("cart/43", "add", "tea", 3)));
-    kept.eventually("the second cart", () -> host.size() == 4);
+    until("the second cart", () -> host.size() == 4);
     assertThat(await(cart("43").items())).isEqualTo(Map.of("tea", 3));
     assertThat(await(objects.object(Cart.class, "cart/42", DictValue.of()).items())).isEqualTo(Map.of("tea", 2));
   }
@@ -173,10 +174,10 @@ class HostedActorsTest {
     await(host.vertx().undeploy(deployment));
     await(host.vertx().deployVerticle(Actors.of(LateCartActor.class)));
     await(cart("42").abandon());
-    kept.eventually("an attempt", () -> host.actors().get(0).delay().isPresent() || host.actors().get(0).failed() > 0);
+    until("an attempt", () -> host.actors().get(0).delay().isPresent() || host.actors().get(0).failed() > 0);
     assertThat(host.actors().get(0).failed()).isZero();
     await(host.vertx().deployVerticle(Actors.of(StockActor.class)));
-    kept.eventually("the stock", () -> host.size() == 2);
+    until("the stock", () -> host.size() == 2);
   }
 
   @Test
@@ -208,7 +209,7 @@ class HostedActorsTest {
       await(cart("42").tell("audit", "put", Value.of(i), 1));
     }
     await(cart("42").add("tea", 1));
-    kept.eventually("the other target", () -> host.size() == 3);
+    until("the other target", () -> host.size() == 3);
     for (int i = 0; i < 20; i++) {
       assertThat(kept.call("audit", "get")).isEqualTo(Value.of(i));
       if (i == 7) {
@@ -240,11 +241,11 @@ class HostedActorsTest {
     await(cart("42").tell("later", "put", Value.of(2), 1));
     await(objects.actor(Stock.class, "tea").reserve("", StockActor.ALL));
     await(cart("42").add("tea", 1));
-    kept.eventually("a failure", () -> host.actors().get(0).kept() == 1);
+    until("a failure", () -> host.actors().get(0).kept() == 1);
     await(cart("42").items()); // so it is durable
     stop();
     start();
-    kept.eventually("a wait", () -> host.actors().get(0).delay().orElseThrow().agoMs() > 1_100);
+    until("a wait", () -> host.actors().get(0).delay().orElseThrow().agoMs() > 1_100);
     List<FailedMessage> all = await(objects.host().failedMessages("cart/", "", 10)).messages();
     assertThat(all).extracting(one -> one.call().object()).containsExactly("full", "full", "later", "stock/tea");
     assertThat(all.get(3).stack()).contains("StockActor.reserve");
@@ -331,7 +332,7 @@ class HostedActorsTest {
   void aFencingTokenKeepsItsActorAndCountsForItsQuota() {
     host.setLimits(new HostOptions().setQuotas(List.of(Quota.ofNames("cart/*").setObjects(1))));
     await(objects.guarded(cart("1"), "door", 7).items());
-    kept.eventually("the actor counts", () -> host.size() == 1);
+    until("the actor counts", () -> host.size() == 1);
     assertThatThrownBy(() -> await(objects.guarded(cart("2"), "door", 7).items())).isInstanceOf(TooLarge.class);
     stop();
     start();

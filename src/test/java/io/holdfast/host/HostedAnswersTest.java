@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,14 +89,14 @@ class HostedAnswersTest {
   void theExampleOfTheGuideSeesEntriesFromBeforeTheActorExistsUntilItIsDeleted() {
     Future<Bid> accepted = objects.until(auction, a -> a.bidOf("ann"), bid -> bid != null && bid.accepted());
     AnswerStream<Long> prices = objects.follow(auction, Auction::highest).handler(price -> show(price));
-    kept.eventually("the first answer", () -> shown.equals(List.of(0L)));
+    until("the first answer", () -> shown.equals(List.of(0L)));
     await(auction.bid("ann", 5));
-    kept.eventually("the bid", () -> shown.equals(List.of(0L, 5L)));
+    until("the bid", () -> shown.equals(List.of(0L, 5L)));
     assertThat(accepted.isComplete()).isFalse();
     await(auction.accept("ann"));
     assertThat(await(accepted)).isEqualTo(new Bid(5, true));
     await(auction.close());
-    kept.eventually("the deletion", () -> shown.equals(List.of(0L, 5L, 0L)));
+    until("the deletion", () -> shown.equals(List.of(0L, 5L, 0L)));
     prices.close();
     Bid none = await(objects.until(auction, a -> a.bidOf("ann"), Objects::isNull));
     assertThat(none).isNull();
@@ -105,11 +106,11 @@ class HostedAnswersTest {
   void anEqualAnswerIsSkipped() {
     await(auction.bid("ann", 5));
     AnswerStream<Long> prices = objects.follow(auction, this::counted).handler(this::show);
-    kept.eventually("the first question", () -> asked.get() == 1);
+    until("the first question", () -> asked.get() == 1);
     await(auction.bid("bo", 3));
-    kept.eventually("the second question", () -> asked.get() == 2);
+    until("the second question", () -> asked.get() == 2);
     await(auction.bid("bo", 7));
-    kept.eventually("the higher bid", () -> shown.contains(7L));
+    until("the higher bid", () -> shown.contains(7L));
     prices.close();
     assertThat(shown).containsExactly(5L, 7L);
   }
@@ -119,7 +120,7 @@ class HostedAnswersTest {
     await(auction.bid("ann", 1));
     Promise<Void> slow = Promise.promise();
     Future<Long> last = objects.until(auction, a -> counted(a).compose(slow.future()::map), price -> price == 20);
-    kept.eventually("the first question", () -> asked.get() == 1);
+    until("the first question", () -> asked.get() == 1);
     await(Future.all(IntStream.rangeClosed(2, 20).mapToObj(amount -> auction.bid("ann", amount)).toList()));
     slow.complete();
     await(last);
@@ -150,12 +151,12 @@ class HostedAnswersTest {
   void aDeploymentThatMakesTheOperationWriteEndsTheWaitBeforeItRuns() {
     await(auction.bid("ann", 5));
     Future<Long> price = objects.until(auction, this::counted, any -> false);
-    kept.eventually("the first question", () -> asked.get() == 1);
+    until("the first question", () -> asked.get() == 1);
     await(kept.host().vertx().undeploy(deployment));
     String next = await(kept.host().vertx().deployVerticle(Actors.of(CountingAuction.CountingAuctionActor.class)));
     try {
       await(objects.actor(CountingAuction.class, key).close());
-      kept.eventually("the next question", () -> price.isComplete() || CountingAuction.CALLS.get() > 0);
+      until("the next question", () -> price.isComplete() || CountingAuction.CALLS.get() > 0);
       assertThat(CountingAuction.CALLS).hasValue(0);
       assertThat(price.cause()).isInstanceOf(BadArguments.class).hasMessageContaining("auction.highest is not marked");
     } finally {
@@ -177,7 +178,7 @@ class HostedAnswersTest {
     Future<Long> price;
     try {
       price = objects.until(auction, this::counted, any -> true);
-      kept.eventually("a question that fails", () -> asked.get() > 0);
+      until("a question that fails", () -> asked.get() > 0);
       assertThatThrownBy(() -> await(objects.until(objects.within(auction, Duration.ofMillis(200)), Auction::highest,
           any -> true))).isInstanceOf(Timeout.class).hasMessageContaining("no such answer");
     } finally {
@@ -195,7 +196,7 @@ class HostedAnswersTest {
         a -> counted(a).compose(price -> never), any -> true);
     Future<Long> closed = other.until(other.actor(Auction.class, key), a -> counted(a).compose(price -> never),
         any -> true);
-    kept.eventually("both questions", () -> asked.get() == 2);
+    until("both questions", () -> asked.get() == 2);
     signal.complete();
     assertThatThrownBy(() -> await(cancelled)).isInstanceOf(Cancelled.class);
     await(other.close());

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,7 +86,7 @@ class HostedStatesTest {
     List<ActorState<Sold>> seen = new CopyOnWriteArrayList<>();
     Promise<Void> end = Promise.promise();
     all.pause().endHandler(end::complete).handler(seen::add).fetch(2);
-    kept.eventually("two states", () -> seen.size() == 2);
+    until("two states", () -> seen.size() == 2);
     await(objects.actor(Sale.class, "999").pay());
     assertThat(seen).hasSize(2);
     all.resume();
@@ -110,9 +111,9 @@ class HostedStatesTest {
     await(objects.mend(sale, Sold.class, sold -> sold.with(Stage.PAID)));
     assertThat(await(paid).count()).isEqualTo(3);
     assertThat(await(sale.actorState())).isEqualTo("PAID 3");
-    kept.eventually("the paid state", () -> !seen.isEmpty() && paid.result().equals(seen.get(seen.size() - 1).state()));
+    until("the paid state", () -> !seen.isEmpty() && paid.result().equals(seen.get(seen.size() - 1).state()));
     await(sale.end());
-    kept.eventually("the deletion", () -> !seen.get(seen.size() - 1).exists());
+    until("the deletion", () -> !seen.get(seen.size() - 1).exists());
     states.close();
   }
 
@@ -153,10 +154,10 @@ class HostedStatesTest {
     StateStream<Cover> covers = objects.follow(book, Cover.class).handler(seen::add);
     AtomicInteger looks = new AtomicInteger();
     Future<Cover> again = objects.until(book, Cover.class, cover -> looks.incrementAndGet() == 2);
-    kept.eventually("the first state", () -> seen.size() == 1 && looks.get() == 1);
+    until("the first state", () -> seen.size() == 1 && looks.get() == 1);
     await(book.write(1, 2, "hello"));
     await(again);
-    kept.eventually("the lines", () -> seen.get(seen.size() - 1).entries().containsKey("lines"));
+    until("the lines", () -> seen.get(seen.size() - 1).entries().containsKey("lines"));
     covers.close();
     await(book.expel("ana"));
     SharedQueue<StoredState> queue = objects.queue(Guestbook.CHANGES, StoredState.class);

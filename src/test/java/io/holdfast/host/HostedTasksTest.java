@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import io.holdfast.actor.BuyerActor;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.Overview;
@@ -86,7 +86,7 @@ class HostedTasksTest {
   }
 
   private List<String> notes(int count) {
-    Events.until(() -> await(buyer.notes()).size() >= count, count + " notes");
+    until(count + " notes", () -> await(buyer.notes()).size() >= count);
     return await(buyer.notes());
   }
 
@@ -114,8 +114,8 @@ class HostedTasksTest {
     await(host.vertx().deployVerticle(Actors.of().withTasks(Bank.class, bank, atOnce)));
     run(actor -> actor.bank(Bank::ring).timeout(Duration.ofMillis(20)).attempts(10_000).named("hangs")
         .pauses(Duration.ofMillis(1), Duration.ofMillis(1)));
-    Events.until(() -> bell.getQueueLength() >= threads, "the threads");
-    Events.until(() -> problems().stream().anyMatch(text -> text.contains("have not returned")), "the advice");
+    until("the threads", () -> bell.getQueueLength() >= threads);
+    until("the advice", () -> problems().stream().anyMatch(text -> text.contains("have not returned")));
     run(actor -> actor.bank(code -> code.charge("1")).named("hangs").then(Buyer::done));
     assertThat(await(objects.describe("buyer/1")).get("tasks").toString()).contains("'running': False");
     bell.release();
@@ -127,7 +127,7 @@ class HostedTasksTest {
   void beforeAStopTheRunningTaskMayFinishAndNoOtherBegins() {
     deployBank();
     run(actor -> List.of(1, 2).forEach(each -> actor.bank(Bank::ring).then(Buyer::done)));
-    Events.until(bell::hasQueuedThreads, "the first task");
+    until("the first task", bell::hasQueuedThreads);
     await(host.finishTasks(Duration.ofMillis(1)));
     Future<Void> finished = host.finishTasks(Duration.ofHours(1));
     assertThat(await(buyer.notes())).isEmpty();
@@ -167,7 +167,7 @@ class HostedTasksTest {
       steps.add(actor -> actor.bank(code -> code.charge("1")).then(Buyer::charged));
       return objects.actor(Buyer.class, "" + key).run().compose(ran -> objects.call("buyer/" + key, "drop"));
     }).toList()));
-    Events.until(() -> host.actors().get(0).waiting() + host.actors().get(0).tasks().get(0).open() == 0, "the ends");
+    until("the ends", () -> host.actors().get(0).waiting() + host.actors().get(0).tasks().get(0).open() == 0);
     assertThat(host.actors().get(0).actors()).isZero();
   }
 

@@ -1,12 +1,13 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Session;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.format.CommonFact;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord;
@@ -29,9 +30,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,19 +50,6 @@ class KeptFirstTest {
     journal = new HeldJournal(before);
     journal.started();
     host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
-  }
-
-  private static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException known) {
-        throw known;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within a minute", e);
-    }
   }
 
   private Future<Value> call(String object, String operation, Object... arguments) {
@@ -100,7 +85,7 @@ class KeptFirstTest {
     create("counter", "bob");
     journal.hold(record -> record instanceof TurnRecord);
     call("bob", "add", 5);
-    Events.until(journal::holdsSomething, "the change");
+    until("the change", journal::holdsSomething);
     DictValue ann = DictValue.of("object", "ann", "op", "get");
     Future<Value> read = call("", "batch", List.of(ann, DictValue.of("object", "bob", "op", "get")));
     Future<Value> refused = call("", "batch", List.of(ann, DictValue.of("object", "bob", "op", "get", "must",
@@ -118,8 +103,8 @@ class KeptFirstTest {
     create("counter", "hits");
     journal.hold(record -> record instanceof Dropped);
     Future<Value> dropped = call("hits", "drop");
-    Events.until(journal::holdsSomething, "the drop");
-    Events.until(() -> host.size() == 0, "the end of its turn"); // until then, the object may still be found
+    until("the drop", journal::holdsSomething);
+    until("the end of its turn", () -> host.size() == 0); // until then, the object may still be found
     List<Future<Value>> told = new ArrayList<>();
     told.add(call("", "find", "hits"));
     told.add(call("hits", "get"));
@@ -142,7 +127,7 @@ class KeptFirstTest {
     start();
     journal.hold(record -> record instanceof TurnRecord);
     Future<HostOperations.Created> made = host.create("counter", "soon", DictValue.of("ttl_ms", 60_000));
-    Events.until(journal::holdsSomething, "its time to be written");
+    until("its time to be written", journal::holdsSomething);
     create("counter", "other");
     assertThat(made.isComplete()).isFalse();
     journal.keepAll();
@@ -173,7 +158,7 @@ class KeptFirstTest {
     Session session = openSession();
     journal.hold(record -> record instanceof Dropped);
     Future<Value> dropped = callAs(session, 5, "hits", "drop");
-    Events.until(journal::holdsSomething, "the drop");
+    until("the drop", journal::holdsSomething);
     assertThat(journal.replica().sessions()).contains(new KeptDrop(new CallNumber(session.id(), 5)));
     journal.keepAll();
     await(dropped);
@@ -184,7 +169,7 @@ class KeptFirstTest {
     start();
     journal.hold(record -> record instanceof JournalRecord.Made);
     Future<Thread> told = host.create("counter", "hits", DictValue.of()).map(made -> Thread.currentThread());
-    Events.until(journal::holdsSomething, "its making");
+    until("its making", journal::holdsSomething);
     journal.keepAll();
     assertThat(await(told)).isNotSameAs(Thread.currentThread());
   }
@@ -194,7 +179,7 @@ class KeptFirstTest {
     start();
     journal.hold(record -> record instanceof JournalRecord.Made);
     Future<HostOperations.Created> made = host.create("counter", "hits", DictValue.of());
-    Events.until(journal::holdsSomething, "its making");
+    until("its making", journal::holdsSomething);
     await(host.stop());
     assertThat(made.isComplete()).as("the journal tells, when it is closed").isFalse();
   }

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
@@ -9,20 +11,13 @@ import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** A host that keeps what it has in a directory, for tests that stop it and look at what it left. */
 public final class KeptHost implements AutoCloseable {
-  private static final long DEADLINE_S = 60;
-
   private final Vertx vertx = Vertx.vertx();
   private final DiskJournal journal;
   private final Host host;
@@ -58,36 +53,6 @@ public final class KeptHost implements AutoCloseable {
 
   public static KeptHost start(JournalOptions options) {
     return new KeptHost(options);
-  }
-
-  static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException known) {
-        throw known;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  /** Waits until something is so. */
-  public void eventually(String what, BooleanSupplier isSo) {
-    Promise<Void> so = Promise.promise();
-    long timer = vertx.setPeriodic(5, tick -> {
-      if (isSo.getAsBoolean()) {
-        so.tryComplete();
-      }
-    });
-    try {
-      so.future().toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
-    } catch (TimeoutException | InterruptedException | ExecutionException e) {
-      throw new AssertionError("still missing: " + what, e);
-    } finally {
-      vertx.cancelTimer(timer);
-    }
   }
 
   public Host host() {

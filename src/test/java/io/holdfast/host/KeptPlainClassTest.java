@@ -1,5 +1,8 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -9,7 +12,6 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.DiskJournal;
-import io.holdfast.journal.Events;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
@@ -28,8 +30,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -208,19 +208,6 @@ class KeptPlainClassTest {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
-
-  private static Throwable failureOf(Future<?> future) throws Exception {
-    try {
-      await(future);
-    } catch (ExecutionException e) {
-      return e.getCause();
-    }
-    throw new AssertionError("this should have failed");
-  }
-
   /** The host as its next process would start it, with a class for the type {@code employee}. */
   private Future<Host> starting(Class<?> employee) {
     // a snapshot after every few records, so that some tests read one
@@ -328,7 +315,7 @@ class KeptPlainClassTest {
 
   private static String erase(SharedObjects objects) {
     String id = objects.host().erase().await().id();
-    Events.until(() -> objects.host().eraseStatus(id).await().over(), "the end of the erasure");
+    until("the end of the erasure", () -> objects.host().eraseStatus(id).await().over());
     return objects.host().eraseStatus(id).await().toString();
   }
 

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
@@ -42,7 +44,7 @@ class KeptUnreadAnswersTest {
     TestCall call = new TestCall(object, operation, new Caller(session.id(), "", callId, 0), Call.NO_DEADLINE,
         arguments).confirming();
     host.host().router().call(call);
-    return KeptHost.await(call.answer());
+    return await(call.answer());
   }
 
   @ParameterizedTest
@@ -55,13 +57,13 @@ class KeptUnreadAnswersTest {
       assertThat(call(host, session, 1, "jobs", "get")).isEqualTo(Value.of("a"));
       session.advanceFloor(2); // as a read does, which the journal does not get
       if (endsBefore) {
-        KeptHost.await(host.host().sessions().end(session));
+        await(host.host().sessions().end(session));
         assertThat(host.call("jobs", "size")).isEqualTo(Value.of(0));
       }
     }
     try (KeptHost host = KeptHost.start(options(false))) {
       if (!endsBefore) {
-        KeptHost.await(host.host().sessions().end(host.host().sessions().find(session.id())));
+        await(host.host().sessions().end(host.host().sessions().find(session.id())));
       }
       assertThat(host.call("jobs", "size")).isEqualTo(Value.of(0));
     }
@@ -83,7 +85,7 @@ class KeptUnreadAnswersTest {
       call(host, session, 4, "names", "pop", 0);
       call(host, session, 0, "jobs", ObjectRuntime.RECEIVED, 1);
       if (withSnapshot) {
-        host.eventually("a snapshot", this::hasSnapshot);
+        until("a snapshot", this::hasSnapshot);
         host.call("jobs", "put", "e");
       }
     }
@@ -92,7 +94,7 @@ class KeptUnreadAnswersTest {
     }
     try (KeptHost host = KeptHost.start(options(withSnapshot))) {
       assertThat(host.call("jobs", "size")).isEqualTo(Value.of(withSnapshot ? 2 : 1));
-      KeptHost.await(host.host().sessions().end(host.host().sessions().find(session.id())));
+      await(host.host().sessions().end(host.host().sessions().find(session.id())));
       assertThat(host.call("jobs", "peek_many", 3)).isEqualTo(Value.from(List.of("b", "c", "d")));
       assertThat(host.call("prices", "get_item", "apple")).isEqualTo(Value.of(3));
       assertThat(host.call("names", "copy")).isEqualTo(Value.from(List.of("ann", "bob")));

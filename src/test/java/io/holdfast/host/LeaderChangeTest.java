@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -17,7 +18,6 @@ import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -54,7 +54,7 @@ class LeaderChangeTest {
     SimpleMeterRegistry metrics = new SimpleMeterRegistry();
     second.metrics().bindTo(metrics);
     ROOM_OF_SECOND.set(1L << 35);
-    until(second, "the gauge falls", () ->
+    until("the gauge falls", () ->
         metrics.get("holdfast.journal.disk.free.bytes").gauge().value() == ROOM_OF_SECOND.get());
   }
 
@@ -66,7 +66,7 @@ class LeaderChangeTest {
     await(first.create("counter", "hits", DictValue.of()), "a counter");
     await(first.handOver(), "a hand-over");
     await(TestCall.call(second, "hits", "add", 1), "a call at the next leader");
-    until(second, "it knows all names", () -> TestCall.call(second, "nothing", "get").failed());
+    until("it knows all names", () -> TestCall.call(second, "nothing", "get").failed());
     TestCall late = new TestCall("hits", "add", Caller.anonymous(), Call.NO_DEADLINE, 1);
     part(second, Directory.class).call(late);
     assertThat(await(late.answer(), "the late call")).isEqualTo(Value.of(2));
@@ -83,7 +83,7 @@ class LeaderChangeTest {
     WeakReference<Object> old = new WeakReference<>(part(leader, LocalObjects.class).running("jobs").runtime());
     await((leader == first ? second : first).stop(), "the loss of the quorum");
     client.queue("jobs").put(Value.of("a job that finds no quorum"));
-    until(leader, "it steps down", () -> !leader.has("jobs"));
+    until("it steps down", () -> !leader.has("jobs"));
     long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
     while (!old.refersTo(null) && System.nanoTime() - end < 0) {
       System.gc();
@@ -99,9 +99,5 @@ class LeaderChangeTest {
       }
     }
     throw new AssertionError("a host has no " + type);
-  }
-
-  private static void until(Host host, String what, BooleanSupplier condition) {
-    await(LocalCluster.until(host.vertx(), what, Duration.ofSeconds(30), condition), what);
   }
 }

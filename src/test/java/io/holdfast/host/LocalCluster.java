@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -10,15 +12,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -132,39 +129,5 @@ public final class LocalCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** The result, within a minute. A failure is thrown as it is when it is unchecked. */
-  public static <T> T await(Future<T> future, String what) {
-    return await(future, what, Duration.ofSeconds(60));
-  }
-
-  private static <T> T await(Future<T> future, String what, Duration most) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(most.toSeconds(), TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException unchecked) {
-        throw unchecked;
-      }
-      throw new AssertionError(what + " failed", e.getCause());
-    } catch (TimeoutException e) {
-      throw new AssertionError(what + " did not come within " + most.toSeconds() + " s", e);
-    } catch (InterruptedException e) {
-      throw new AssertionError("interrupted while waiting for " + what, e);
-    }
-  }
-
-  /** Completes when the condition holds, asked every 10 ms on a timer. */
-  public static Future<Void> until(Vertx vertx, String what, Duration most, BooleanSupplier condition) {
-    io.vertx.core.Promise<Void> promise = io.vertx.core.Promise.promise();
-    long end = System.nanoTime() + most.toNanos();
-    long timer = vertx.setPeriodic(10, tick -> {
-      if (condition.getAsBoolean()) {
-        promise.tryComplete();
-      } else if (System.nanoTime() > end) {
-        promise.tryFail(new AssertionError("not within " + most + ": " + what));
-      }
-    });
-    return promise.future().onComplete(done -> vertx.cancelTimer(timer));
   }
 }

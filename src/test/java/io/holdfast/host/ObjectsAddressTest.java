@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,8 +17,6 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,16 +29,12 @@ class ObjectsAddressTest {
   @BeforeEach
   void start() {
     vertx = Vertx.vertx();
-    join(Host.start(vertx, new HostOptions()));
+    await(Host.start(vertx, new HostOptions()));
   }
 
   @AfterEach
   void stop() {
-    join(vertx.close());
-  }
-
-  private static <T> T join(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+    await(vertx.close());
   }
 
   private Object request(String address, String object, JsonObject body) {
@@ -47,7 +42,7 @@ class ObjectsAddressTest {
     if (object != null) {
       options.addHeader("object", object);
     }
-    return join(vertx.eventBus().<JsonObject>request(address, body, options)).body().getValue("result");
+    return await(vertx.eventBus().<JsonObject>request(address, body, options)).body().getValue("result");
   }
 
   private static JsonObject op(String operation, Object args) {
@@ -55,30 +50,29 @@ class ObjectsAddressTest {
   }
 
   private static void assertRefused(ThrowingCallable call, ErrorCode code, String part) {
-    assertThatThrownBy(call).isInstanceOf(CompletionException.class).cause()
-        .isInstanceOfSatisfying(ReplyException.class,
+    assertThatThrownBy(call).isInstanceOfSatisfying(ReplyException.class,
         reply -> assertThat(reply.failureCode()).isEqualTo(code.number())).hasMessageStartingWith(code.label() + ": ")
         .hasMessageContaining(part);
   }
 
   @Test
   void aSessionIsListedWhileItIsRenewed() {
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open").put("lease", 60_000))).body();
     for (int i = 0; i < 300; i++) {
       Future<?> renewed = vertx.eventBus().request("holdfast.sessions", session.copy().put("op", "renew"));
       assertThat(request("holdfast.objects", null, op("clients", null)).toString())
           .contains(ClientId.of(session.getString("session")));
-      join(renewed);
+      await(renewed);
     }
   }
 
   @Test
   void whatIsNullIsLeftOutOfASessionsMessagesToo() {
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open").putNull("lease"))).body();
     assertThat(session.getLong("lease")).isEqualTo(10_000);
-    assertRefused(() -> join(vertx.eventBus().request("holdfast.sessions", new JsonObject().putNull("op"))),
+    assertRefused(() -> await(vertx.eventBus().request("holdfast.sessions", new JsonObject().putNull("op"))),
         ErrorCode.BAD_ARGUMENTS, "open, renew and close");
   }
 
@@ -86,7 +80,7 @@ class ObjectsAddressTest {
   void whatIsNullIsLeftOut() {
     JsonObject nulls = op("add", new JsonArray().add(2)).putNull("call").putNull("floor").putNull("incarnation")
         .putNull("holder").putNull("timeout").put("session",
-        join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+        await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
             new JsonObject().put("op", "open"))).body().getString("session"));
     request("holdfast.objects", null, op("create", new JsonArray().add("counter").add("nulls")));
     assertThat(request("holdfast.objects", "nulls", nulls)).isEqualTo(2);
@@ -114,10 +108,10 @@ class ObjectsAddressTest {
     request("holdfast.objects", null, op("create", new JsonArray().add("counter").add("hits")));
     DeliveryOptions options = new DeliveryOptions().addHeader("object", "hits");
     for (String address : List.of("holdfast.objects", "holdfast.object.hits")) {
-      join(vertx.eventBus().sender(address, options).write(op("add", null)));
-      join(vertx.eventBus().publisher(address, options).write(op("add", null)));
+      await(vertx.eventBus().sender(address, options).write(op("add", null)));
+      await(vertx.eventBus().publisher(address, options).write(op("add", null)));
     }
-    join(vertx.eventBus().sender("holdfast.sessions").write(new JsonObject().put("op", "open")));
+    await(vertx.eventBus().sender("holdfast.sessions").write(new JsonObject().put("op", "open")));
     assertThat(request("holdfast.object.hits", null, op("get", null))).isEqualTo(4);
   }
 
@@ -145,9 +139,9 @@ class ObjectsAddressTest {
 
   @Test
   void aCallWithoutAReplyReachesAnActor() {
-    join(vertx.deployVerticle(Actors.of(TallyActor.class)));
-    join(vertx.eventBus().sender("holdfast.object.tally/1").write(op("add", null)));
-    join(vertx.eventBus().publisher("holdfast.object.tally/1").write(op("add", null)));
+    await(vertx.deployVerticle(Actors.of(TallyActor.class)));
+    await(vertx.eventBus().sender("holdfast.object.tally/1").write(op("add", null)));
+    await(vertx.eventBus().publisher("holdfast.object.tally/1").write(op("add", null)));
     vertx.eventBus().send("holdfast.object.tally/1", op("add", null));
     assertThat(request("holdfast.object.tally/1", null, op("add", null))).isEqualTo(4);
   }
@@ -165,7 +159,7 @@ class ObjectsAddressTest {
         ErrorCode.BAD_ARGUMENTS, "$what");
     assertRefused(() -> request("holdfast.objects", "nobody", op("add", null)), ErrorCode.NO_SUCH_OBJECT,
         "Create it first");
-    assertRefused(() -> join(vertx.eventBus().request("holdfast.objects", "text")), ErrorCode.BAD_ARGUMENTS,
+    assertRefused(() -> await(vertx.eventBus().request("holdfast.objects", "text")), ErrorCode.BAD_ARGUMENTS,
         "JSON object");
     JsonArray deep = new JsonArray();
     for (int i = 0; i < 120; i++) {
@@ -225,26 +219,26 @@ class ObjectsAddressTest {
 
   @Test
   void aSessionIsOpenedRenewedAndClosedWithItsSecret() {
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open").put("lease", 5000))).body();
     JsonObject proof = new JsonObject().put("session", session.getString("session"))
         .put("secret", session.getString("secret"));
     String address = session.getString("address");
-    join(vertx.eventBus().request(address, proof.copy().put("op", "renew")));
-    assertRefused(() -> join(vertx.eventBus().request(address, proof.copy().put("op", "renew").put("secret", "AAAA"))),
+    await(vertx.eventBus().request(address, proof.copy().put("op", "renew")));
+    assertRefused(() -> await(vertx.eventBus().request(address, proof.copy().put("op", "renew").put("secret", "AAAA"))),
         ErrorCode.DENIED, "secret is wrong");
-    join(vertx.eventBus().request(address, proof.copy().put("op", "close")));
-    assertRefused(() -> join(vertx.eventBus().request(address, proof.copy().put("op", "renew"))), ErrorCode.DENIED,
+    await(vertx.eventBus().request(address, proof.copy().put("op", "close")));
+    assertRefused(() -> await(vertx.eventBus().request(address, proof.copy().put("op", "renew"))), ErrorCode.DENIED,
         "has ended");
-    assertRefused(() -> join(vertx.eventBus().request(address, new JsonObject().put("op", "open").put("lease", -1))),
+    assertRefused(() -> await(vertx.eventBus().request(address, new JsonObject().put("op", "open").put("lease", -1))),
         ErrorCode.BAD_ARGUMENTS, "the lease of a session must be 0 to");
-    assertRefused(() -> join(vertx.eventBus().request(address, new JsonObject().put("op", "steal"))),
+    assertRefused(() -> await(vertx.eventBus().request(address, new JsonObject().put("op", "steal"))),
         ErrorCode.BAD_ARGUMENTS, "open, renew and close");
   }
 
   @Test
   void aRepeatedCreateOrDropOfASessionIsAnsweredAgainAndNotRunAgain() {
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open"))).body();
     JsonObject create = op("create", new JsonArray().add("counter").add("twice"))
         .put("session", session.getString("session"))
@@ -266,7 +260,7 @@ class ObjectsAddressTest {
   @Test
   void aRepeatedCallOfASessionIsAnsweredAgainAndNotRunAgain() {
     request("holdfast.objects", null, op("create", new JsonArray().add("counter").add("once")));
-    JsonObject session = join(vertx.eventBus().<JsonObject>request("holdfast.sessions",
+    JsonObject session = await(vertx.eventBus().<JsonObject>request("holdfast.sessions",
         new JsonObject().put("op", "open"))).body();
     JsonObject add = op("add", null).put("session", session.getString("session")).put("call", 1);
     assertThat(request("holdfast.objects", "once", add)).isEqualTo(1);

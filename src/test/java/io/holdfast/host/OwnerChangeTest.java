@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,14 +26,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,10 +55,6 @@ class OwnerChangeTest {
     until("three hosts vote", () -> VOTERS.stream().allMatch(host -> host.clusterSize().get("voters").equals(3L)
         && host.clusterSize().get("members").equals(4)));
     await(bystander.create("counter", "stored", DictValue.of()), "create");
-  }
-
-  private static void until(String what, BooleanSupplier condition) {
-    await(LocalCluster.until(bystander.vertx(), what, Duration.ofSeconds(60), condition), what);
   }
 
   @AfterAll

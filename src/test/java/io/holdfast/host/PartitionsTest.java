@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,8 +43,8 @@ class PartitionsTest {
   }
 
   private static void awaitLead(Host host) {
-    await(LocalCluster.until(host.vertx(), "the lead of a partition", MOVES, () -> IntStream.range(0, PARTITIONS)
-        .anyMatch(partition -> host.role(partition).orElse(null) instanceof Role.Leader)), "a lead");
+    until("the lead of a partition", MOVES, () -> IntStream.range(0, PARTITIONS)
+        .anyMatch(partition -> host.role(partition).orElse(null) instanceof Role.Leader));
   }
 
   @Test

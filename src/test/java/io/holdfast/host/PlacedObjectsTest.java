@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,23 +19,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Objects that an entrance makes on the event loop where its connections are. */
 class PlacedObjectsTest {
   private final Vertx vertx = Vertx.vertx();
-  private final Host host = join(Host.start(vertx, new HostOptions()));
+  private final Host host = await(Host.start(vertx, new HostOptions()));
 
   @AfterEach
   void stop() {
-    join(vertx.close());
-  }
-
-  private static <T> T join(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+    await(vertx.close());
   }
 
   /** Whether the object answers on that loop. */
@@ -58,10 +53,10 @@ class PlacedObjectsTest {
     for (EventExecutor each : ((VertxInternal) vertx).nettyEventLoopGroup()) {
       EventLoop loop = (EventLoop) each;
       for (int i = 0; i < 3; i++) {
-        String name = join(host.createOn(loop, "counter", DictValue.of())).name();
-        assertThat(join(runsOn(loop, name))).as(name).isTrue();
-        join(TestCall.call(host, name, "drop"));
-        assertThatThrownBy(() -> join(TestCall.call(host, name, "get"))).isInstanceOf(CompletionException.class);
+        String name = await(host.createOn(loop, "counter", DictValue.of())).name();
+        assertThat(await(runsOn(loop, name))).as(name).isTrue();
+        await(TestCall.call(host, name, "drop"));
+        assertThatThrownBy(() -> await(TestCall.call(host, name, "get"))).isInstanceOf(HoldfastException.class);
       }
     }
     assertThat(host.size()).isZero();
@@ -71,21 +66,21 @@ class PlacedObjectsTest {
   void itExpiresThereToo() {
     EventLoop loop = (EventLoop) ((VertxInternal) vertx).nettyEventLoopGroup().iterator().next();
     Promise<Void> expired = Promise.promise();
-    String name = join(host.createOn(loop, "event", DictValue.of("ttl_ms", 50))).name();
+    String name = await(host.createOn(loop, "event", DictValue.of("ttl_ms", 50))).name();
     TestCall.call(host, name, "await").onComplete(ended -> {
       assertThat(ended.cause()).isInstanceOf(ObjectGone.class);
       expired.complete();
     });
-    join(expired.future());
+    await(expired.future());
   }
 
   @Test
   void whatCannotBeMadeIsSaid() {
     EventLoop loop = (EventLoop) ((VertxInternal) vertx).nettyEventLoopGroup().iterator().next();
-    assertThatThrownBy(() -> join(host.createOn(loop, "nope", DictValue.of()))).hasCauseInstanceOf(BadArguments.class)
+    assertThatThrownBy(() -> await(host.createOn(loop, "nope", DictValue.of()))).isInstanceOf(BadArguments.class)
         .hasMessageContaining("no type is called 'nope'");
-    join(host.stop());
-    assertThatThrownBy(() -> join(host.createOn(loop, "counter", DictValue.of())))
-        .hasCauseInstanceOf(HoldfastException.class).hasMessageContaining("stopping");
+    await(host.stop());
+    assertThatThrownBy(() -> await(host.createOn(loop, "counter", DictValue.of())))
+        .isInstanceOf(HoldfastException.class).hasMessageContaining("stopping");
   }
 }

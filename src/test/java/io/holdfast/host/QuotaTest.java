@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,9 +13,7 @@ import io.holdfast.types.SharedList;
 import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,10 +38,6 @@ class QuotaTest {
 
   private QuotaUse use() {
     return host.quotas().get(0);
-  }
-
-  private void until(String what, BooleanSupplier isSo) {
-    LocalCluster.until(vertx, what, Duration.ofSeconds(60), isSo).await();
   }
 
   @Test

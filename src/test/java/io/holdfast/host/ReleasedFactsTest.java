@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -41,7 +42,7 @@ class ReleasedFactsTest {
     assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
     Path key = Files.writeString(directory.resolve("authkey"), "the key");
     try (KeptHost host = KeptHost.start(directory)) {
-      Bridge bridge = KeptHost.await(Bridge.start(host.host(),
+      Bridge bridge = await(Bridge.start(host.host(),
           new BridgeOptions(Files.readAllBytes(key)).setAddress("127.0.0.1", 0)));
       present = byScene(PythonScript.run(PythonScript.newest().orElseThrow(), RELEASED.resolve("facts.py"),
           "127.0.0.1:" + bridge.port(), key));

@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.journal.KeepingJournal;
@@ -13,14 +14,11 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.Replay;
 import io.holdfast.types.BuiltInTypes;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Whether the journal of a host gives the state that the host has: every object is rebuilt from its records and
@@ -98,14 +96,5 @@ public final class ReplayCheck {
     objects.forEach((incarnation, object) -> written.put(object.name() + " #" + incarnation,
         withoutEnded(KeepingJournal.written(Replay.capture(object)))));
     return written;
-  }
-
-  private static <T> T await(Future<T> future) {
-    CompletableFuture<T> done = future.toCompletionStage().toCompletableFuture();
-    try {
-      return done.get(60, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError("an object could not be looked at", e);
-    }
   }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -7,12 +9,9 @@ import io.holdfast.journal.KeepingJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +23,6 @@ class SnapshotAtStopTest {
   @AfterEach
   void close() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -46,14 +41,5 @@ class SnapshotAtStopTest {
     await(host.stop());
     assertThat(failureOf(early.next())).isInstanceOf(Unavailable.class);
     assertThat(failureOf(journal.replica().capture().next())).isInstanceOf(Unavailable.class);
-  }
-
-  private static Throwable failureOf(Future<?> future) throws Exception {
-    try {
-      await(future);
-    } catch (ExecutionException e) {
-      return e.getCause();
-    }
-    throw new AssertionError("a snapshot without the objects would have been finished");
   }
 }

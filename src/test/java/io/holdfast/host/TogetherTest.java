@@ -1,5 +1,7 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +11,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.Await;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -142,7 +145,7 @@ class TogetherTest {
     TestCall batch = new TestCall("", "batch", new Caller(session.id(), "", callId, 1), Call.NO_DEADLINE,
         List.of(calls)).confirming();
     host.host().router().call(batch);
-    Value results = KeptHost.await(batch.answer());
+    Value results = await(batch.answer());
     assertThat(batch.isToConfirm()).isTrue();
     return results;
   }
@@ -163,12 +166,12 @@ class TogetherTest {
       TestCall received = new TestCall(object, ObjectRuntime.RECEIVED, new Caller(session.id(), "", 0, 0),
           Call.NO_DEADLINE, 1);
       host.host().router().call(received);
-      KeptHost.await(received.answer());
+      await(received.answer());
     }
     if (afterARestart) {
       restart();
     }
-    KeptHost.await(host.host().sessions().end(host.host().sessions().find(session.id())));
+    await(host.host().sessions().end(host.host().sessions().find(session.id())));
     for (int look = 0; look < 2; look++) {
       assertThat(host.call("jobs", "peek_many", 9)).as("the first was received")
           .isEqualTo(Value.from(List.of("b", "c")));
@@ -197,11 +200,10 @@ class TogetherTest {
     host.make("queue", "jobs").make("counter", "ann");
     Session session = host.session(60_000);
     Future<Value> waiting = host.start(session, 1, "jobs", "get");
-    host.eventually("a waiting caller", () ->
-        ((DictValue) host.call("jobs", "describe")).get("waiting").equals(Value.of(1)));
+    until("a waiting caller", () -> ((DictValue) host.call("jobs", "describe")).get("waiting").equals(Value.of(1)));
     assertThat(batch(call("ann", "add", 1), call("jobs", "put", "x"), call("jobs", "size")))
         .isEqualTo(Value.from(Arrays.asList(1, null, 1)));
-    assertThat(KeptHost.await(waiting)).isEqualTo(Value.of("x"));
+    assertThat(await(waiting)).isEqualTo(Value.of("x"));
   }
 
   /** Each batch needs two of the objects, in any order. */
@@ -221,8 +223,8 @@ class TogetherTest {
         looks.add(TestCall.call(host.host(), "", "batch", accounts.stream().map(name -> call(name, "get")).toList()));
       }
     }
-    payments.forEach(KeptHost::await);
-    looks.forEach(look -> assertThat(sum(KeptHost.await(look))).isEqualTo(500));
+    payments.forEach(Await::await);
+    looks.forEach(look -> assertThat(sum(await(look))).isEqualTo(500));
     restart();
     assertThat(accounts.stream().mapToLong(this::number).sum()).isEqualTo(500);
   }

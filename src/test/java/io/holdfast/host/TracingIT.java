@@ -1,5 +1,6 @@
 package io.holdfast.host;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -99,7 +100,7 @@ class TracingIT {
   private SpanData span(String name, SpanKind kind) {
     Supplier<Optional<SpanData>> found = () -> exporter.getFinishedSpanItems().stream()
         .filter(span -> span.getName().equals(name) && span.getKind() == kind).findFirst();
-    LocalCluster.until(vertx, "the span " + name, Duration.ofSeconds(30), () -> found.get().isPresent()).await();
+    until("the span " + name, Duration.ofSeconds(30), () -> found.get().isPresent());
     return found.get().get();
   }
 

@@ -1,6 +1,7 @@
 package io.holdfast.host;
 
-import static io.holdfast.host.KeptHost.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -130,7 +131,7 @@ class TroubledActorsTest {
     try (KeptHost kept = KeptHost.start(directory.resolve("a"))) {
       SharedObjects objects = connect(kept);
       await(objects.actor(Desk.class, "1").noteLater("bad"));
-      kept.eventually("a failure", () -> kept.host().actors().get(0).kept() == 1);
+      until("a failure", () -> kept.host().actors().get(0).kept() == 1);
       await(objects.actor(Desk.class, "1").note("good"));
       before = await(objects.host().failedMessages("", "", 10)).messages().get(0);
     }
@@ -148,7 +149,7 @@ class TroubledActorsTest {
           .containsExactly(before.id(), before.call(), before.error(), before.stack());
       isMended.set(true);
       assertThat(await(objects.host().retryMessages("desk/1", ""))).isEqualTo(1);
-      kept.eventually("an empty outbox", () -> kept.host().actors().get(0).waiting() == 0);
+      until("an empty outbox", () -> kept.host().actors().get(0).waiting() == 0);
       assertThat(await(objects.actor(Desk.class, "1").note("any"))).containsExactly("any", "bad", "good");
     }
   }
@@ -159,9 +160,9 @@ class TroubledActorsTest {
     try (KeptHost kept = KeptHost.start(directory)) {
       Desk desk = connect(kept).actor(Desk.class, "1");
       await(desk.noteAfterTimeout().compose(done -> desk.letCallbackRun()).compose(done -> desk.remindOfBad()));
-      kept.eventually("a failed attempt", () -> kept.host().actors().get(0).delay().isPresent());
+      until("a failed attempt", () -> kept.host().actors().get(0).delay().isPresent());
       isMended.set(true);
-      kept.eventually("the next attempt", () -> kept.host().actors().get(0).delay().isEmpty());
+      until("the next attempt", () -> kept.host().actors().get(0).delay().isEmpty());
       assertThat(await(desk.note("any"))).containsExactly("any", "bad", "next");
     }
   }

@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
@@ -75,7 +76,7 @@ class ActorMetricsTest extends HttpHost {
         .mapToObj(key -> objects.actor(Stock.class, "" + key).reserve("", 1)).toList()));
     make("queue", "tasks", "maxsize", 1);
     await(objects.actor(Cart.class, "42").tell("tasks", "put", Value.of(1), 3));
-    eventually("a full queue", () -> await(objects.call("tasks", "size")).equals(Value.of(1)));
+    until("a full queue", () -> await(objects.call("tasks", "size")).equals(Value.of(1)));
     String page = stranger().get("/metrics").body().toString();
     assertThat(page).contains("holdfast_actors{type=\"stock\"} 1000.0",
         "holdfast_queue_items{object=\"tasks\",state=\"ready\"} 1.0")

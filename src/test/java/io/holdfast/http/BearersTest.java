@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -100,7 +101,7 @@ class BearersTest extends HttpHost {
     Future<Integer> status = program.request(HttpMethod.POST, "/api/objects/jobs/get")
         .compose(request -> request.send().map(HttpClientResponse::statusCode));
     Program operator = program();
-    eventually("the call waiting", () -> operator.get("/metrics").toString()
+    until("the call waiting", () -> operator.get("/metrics").toString()
         .contains("holdfast_parked{operation=\"get\",type=\"queue\"} 1"));
     return status;
   }
@@ -225,7 +226,7 @@ class BearersTest extends HttpHost {
     options.strangers = 1;
     HttpEntrance entrance = entrance(options);
     assertThat(with(WRONG, entrance).get("/api/session").status()).isEqualTo(503);
-    eventually("the connection closing", () -> entrance.connections() == 0);
+    until("the connection closing", () -> entrance.connections() == 0);
     for (int i = 0; i < 3; i++) { // Their connections stay open, but are no strangers.
       assertThat(with(OLD, entrance).get("/api/session").status()).isEqualTo(200);
     }
@@ -255,7 +256,7 @@ class BearersTest extends HttpHost {
     is(ANA.withTokens(List.of(token("idle", OLD, null))));
     Program ana = with(OLD, entrance(options));
     assertThat(ana.get("/api/clients?prefix=token%20idle").json().getJsonArray("clients")).hasSize(1);
-    eventually("the end of the session", () -> host().sessions().all()
+    until("the end of the session", () -> host().sessions().all()
         .noneMatch(session -> session.client().name().equals("token idle")));
     assertThat(ana.get("/api/session").status()).isEqualTo(200);
   }

@@ -1,7 +1,8 @@
 package io.holdfast.http;
 
 import static io.holdfast.http.Program.KEY;
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,9 +73,9 @@ class BeyondLoopbackTest extends HttpHost {
       browser.signedIn();
       Future<HttpClientRequest> waiting = browser.request(HttpMethod.POST, "/api/objects/quiet/get")
           .onSuccess(HttpClientRequest::send);
-      eventually("a waiting call", () -> isWaited(browser, 1));
+      until("a waiting call", () -> isWaited(browser, 1));
       await(waiting.map(request -> request.reset()));
-      eventually("its end", () -> isWaited(browser, 0));
+      until("its end", () -> isWaited(browser, 0));
       assertThat(await(browser.request(HttpMethod.GET, "/api/live").compose(HttpClientRequest::send)
           .map(answer -> answer.exceptionHandler(closed -> { }))).version()).isEqualTo(HttpVersion.HTTP_2);
     }

@@ -1,13 +1,13 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.Program.Answer;
-import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.DiskJournal;
+import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;

@@ -1,6 +1,6 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;

@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.ErrorCode;
@@ -96,9 +97,9 @@ class HttpCallsTest extends HttpHost {
     await(impatient.request(HttpMethod.POST, "/api/objects/orders/get").compose(HttpClientRequest::send).timeout(1,
         java.util.concurrent.TimeUnit.MICROSECONDS).otherwiseEmpty());
     Program other = program();
-    eventually("a waiting call", () -> waiting(other, "orders") == 1);
+    until("a waiting call", () -> waiting(other, "orders") == 1);
     impatient.close();
-    eventually("its end", () -> waiting(other, "orders") == 0);
+    until("its end", () -> waiting(other, "orders") == 0);
     other.call("/api/objects/orders/put", "[\"kept\"]");
     assertThat(other.call("/api/objects/orders/get", "")).isEqualTo("kept");
   }

@@ -1,18 +1,14 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.value.DictValue;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +44,7 @@ abstract class HttpHost {
       each.close();
     }
     closing.clear();
-    eventually("the entrance noticing that all programs have gone", () -> http.connections() == 0);
+    until("the entrance noticing that all programs have gone", () -> http.connections() == 0);
   }
 
   Vertx vertx() {
@@ -87,27 +83,5 @@ abstract class HttpHost {
     HttpEntrance entrance = await(HttpEntrance.start(host, options));
     closing.add(() -> await(entrance.stop()));
     return entrance;
-  }
-
-  /** Waits until something is so. */
-  void eventually(String what, BooleanSupplier isSo) {
-    Promise<Void> so = Promise.promise();
-    Thread looking = new Thread(() -> {
-      while (!so.future().isComplete()) {
-        if (isSo.getAsBoolean()) {
-          so.tryComplete();
-        }
-        Thread.onSpinWait();
-      }
-    }, "looks for " + what);
-    looking.setDaemon(true);
-    looking.start();
-    try {
-      so.future().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (TimeoutException | InterruptedException | ExecutionException e) {
-      throw new AssertionError("still missing after 10 s: " + what, e);
-    } finally {
-      so.tryComplete();
-    }
   }
 }

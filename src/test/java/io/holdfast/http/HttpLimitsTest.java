@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
 import static io.holdfast.http.Program.KEY;
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.monitor.FrameMemory;
@@ -60,7 +61,7 @@ class HttpLimitsTest extends HttpHost {
     assertThat(program().call("/api/objects/large/append", "[\"small\"]")).isNull();
     assertThat(answer.isComplete()).isFalse();
     others.close();
-    assertThat(Program.await(answer).statusCode()).isEqualTo(200);
+    assertThat(await(answer).statusCode()).isEqualTo(200);
   }
 
   @Test

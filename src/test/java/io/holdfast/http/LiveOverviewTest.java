@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
@@ -60,14 +61,14 @@ class LiveOverviewTest extends HttpHost {
     Program second = program();
     Page one = Page.open(first);
     Page other = Page.open(second);
-    eventually("three overviews", () -> one.overviews().size() >= 3 && other.overviews().size() >= 3);
+    until("three overviews", () -> one.overviews().size() >= 3 && other.overviews().size() >= 3);
     assertThat(one.overviews()).as("the first is each one's own")
         .containsAnyElementsOf(other.overviews().subList(1, 3));
     assertThat(http().isLive()).isTrue();
     assertThat(program().get("/api/live").message()).contains("2 pages, its limit");
     first.close();
     second.close();
-    eventually("nothing being worked out", () -> !http().isLive());
+    until("nothing being worked out", () -> !http().isLive());
   }
 
   @Test
@@ -75,6 +76,6 @@ class LiveOverviewTest extends HttpHost {
     Program program = program();
     Page page = Page.open(program);
     assertThat(stranger().with("Cookie", program.cookie()).delete("/api/session").status()).isEqualTo(204);
-    eventually("the end of the stream", page::isOver);
+    until("the end of the stream", page::isOver);
   }
 }

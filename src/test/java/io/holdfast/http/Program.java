@@ -1,5 +1,7 @@
 package io.holdfast.http;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,9 +18,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * A program that asks an HTTP entrance as browsers and {@code curl} do, with the cookie that it was given. It has one
@@ -160,16 +159,6 @@ public final class Program implements AutoCloseable {
       throw new AssertionError(answer);
     }
     return this;
-  }
-
-  public static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause().getMessage(), e.getCause()); // with the stack of the test
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("nothing came of it within a minute", e);
-    }
   }
 
   @Override

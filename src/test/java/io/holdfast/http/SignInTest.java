@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
 import static io.holdfast.http.Program.KEY;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -86,7 +87,7 @@ class SignInTest extends HttpHost {
     Program browser = stranger(entrance);
     browser.prove(KEY, new JsonObject().put("name", "closed"));
     Program other = program();
-    eventually("the closed browser to leave the clients", () ->
+    until("the closed browser to leave the clients", () ->
         other.get("/api/clients?prefix=closed").json().getJsonArray("clients").isEmpty());
     assertThat(browser.get("/api/clients?prefix=closed").json().getJsonArray("clients")).as("it is back").hasSize(1);
   }
@@ -236,7 +237,7 @@ class SignInTest extends HttpHost {
     assertThat(program.delete("/api/session").status()).isEqualTo(204);
     assertThat(program.get("/api/session").status()).isEqualTo(401);
     other.without(Calls.SESSION);
-    eventually("the lock being free", () -> other.call("/api/objects/door/locked", "").equals(false));
+    until("the lock being free", () -> other.call("/api/objects/door/locked", "").equals(false));
   }
 
   @Test
@@ -260,7 +261,7 @@ class SignInTest extends HttpHost {
     make("lock", "gate");
     Program program = stranger();
     program.with(Calls.SESSION, program.prove(KEY, new JsonObject().put("lease", 1)).json().getString("session"));
-    eventually("the end of the session", () -> program.get("/api/session").status() == 401);
+    until("the end of the session", () -> program.get("/api/session").status() == 401);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.http;
 
-import static io.holdfast.http.Program.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
@@ -225,7 +226,7 @@ class StateRoutesTest extends HttpHost {
         .map(response -> response.exceptionHandler(closed -> { })));
     assertThat(second.get("/api/states/sail%2F1/live").message()).contains("1 clients, its limit");
     first.close();
-    eventually("room for a stream", () -> second.get("/api/states/sail%2F1/live").status() == 404);
+    until("room for a stream", () -> second.get("/api/states/sail%2F1/live").status() == 404);
   }
 
   @Test
@@ -245,12 +246,12 @@ class StateRoutesTest extends HttpHost {
     await(objects.actor(Auction.class, "8").bid("ann", 5));
     await(program().request(HttpMethod.GET, "/api/actors/auction/8/live?operation=highest")
         .compose(request -> request.send().map(response -> response.handler(heard::append))));
-    eventually("the first answer", () -> heard.toString().contains("{\"result\":5}"));
+    until("the first answer", () -> heard.toString().contains("{\"result\":5}"));
     await(vertx().undeploy(first));
     String next = await(vertx().deployVerticle(Actors.of(CountingAuction.CountingAuctionActor.class)));
     try {
       await(objects.actor(CountingAuction.class, "8").close());
-      eventually("the next question", () -> heard.toString().contains("not marked") || CountingAuction.CALLS.get() > 0);
+      until("the next question", () -> heard.toString().contains("not marked") || CountingAuction.CALLS.get() > 0);
       assertThat(CountingAuction.CALLS).hasValue(0);
     } finally {
       await(vertx().undeploy(next));
@@ -269,14 +270,14 @@ class StateRoutesTest extends HttpHost {
     await(ana(may("auction/7", "reads")).request(HttpMethod.GET, live + "operation=bid_of" + ann)
         .compose(request -> request.send().map(response -> response.handler(heard::append)
             .endHandler(end -> heard.append("THE END")))));
-    eventually("no bid", () -> heard.toString().contains("null"));
+    until("no bid", () -> heard.toString().contains("null"));
     await(auction.bid("bo", 3));
-    eventually("an equal answer", () -> heard.toString().endsWith("\n:\n\n"));
+    until("an equal answer", () -> heard.toString().endsWith("\n:\n\n"));
     await(auction.bid("ann", 5));
-    eventually("the bid", () -> heard.toString().contains("amount"));
+    until("the bid", () -> heard.toString().contains("amount"));
     anaMay();
     await(auction.accept("ann"));
-    eventually("the end", () -> heard.toString().endsWith("THE END"));
+    until("the end", () -> heard.toString().endsWith("THE END"));
     assertThat(heard.toString().lines().filter(line -> line.startsWith("data: "))).hasSize(3).startsWith(
         "data: {\"result\":null}", "data: {\"result\":{\"amount\":5,\"accepted\":false}}")
         .last().asString().contains("Denied");
@@ -288,12 +289,12 @@ class StateRoutesTest extends HttpHost {
     await(ana(may("sale/live", "reads")).request(HttpMethod.GET, "/api/states/sale%2Flive/live")
         .compose(request -> request.send().map(response -> response.handler(heard::append)
             .endHandler(end -> heard.append("THE END")))));
-    eventually("no state", () -> heard.toString().contains("\"number\":0,"));
+    until("no state", () -> heard.toString().contains("\"number\":0,"));
     await(sale("live").note("two\n\nlines"));
-    eventually("a state", () -> heard.toString().contains("two\\n\\nlines"));
+    until("a state", () -> heard.toString().contains("two\\n\\nlines"));
     anaMay();
     await(sale("live").end());
-    eventually("the end", () -> heard.toString().endsWith("THE END"));
+    until("the end", () -> heard.toString().endsWith("THE END"));
     assertThat(heard.toString()).startsWith("event: message\ndata: {").contains("event: problem\ndata: {\"error\"");
   }
 }

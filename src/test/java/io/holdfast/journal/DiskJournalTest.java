@@ -1,5 +1,7 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -78,13 +80,13 @@ class DiskJournalTest extends JournalOnDisk {
   // ---------------------------------------------------------------- snapshots
 
   private void untilASnapshot() {
-    Events.until(() -> {
+    until("a snapshot", () -> {
       try {
         return !files("snapshot\\.\\d+_\\d+").isEmpty() && files(".*unfinished").isEmpty();
       } catch (IOException e) {
         return false;
       }
-    }, "a snapshot");
+    });
   }
 
   @Test
@@ -158,7 +160,7 @@ class DiskJournalTest extends JournalOnDisk {
       Files.copy(segment, copies.resolve(segment.getFileName()));
     }
     fill(journal, back, "run-4", 4, 20);
-    Events.until(() -> old.stream().noneMatch(Files::exists), "the log to be shortened");
+    until("the log to be shortened", () -> old.stream().noneMatch(Files::exists));
     stop(journal);
     for (Path segment : old) { // as after a kill in the midst of it
       Files.move(copies.resolve(segment.getFileName()), segment);
@@ -166,7 +168,7 @@ class DiskJournalTest extends JournalOnDisk {
     MemoryReplica again = new MemoryReplica();
     journal = start(often, again);
     fill(journal, again, "run-5", 5, 1_000); // more than the snapshot has
-    Events.until(() -> old.stream().noneMatch(Files::exists), "the log to be shortened");
+    until("the log to be shortened", () -> old.stream().noneMatch(Files::exists));
     fill(journal, again, "run-6", 6, 20);
     assertThat(journal.refusal()).isNull();
     stop(journal);
@@ -215,14 +217,14 @@ class DiskJournalTest extends JournalOnDisk {
     MemoryReplica replica = new MemoryReplica();
     fill(journal, replica, "ann", 1, 3);
     room.set(249); // less than a quarter of the reserve
-    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    until("the journal to see that the disk is full", () -> journal.refusal() != null);
     assertThat(journal.refusal()).contains("disk").contains("full").contains("free some space")
         .contains("0.0 MiB free");
     Future<Void> waits = append(journal, Records.said("ann", 1, 4, "late")); // of a call that was let in before
     assertThat(waits.isComplete()).isFalse();
     room.set(Long.MAX_VALUE);
     await(waits, "what waited");
-    Events.until(() -> journal.refusal() == null, "the journal to take calls again");
+    until("the journal to take calls again", () -> journal.refusal() == null);
     stop(journal);
     MemoryReplica back = new MemoryReplica();
     start(back);
@@ -234,7 +236,7 @@ class DiskJournalTest extends JournalOnDisk {
     DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 3);
     room.set(0);
-    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    until("the journal to see that the disk is full", () -> journal.refusal() != null);
     append(journal, Records.said("ann", 1, 4, "finds no room"));
     try (JournalCopy copy = await(journal.copy(), "the backup")) {
       StringBuilder all = new StringBuilder();
@@ -252,7 +254,7 @@ class DiskJournalTest extends JournalOnDisk {
     fill(journal, replica, "ann", 1, 10);
     assertThat(files("snapshot\\..*")).isEmpty();
     room.set(900); // the reserve is 1,000
-    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    until("the journal to see that the disk is full", () -> journal.refusal() != null);
     assertThat(journal.refusal(true)).as("what only makes data smaller").isNull();
     untilASnapshot();
   }
@@ -261,16 +263,16 @@ class DiskJournalTest extends JournalOnDisk {
   void theDiskIsSeenToBeFullBeforeAnythingIsWritten() {
     DiskJournal journal = start(new MemoryReplica());
     room.set(0);
-    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    until("the journal to see that the disk is full", () -> journal.refusal() != null);
     room.set(Long.MAX_VALUE);
-    Events.until(() -> journal.refusal() == null, "the journal to see that there is room");
+    until("the journal to see that there is room", () -> journal.refusal() == null);
   }
 
   @Test
   void whenMoreWaitsThanMayTheJournalRefuses() {
     DiskJournal journal = start(options().setWaitingBytes(10_000), new MemoryReplica());
     room.set(0);
-    Events.until(() -> journal.refusal() != null, "the journal to see that the disk is full");
+    until("the journal to see that the disk is full", () -> journal.refusal() != null);
     List<Future<Void>> waiting = new ArrayList<>();
     waiting.add(append(journal, Records.made("ann", 1)));
     for (int i = 1; i < 200; i++) {

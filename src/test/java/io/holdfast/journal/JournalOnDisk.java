@@ -1,5 +1,7 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.journal.format.JournalRecord;
 import io.vertx.core.Future;
@@ -10,9 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,19 +29,6 @@ abstract class JournalOnDisk {
   @AfterEach
   void close() {
     open.forEach(journal -> await(journal.close(), "the journal to close"));
-  }
-
-  static <T> T await(Future<T> future, String what) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException known) {
-        throw known;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("waited in vain for " + what, e);
-    }
   }
 
   final JournalOptions options() {

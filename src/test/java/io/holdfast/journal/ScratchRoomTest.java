@@ -1,5 +1,7 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +75,7 @@ class ScratchRoomTest extends JournalOnDisk {
     Scratch.FactFile file = disk.scratch().write(PAGE);
     assertThat(callsAfter(shrinkage, 60)).isFalse();
     file.delete();
-    Events.until(() -> disk.scratch().factBytes() == 0, "the end of the file");
+    until("the end of the file", () -> disk.scratch().factBytes() == 0);
     assertThat(callsAfter(shrinkage, 1)).as("at once").isFalse();
     assertThat(callsAfter(shrinkage, 3)).isTrue();
     assertThat(callsAfter(shrinkage, 3)).as("soon after a try").isFalse();
@@ -89,7 +91,7 @@ class ScratchRoomTest extends JournalOnDisk {
     DiskJournal journal = start(options().setSnapshotBytes(400_000), replica);
     fill(journal, replica, "ann", 1, 1);
     journal.scratch().orElseThrow().write(PAGE).delete();
-    Events.until(() -> replica.captured > 0, "a snapshot");
+    until("a snapshot", () -> replica.captured > 0);
     assertThat(replica.captured).isEqualTo(1);
   }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -52,9 +54,9 @@ class SnapshotRoomTest extends JournalOnDisk {
       fill(journal, replica, "ann", 1, 1);
       replica.say(replica.diaries.get(1L), 2, Collections.nCopies(64, "x".repeat(64 << 10))); // 4 MiB
       room.set(MIB * 3 / 4);
-      Events.until(() -> !warnings.isEmpty(), "a warning");
+      until("a warning", () -> !warnings.isEmpty());
       room.set(5 * MIB);
-      Events.until(() -> !snapshots("snapshot\\.[\\d_]+").isEmpty(), "a snapshot");
+      until("a snapshot", () -> !snapshots("snapshot\\.[\\d_]+").isEmpty());
       assertThat(warnings).singleElement().asString().contains("0.7 MiB free, about 4.5 MiB needed");
     } finally {
       logger.detachAppender(lines);

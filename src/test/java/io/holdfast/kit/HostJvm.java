@@ -10,6 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How tests run Holdfast in a JVM of its own. Most of these end before an optimizing compiler pays. Integration tests
@@ -20,7 +22,7 @@ public final class HostJvm {
   public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String JAR = System.getProperty("holdfast.jar", ""); // empty while unit tests run
-  public static final String CLASS_PATH = JAR.isEmpty() ? System.getProperty("java.class.path")
+  public static final String CLASS_PATH = JAR.isEmpty() ? absolute(System.getProperty("java.class.path"))
       : JAR + File.pathSeparator + Path.of(JAR).resolveSibling("test-classes");
   private static final Path ARCHIVE = Path.of(JAR).resolveSibling("class-archive");
   private static boolean hasTried; // to make it
@@ -35,28 +37,44 @@ public final class HostJvm {
 
   /** The command {@code holdfast}, without its arguments. @param options more of them for the JVM */
   public static List<String> command(String... options) {
-    List<String> command = java(options);
+    return commandFrom(CLASS_PATH, options);
+  }
+
+  /** The same with other classes, such as those of a release. */
+  public static List<String> commandFrom(String classPath, String... options) {
+    List<String> command = javaFrom(classPath, options);
     command.add("io.holdfast.Main");
     return command;
   }
 
   /** The command {@code java} for any program that uses Holdfast, up to the program's class or source file. */
   public static List<String> java(String... options) {
+    return javaFrom(CLASS_PATH, options);
+  }
+
+  public static List<String> javaFrom(String classPath, String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));
-    command.addAll(options());
+    command.addAll(options(classPath));
     command.addAll(List.of(options));
-    command.addAll(List.of("-cp", CLASS_PATH));
+    command.addAll(List.of("-cp", classPath));
     return command;
   }
 
-  private static List<String> options() {
+  /** Hosts run in directories of their own. */
+  private static String absolute(String classPath) {
+    return Stream.of(classPath.split(File.pathSeparator)).map(entry -> new File(entry).getAbsolutePath())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static List<String> options(String classPath) {
     List<String> options = new ArrayList<>(List.of("-Dio.netty.jfr.enabled=false"));
     options.addAll(List.of(SHORT_LIVED.split(" ")));
     String electionTimeoutMs = System.getProperty(ClusterTurn.ELECTION_TIMEOUT);
     if (electionTimeoutMs != null) {
       options.add("-D" + ClusterTurn.ELECTION_TIMEOUT + "=" + electionTimeoutMs);
     }
-    if (!JAR.isEmpty() && !TestExtent.isQuick() && hasArchive()) { // it pays after a dozen starts
+    // It pays after a dozen starts. With a class path that does not fit, Java would not even use its own archive.
+    if (!JAR.isEmpty() && classPath.startsWith(JAR) && !TestExtent.isQuick() && hasArchive()) {
       options.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     }
     return options;

@@ -1,5 +1,6 @@
 package io.holdfast.python;
 
+import io.holdfast.kit.TestHost;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,10 +25,10 @@ final class AttachedWorkers implements AutoCloseable {
    *
    * @param code what they offer: a module of that directory, or MODULE:MANAGER
    */
-  static AttachedWorkers start(String python, ServedHost host, Path directory, String code, int processes)
+  static AttachedWorkers start(String python, TestHost host, Path directory, String code, int processes)
       throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(python, WORKER.toString(), code, "--at", host.at(), "--authkey-file",
-        host.keyFile(), "--processes", String.valueOf(processes)).directory(directory.toFile())
+    ProcessBuilder builder = new ProcessBuilder(python, WORKER.toString(), code, "--at", host.at("python"),
+        "--authkey-file", host.keyFile(), "--processes", String.valueOf(processes)).directory(directory.toFile())
         .redirectError(ProcessBuilder.Redirect.INHERIT);
     AttachedWorkers workers = new AttachedWorkers(builder.start());
     BufferedReader said = workers.process.inputReader();

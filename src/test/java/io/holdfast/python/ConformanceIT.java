@@ -3,9 +3,11 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.kit.TestHost;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +39,11 @@ class ConformanceIT {
   private static void assertConforms(Python python, String startMethod) throws Exception {
     Path own = directory.resolve(python + "-" + startMethod);
     own.toFile().mkdir();
-    try (ServedHost host = ServedHost.start(own, "--declare", "get_job_q=queue");
-        StockProgram runner = StockProgram.start(own, List.of(python.executable(), RUNNER, "--at", host.at(),
-            "--authkey-file", host.keyFile(), "--named-queue", "get_job_q", "--start-method", startMethod))) {
-      String said = runner.ended(DEADLINE_S); // zero: all have passed, none was skipped, nothing is left
+    try (TestHost host = TestHost.serve(own, "--declare", "get_job_q=queue");
+        CommandRun runner = CommandRun.program(Path.of("."), Map.of(), List.of(python.executable(), RUNNER,
+            "--at", host.at("python"), "--authkey-file", host.keyFile(), "--named-queue", "get_job_q",
+            "--start-method", startMethod))) {
+      String said = runner.output(DEADLINE_S); // zero: all have passed, none was skipped, nothing is left
       assertThat(said).containsPattern("native (\\d{2,}) of \\1; objects left: 0");
     }
   }
@@ -49,12 +52,12 @@ class ConformanceIT {
   private static void assertRunsCode(Python worker, Python client, String startMethod) throws Exception {
     Path own = Files.createTempDirectory(directory, "code");
     Files.writeString(own.resolve("short-grace.json"), "{\"limits\": {\"python\": {\"graceMs\": 1000}}}");
-    try (ServedHost host = ServedHost.start(own, "--config", "short-grace.json");
+    try (TestHost host = TestHost.serve(own, "--config", "short-grace.json");
         AttachedWorkers workers = AttachedWorkers.start(worker.executable(), host, Path.of(RUNNER).getParent(),
             "manager_cases:Office", 4);
-        StockProgram runner = StockProgram.start(own, List.of(client.executable(), RUNNER, "--at", host.at(),
-            "--authkey-file", host.keyFile(), "--only", "python", "--start-method", startMethod))) {
-      assertThat(runner.ended(DEADLINE_S)).containsPattern("python (\\d{2,}) of \\1; objects left: 0");
+        CommandRun runner = CommandRun.program(Path.of("."), Map.of(), List.of(client.executable(), RUNNER, "--at",
+            host.at("python"), "--authkey-file", host.keyFile(), "--only", "python", "--start-method", startMethod))) {
+      assertThat(runner.output(DEADLINE_S)).containsPattern("python (\\d{2,}) of \\1; objects left: 0");
       assertThat(workers.processes()).hasSize(5);
     }
   }
@@ -67,16 +70,16 @@ class ConformanceIT {
     Python newest = pythons.get(pythons.size() - 1);
     assumeTrue(newest.minor() >= OLDEST_OF_CLIENT, "the client needs Python 3." + OLDEST_OF_CLIENT);
     Path own = Files.createTempDirectory(directory, "client");
-    try (ServedHost host = ServedHost.startWithBridge("127.0.0.1:0", own, "--in-memory");
+    try (TestHost host = TestHost.serve(own, "--in-memory");
         AttachedWorkers workers = AttachedWorkers.start(newest.executable(), host, Path.of(RUNNER).getParent(),
             "manager_cases:Office", 4)) {
       assertThat(workers.processes()).isNotEmpty();
       for (String kind : TestExtent.isFull() ? List.of("native", "python") : List.of("native")) {
-        List<String> command = List.of(newest.executable(), RUNNER, "--client", "--at", host.bridge(),
+        List<String> command = List.of(newest.executable(), RUNNER, "--client", "--at", host.at("bridge"),
             "--authkey-file", host.keyFile(), "--only", kind);
-        try (StockProgram runner = StockProgram.start(own, command, Map.of("PYTHONPATH",
-            Path.of("clients/python").toAbsolutePath().toString()))) {
-          assertThat(runner.ended(DEADLINE_S)).containsPattern(kind + " (\\d{2,}) of \\1;");
+        try (CommandRun runner = CommandRun.program(Path.of("."), Map.of("PYTHONPATH",
+            Path.of("clients/python").toAbsolutePath().toString()), command)) {
+          assertThat(runner.output(DEADLINE_S)).containsPattern(kind + " (\\d{2,}) of \\1;");
         }
       }
     }

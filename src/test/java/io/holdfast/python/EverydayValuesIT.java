@@ -2,8 +2,10 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,10 +25,10 @@ class EverydayValuesIT {
   private Path directory;
 
   private void assertRight(String python, Map<String, String> environment, String managers) throws Exception {
-    try (ServedHost host = ServedHost.start(directory);
-        StockProgram program = StockProgram.start(directory, List.of(python, SCRIPT, host.at(), host.keyFile(),
-            managers), environment)) {
-      assertThat(program.ended(DEADLINE_S)).isEqualTo("right");
+    try (TestHost host = TestHost.serve(directory);
+        CommandRun program = CommandRun.program(Path.of("."), environment, List.of(python, SCRIPT, host.at("python"),
+            host.keyFile(), managers))) {
+      assertThat(program.output(DEADLINE_S)).isEqualTo("right");
     }
   }
 

@@ -1,15 +1,15 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.ObjectGone;
-import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.wire.AuthProof;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,21 +61,17 @@ class HostedObjectsIT {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
+  private static TestHost host(String name) throws Exception {
+    return TestHost.serve(Files.createDirectory(directory.resolve(name)));
   }
 
-  private static ServedHost host(String name) throws Exception {
-    return ServedHost.startWithBridge("127.0.0.1:0", Files.createDirectory(directory.resolve(name)));
-  }
-
-  private static String key(ServedHost host) throws Exception {
+  private static String key(TestHost host) throws Exception {
     return Files.readString(Path.of(host.keyFile())).strip();
   }
 
   /** A client that knows nothing but frames of JSON. */
-  private static RawClient bridgeClient(ServedHost host) throws Exception {
-    RawClient client = new RawClient(Integer.parseInt(host.bridge().replaceAll(".*:", "")));
+  private static RawClient bridgeClient(TestHost host) throws Exception {
+    RawClient client = new RawClient(host.port("bridge"));
     byte[] challenge = client.challenge();
     byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
     client.prove(new JsonObject(), challenge, nonce, AuthProof.client(key(host).getBytes(), challenge, nonce));
@@ -87,15 +82,8 @@ class HostedObjectsIT {
     return new JsonObject().put("op", args[0]).put("args", new JsonArray(Arrays.asList(args).subList(1, args.length)));
   }
 
-  private static List<String> holdfast(ServedHost host, String... arguments) throws Exception {
-    List<String> command = HostJvm.command();
-    command.addAll(List.of(arguments[0], "--at", host.bridge(), "--authkey-file", host.keyFile()));
-    command.addAll(List.of(arguments).subList(1, arguments.length));
-    try (HoldfastProcess process = HoldfastProcess.startCommand(directory, Map.of(), command)) {
-      HoldfastProcess.Ended ended = process.ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
-      return ended.out();
-    }
+  private static List<String> holdfast(TestHost host, String command, String... arguments) {
+    return succeeded(host.run(command, arguments)).out();
   }
 
   interface EmployeeView {
@@ -104,17 +92,17 @@ class HostedObjectsIT {
 
   @Test
   void everybodyCallsTheSameBob() throws Exception {
-    try (ServedHost host = host("bob"); AttachedWorkers workers = AttachedWorkers.start(python, host, EXAMPLE, "staff",
+    try (TestHost host = host("bob"); AttachedWorkers workers = AttachedWorkers.start(python, host, EXAMPLE, "staff",
         1); RawClient bridge = bridgeClient(host)) {
       assertThat(holdfast(host, "call", "--create", "Employee,args=[\"bob\",1000]", "bob", "raise_salary", "10"))
           .containsExactly("1100.0");
       assertThat(holdfast(host, "ls")).anyMatch(line -> line.contains("bob") && line.contains("Employee"));
       assertThat(bridge.ask("holdfast.object.bob", call("raise_salary", 10)).getJsonObject("body").getDouble("result"))
           .isEqualTo(1210.0);
-      SharedObjects objects = await(SharedObjects.connect(vertx, host.bridge(), key(host)));
+      SharedObjects objects = await(SharedObjects.connect(vertx, host.at("bridge"), key(host)));
       assertThat(await(objects.existing(EmployeeView.class, "bob").raiseSalary(10))).isEqualTo(1331.0);
       assertThat(await(objects.describe("bob")).get("operations")).hasToString("['raise_salary']");
-      try (StockProgram stock = StockProgram.start(directory, List.of(python, "-c", """
+      try (CommandRun stock = CommandRun.program(Path.of("."), Map.of(), List.of(python, "-c", """
           import sys
           from multiprocessing.managers import BaseManager
           sys.path.insert(0, sys.argv[3])
@@ -128,8 +116,8 @@ class HostedObjectsIT {
               client.bob().raise_salary(60)
           except staff.NoBudget as refused:
               print(refused)
-          """, host.at(), host.keyFile(), EXAMPLE.toString()))) {
-        assertThat(stock.ended(DEADLINE_S)).isEqualTo("1464.1\n60 % is too much for bob");
+          """, host.at("python"), host.keyFile(), EXAMPLE.toString()))) {
+        assertThat(stock.output(DEADLINE_S)).isEqualTo("1464.1\n60 % is too much for bob");
       }
       await(objects.drop("bob"));
       assertThat(holdfast(host, "ls")).noneMatch(line -> line.contains("bob"));
@@ -153,20 +141,20 @@ class HostedObjectsIT {
       try {
         await(ledger.note("java-" + (done + 1)));
         done++;
-      } catch (ExecutionException failed) {
+      } catch (HoldfastException failed) {
         long now = System.currentTimeMillis();
         try {
           await(ledger.note("java-late"));
           return new Outcome(done, now, codeOf(failed), "no failure");
-        } catch (ExecutionException again) {
+        } catch (HoldfastException again) {
           return new Outcome(done, now, codeOf(failed), codeOf(again));
         }
       }
     }
   }
 
-  private static String codeOf(ExecutionException failed) {
-    return ((HoldfastException) failed.getCause()).code().label();
+  private static String codeOf(HoldfastException failed) {
+    return failed.code().label();
   }
 
   private static Outcome bridgeClient(RawClient client, long incarnation) {
@@ -211,20 +199,20 @@ class HostedObjectsIT {
   @Test
   void whenTheWorkerIsKilledEachCallEndsSoonAndNothingRanTwice() throws Exception {
     Path notes = directory.resolve("notes.txt");
-    try (ServedHost host = host("kill"); AttachedWorkers workers = AttachedWorkers.start(python, host, TESTS, "hosted",
+    try (TestHost host = host("kill"); AttachedWorkers workers = AttachedWorkers.start(python, host, TESTS, "hosted",
         1); RawClient bridge = bridgeClient(host)) {
-      SharedObjects objects = await(SharedObjects.connect(vertx, host.bridge(), key(host)));
+      SharedObjects objects = await(SharedObjects.connect(vertx, host.at("bridge"), key(host)));
       DictValue options = DictValue.of("args", List.of(notes.toString()));
       long incarnation = await(objects.host().create("Ledger", Optional.of("ledger"), options)).incarnation();
-      try (StockProgram stock = StockProgram.start(directory, List.of(python,
-          TESTS.resolve("call_until_lost.py").toString(), host.at(), host.keyFile(), "ledger"))) {
+      try (CommandRun stock = CommandRun.program(Path.of("."), Map.of(), List.of(python,
+          TESTS.resolve("call_until_lost.py").toString(), host.at("python"), host.keyFile(), "ledger"))) {
         CompletableFuture<Outcome> java = inThread(() -> javaClient(objects.existing(LedgerView.class, "ledger")));
         CompletableFuture<Outcome> json = inThread(() -> bridgeClient(bridge, incarnation));
         ProcessHandle process = awaitCalls(objects, notes, "java", "bridge", "python");
         long killedMs = System.currentTimeMillis();
         process.destroyForcibly();
 
-        String[] said = stock.ended(DEADLINE_S).split(" ");
+        String[] said = stock.output(DEADLINE_S).split(" ");
         Map<String, Outcome> outcomes = Map.of("java", java.get(DEADLINE_S, TimeUnit.SECONDS), "bridge",
             json.get(DEADLINE_S, TimeUnit.SECONDS), "python", new Outcome(Integer.parseInt(said[0]),
             Long.parseLong(said[1]), said[2], said[3]));

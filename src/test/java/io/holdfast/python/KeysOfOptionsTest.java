@@ -1,5 +1,6 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.Await.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,14 +16,12 @@ import io.holdfast.http.HttpOptions;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.SharedKeys;
 import io.holdfast.wire.AuthProof;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +34,6 @@ class KeysOfOptionsTest {
 
   @TempDir
   Path directory;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   @Test
   void whatIsAroundATextIsNoPartOfTheKeyButAllRandomBytesAre() throws Exception {

@@ -3,7 +3,7 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.RawClient;
-import io.holdfast.cli.HoldfastProcess;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.Value;
@@ -131,13 +131,13 @@ class LargeValuesIT {
   @Test
   void everyCallIsAnsweredAndAllThatWasTakenInComesOutAgain(@TempDir Path directory) throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
-    try (HoldfastProcess host = HoldfastProcess.startCommand(Path.of("."),
+    try (CommandRun host = CommandRun.program(Path.of("."),
         Map.of("HOLDFAST_AUTHKEY", new String(StockClient.KEY, StandardCharsets.US_ASCII)),
         List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx" + HEAP,
             "-Dio.netty.jfr.enabled=false", "-cp", System.getProperty("java.class.path"), "io.holdfast.Main", "serve",
             "--data", directory.toString(), "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0",
             "--http", "off"))) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+      JsonObject ready = host.awaitReady();
       List<Client> clients = connect(port(ready, "bridge"), port(ready, "python"));
 
       Queue<String> taken = new ConcurrentLinkedQueue<>();
@@ -153,7 +153,7 @@ class LargeValuesIT {
       for (Client client : clients) {
         client.close();
       }
-      HoldfastProcess.Ended ended = host.terminate().ended();
+      CommandRun.Ended ended = host.terminate().ended();
       assertThat(ended.err()).noneMatch(line -> line.contains("OutOfMemoryError"));
     } finally {
       threads.shutdownNow();
@@ -181,7 +181,7 @@ class LargeValuesIT {
     void play(Client client) throws Exception;
   }
 
-  private static void together(HoldfastProcess host, ExecutorService threads, List<Client> clients, Part part)
+  private static void together(CommandRun host, ExecutorService threads, List<Client> clients, Part part)
       throws Exception {
     List<Future<?>> parts = new ArrayList<>();
     for (Client client : clients) {

@@ -2,12 +2,15 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.kit.TestHost;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,19 +39,19 @@ class ManagerDifferentialIT {
   }
 
   private void assertSame(Python python) throws Exception {
-    try (ServedHost host = ServedHost.start(directory);
-        StockProgram script = StockProgram.start(directory, List.of(python.executable(), SCRIPT, "--at", host.at(),
-            "--authkey-file", host.keyFile(), "--seed", SEED, "--sequences", SEQUENCES))) {
-      assertThat(script.ended(DEADLINE_S)).contains(" 0 differences");
+    try (TestHost host = TestHost.serve(directory);
+        CommandRun script = CommandRun.program(Path.of("."), Map.of(), List.of(python.executable(), SCRIPT,
+            "--at", host.at("python"), "--authkey-file", host.keyFile(), "--seed", SEED, "--sequences", SEQUENCES))) {
+      assertThat(script.output(DEADLINE_S)).contains(" 0 differences");
     }
   }
 
   @Test
   void cpythonsServerEqualsItselfAndPlantedDifferencesAreFound() throws Exception {
     List<Python> pythons = Pythons.all();
-    try (StockProgram script = StockProgram.start(directory, List.of(pythons.get(pythons.size() - 1).executable(),
-        SCRIPT, "--self-check", "--seed", "1", "--sequences", "140"))) {
-      assertThat(script.ended(DEADLINE_S)).endsWith("all of 8 planted differences are found");
+    try (CommandRun script = CommandRun.program(Path.of("."), Map.of(), List.of(pythons.get(pythons.size() - 1)
+        .executable(), SCRIPT, "--self-check", "--seed", "1", "--sequences", "140"))) {
+      assertThat(script.output(DEADLINE_S)).endsWith("all of 8 planted differences are found");
     }
   }
 }

@@ -2,11 +2,14 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,17 +26,17 @@ class MovingIT {
   @TempDir
   Path directory;
 
-  private StockProgram start(Path script, Object... arguments) throws Exception {
+  private CommandRun start(Path script, Object... arguments) throws Exception {
     List<Pythons.Python> pythons = Pythons.all();
     List<String> command = new ArrayList<>(List.of(pythons.get(pythons.size() - 1).executable(), "-B",
         script.toString()));
     List.of(arguments).forEach(argument -> command.add(argument.toString()));
-    return StockProgram.start(directory, command);
+    return CommandRun.program(Path.of("."), Map.of(), command);
   }
 
   private String run(Path script, Object... arguments) throws Exception {
-    try (StockProgram program = start(script, arguments)) {
-      return program.ended(DEADLINE_S);
+    try (CommandRun program = start(script, arguments)) {
+      return program.output(DEADLINE_S);
     }
   }
 
@@ -41,7 +44,7 @@ class MovingIT {
   void aMovedProgramGivesTheSameResultInEachRun() throws Exception {
     assertThat(run(EXAMPLE.resolve("before.py"))).isEqualTo(SOLD);
     List<Pythons.Python> pythons = Pythons.all();
-    try (ServedHost host = ServedHost.start(directory, "--declare", "orders=joinable_queue", "--declare", "stock=dict",
+    try (TestHost host = TestHost.serve(directory, "--declare", "orders=joinable_queue", "--declare", "stock=dict",
         "--declare", "stock_lock=lock", "--declare", "a_lock=lock", "--declare", "a_semaphore=semaphore", "--declare",
         "a_condition=condition", "--declare", "a_list=list", "--declare", "a_value=value,typecode=i,value=3",
         "--declare", "a_namespace=namespace", "--declare", "a_barrier=barrier,parties=1", "--declare", "a_dict=dict");
@@ -49,23 +52,24 @@ class MovingIT {
             "shop:Shop", 1)) {
       assertThat(workers.processes()).isNotEmpty();
       for (int run = 0; run < 2; run++) {
-        assertThat(run(EXAMPLE.resolve("shop.py"), host.at(), host.keyFile(), "open")).isEmpty();
-        try (StockProgram one = start(EXAMPLE.resolve("desk.py"), host.at(), host.keyFile());
-            StockProgram other = start(EXAMPLE.resolve("desk.py"), host.at(), host.keyFile())) {
-          assertThat(run(EXAMPLE.resolve("shop.py"), host.at(), host.keyFile(), "close")).isEqualTo(SOLD);
-          one.ended(DEADLINE_S);
-          other.ended(DEADLINE_S);
+        assertThat(run(EXAMPLE.resolve("shop.py"), host.at("python"), host.keyFile(), "open")).isEmpty();
+        try (CommandRun one = start(EXAMPLE.resolve("desk.py"), host.at("python"), host.keyFile());
+            CommandRun other = start(EXAMPLE.resolve("desk.py"), host.at("python"), host.keyFile())) {
+          assertThat(run(EXAMPLE.resolve("shop.py"), host.at("python"), host.keyFile(), "close")).isEqualTo(SOLD);
+          one.output(DEADLINE_S);
+          other.output(DEADLINE_S);
         }
       }
-      assertThat(run(PROXYTYPES, host.at(), host.keyFile())).isEqualTo("as the table says");
+      assertThat(run(PROXYTYPES, host.at("python"), host.keyFile())).isEqualTo("as the table says");
     }
     assertThat(Files.readString(EXAMPLE.resolve("README.md"))).contains("# " + SOLD);
     withoutWhatWasLeft();
   }
 
   private void withoutWhatWasLeft() throws Exception {
-    ServedHost.start(directory, "--fresh", "a_*", "--fresh", "stock", "--fresh", "nobody").close();
-    assertThat(Files.readString(directory.resolve("serve.log"))).contains("--fresh removed a_")
-        .contains("a_value, stock").doesNotContain("stock_lock").doesNotContain("nobody");
+    try (TestHost host = TestHost.serve(directory, "--fresh", "a_*", "--fresh", "stock", "--fresh", "nobody")) {
+      host.awaitReady();
+      assertThat(host.log()).contains("--fresh removed a_", "a_value, stock").doesNotContain("stock_lock", "nobody");
+    }
   }
 }

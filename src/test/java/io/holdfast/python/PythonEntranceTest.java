@@ -1,5 +1,7 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +27,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
@@ -34,7 +35,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,26 +77,6 @@ class PythonEntranceTest {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
-
-  private void eventually(String what, BooleanSupplier isSo) throws Exception {
-    Promise<Void> so = Promise.promise();
-    long timer = vertx.setPeriodic(5, tick -> {
-      if (isSo.getAsBoolean()) {
-        so.tryComplete();
-      }
-    });
-    try {
-      await(so.future());
-    } catch (java.util.concurrent.TimeoutException e) {
-      throw new AssertionError("it did not happen within a minute: " + what, e);
-    } finally {
-      vertx.cancelTimer(timer);
-    }
-  }
-
   private int port() {
     return entrance.port();
   }
@@ -132,7 +112,7 @@ class PythonEntranceTest {
       one.send(StockClient.request(prices, "acquire"));
       two.send(StockClient.request(stock, "acquire"));
       String[] text = {""};
-      eventually("the deadlock is noticed", () -> {
+      until("the deadlock is noticed", () -> {
         TestCall.call(host, "", "overview").onSuccess(overview -> text[0] = overview.toString());
         return text[0].contains("'reason': 'deadlock'");
       });
@@ -183,7 +163,7 @@ class PythonEntranceTest {
         assertThat(second.isCut()).isTrue();
       }
     }
-    eventually("the place is free again", () -> entrance.connections() == 0);
+    until("the place is free again", () -> entrance.connections() == 0);
     try (StockClient next = StockClient.open(port())) {
       assertThat(next.ask(null, "dummy").kind()).isEqualTo("#RETURN");
     }
@@ -247,7 +227,7 @@ class PythonEntranceTest {
     String queue = StockClient.create(port(), "Queue");
     try (StockClient interrupted = StockClient.lasting(port()); StockClient other = StockClient.lasting(port())) {
       interrupted.send(StockClient.request(queue, "get"));
-      eventually("the get waits", () -> waiting(queue) == 1);
+      until("the get waits", () -> waiting(queue) == 1);
       assertThat(interrupted.ask(queue, "qsize").payload()).isEqualTo(Value.of(0));
       other.ask(queue, "put", Value.of("item"));
       assertThat(interrupted.ask(queue, "qsize").payload()).as("the first get took nothing").isEqualTo(Value.of(1));
@@ -262,7 +242,7 @@ class PythonEntranceTest {
     String queue = await(objects.createOn(loop, "queue", DictValue.of())).name();
     PythonCall get = new PythonCall(Caller.anonymous(), queue, "get", Arguments.none());
     objects.send(get);
-    eventually("the get waits", () -> waiting(queue) == 1);
+    until("the get waits", () -> waiting(queue) == 1);
     Promise<Value> put = Promise.promise();
     loop.execute(() -> { // where the queue is: so the item comes before the queue hears that the call is cancelled
       get.abandon();
@@ -293,7 +273,7 @@ class PythonEntranceTest {
       client.ask(dict, "__setitem__", Value.of("key"), new BytesValue(new byte[30_000_000]));
       client.send(StockClient.request(dict, "get", Value.of("key")));
       client.send(StockClient.request(dict, "__len__"));
-      eventually("it is cut", () -> entrance.connections() == 0);
+      until("it is cut", () -> entrance.connections() == 0);
     }
   }
 
@@ -320,7 +300,7 @@ class PythonEntranceTest {
       idle.ask(dict, "__setitem__", Value.of("key"), new BytesValue(new byte[30_000_000]));
       idle.send(StockClient.request(dict, "get", Value.of("key")));
       assertThat(other.ask(dict, "__len__").payload()).isEqualTo(Value.of(1));
-      eventually("it is cut", () -> entrance.connections() == 1);
+      until("it is cut", () -> entrance.connections() == 1);
       assertThat(idle.isCut()).isTrue();
       assertThat(other.ask(dict, "__len__").payload()).isEqualTo(Value.of(1));
     }
@@ -331,9 +311,9 @@ class PythonEntranceTest {
     String queue = StockClient.create(port(), "Queue");
     StockClient dead = StockClient.lasting(port());
     dead.send(StockClient.request(queue, "get"));
-    eventually("the get waits", () -> waiting(queue) == 1);
+    until("the get waits", () -> waiting(queue) == 1);
     dead.close();
-    eventually("the get is cancelled", () -> waiting(queue) == 0);
+    until("the get is cancelled", () -> waiting(queue) == 0);
     try (StockClient living = StockClient.lasting(port())) {
       living.ask(queue, "put", Value.of("item"));
       assertThat(living.ask(queue, "qsize").payload()).isEqualTo(Value.of(1));
@@ -420,7 +400,7 @@ class PythonEntranceTest {
       assertThat(client.ask(hits, "get").payload()).as("arguments are options").isEqualTo(Value.of(7));
     }
     StockClient.function(port(), "decref", Value.of(first));
-    eventually("it ends with its last reference", () -> !host.has(first));
+    until("it ends with its last reference", () -> !host.has(first));
   }
 
   @Test
@@ -550,7 +530,7 @@ class PythonEntranceTest {
     pass(3 * GRACE_MS);
     assertThat(host.has(list)).isTrue();
     StockClient.function(port(), "decref", Value.of(list));
-    eventually("the list is dropped", () -> !host.has(list));
+    until("the list is dropped", () -> !host.has(list));
     assertThat(StockClient.function(port(), "incref", Value.of(list)).text()).contains("KeyError")
         .contains("no longer exists");
   }
@@ -569,7 +549,7 @@ class PythonEntranceTest {
     }
     Value made = await(new PythonCalls(host).host("create", Value.of("list")));
     String forgotten = Creation.reference(made).name();
-    eventually("an idle object of nobody is dropped", () -> !host.has(forgotten));
+    until("an idle object of nobody is dropped", () -> !host.has(forgotten));
     pass(500);
     try (StockClient client = StockClient.lasting(port())) {
       assertThat(client.ask(neverCalled, "__len__").payload()).isEqualTo(Value.of(0));
@@ -594,7 +574,7 @@ class PythonEntranceTest {
       assertThat(client.ask(inner, "__getitem__", Value.of(0)).payload()).isEqualTo(Value.of(7));
       StockClient.function(port(), "decref", Value.of(inner));
       client.ask(outer, "clear");
-      eventually("the inner list is dropped", () -> !host.has(inner));
+      until("the inner list is dropped", () -> !host.has(inner));
       assertThat(host.has(outer)).isTrue();
     }
   }

@@ -2,11 +2,14 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -33,30 +36,30 @@ class PythonExamplesIT {
     List<String> lines = Files.readAllLines(EXAMPLES.resolve(example).resolve("README.md"));
     String serve = lines.stream().map(SERVE::matcher).filter(Matcher::matches).map(found -> found.group(1)).findFirst()
         .orElseThrow();
-    List<StockProgram> running = new ArrayList<>();
+    List<CommandRun> running = new ArrayList<>();
     List<String> said = new ArrayList<>();
-    try (ServedHost host = ServedHost.start(directory, serve.replace("'", "").split(" "))) {
+    try (TestHost host = TestHost.serve(directory, serve.replace("'", "").split(" "))) {
       try {
         for (String line : lines) {
           Matcher run = RUN.matcher(line);
           if (run.matches()) {
             List<String> command = new ArrayList<>(List.of(python, Path.of(run.group(1)).toAbsolutePath().toString(),
-                host.at(), host.keyFile()));
+                host.at("python"), host.keyFile()));
             command.addAll(run.group(2).isEmpty() ? List.of() : List.of(run.group(2).split(" ")));
-            StockProgram program = StockProgram.start(directory, command);
+            CommandRun program = CommandRun.program(Path.of("."), Map.of(), command);
             running.add(program);
             if (!"&".equals(run.group(3))) {
-              String output = program.ended(DEADLINE_S);
+              String output = program.output(DEADLINE_S);
               assertThat(output).as(line).isEqualTo(run.group(4) == null ? "" : run.group(4));
               said.add(output);
             }
           }
         }
-        for (StockProgram program : running) {
-          program.ended(DEADLINE_S);
+        for (CommandRun program : running) {
+          program.output(DEADLINE_S);
         }
       } finally {
-        running.forEach(StockProgram::close);
+        running.forEach(CommandRun::close);
       }
     }
     assertThat(running).hasSize(commands);

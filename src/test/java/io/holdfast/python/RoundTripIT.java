@@ -2,9 +2,11 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.kit.TestHost;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +36,10 @@ class RoundTripIT {
 
   private static void assertEqual(String python, Map<String, String> environment, int least) throws Exception {
     Path own = Files.createTempDirectory(directory, "host");
-    try (ServedHost host = ServedHost.start(own);
-        StockProgram script = StockProgram.start(own, List.of(python, SCRIPT, host.at(), host.keyFile()),
-            environment)) {
-      String said = script.ended(DEADLINE_S);
+    try (TestHost host = TestHost.serve(own);
+        CommandRun script = CommandRun.program(Path.of("."), environment, List.of(python, SCRIPT, host.at("python"),
+            host.keyFile()))) {
+      String said = script.output(DEADLINE_S);
       Matcher equal = EQUAL.matcher(said);
       assertThat(equal.matches()).as(said).isTrue();
       assertThat(Integer.parseInt(equal.group(1))).isGreaterThanOrEqualTo(least);

@@ -2,8 +2,8 @@ package io.holdfast.python;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.vertx.core.Future;
@@ -39,8 +39,8 @@ class SmallJavaIT {
     List<String> command = new ArrayList<>(HostJvm.command("-Xshare:off", "--limit-modules=java.se,jdk.unsupported"));
     command.addAll(List.of("serve", "--bridge", "127.0.0.1:0", "--http", "127.0.0.1:0", "--python", "127.0.0.1:0",
         "--authkey-file", "key"));
-    try (HoldfastProcess host = HoldfastProcess.startCommand(directory, Map.of(), command)) {
-      JsonObject ready = new JsonObject(host.awaitLine("READY ").substring("READY ".length()));
+    try (CommandRun host = CommandRun.program(directory, Map.of(), command)) {
+      JsonObject ready = host.awaitReady();
       assertThat(StockClient.create(Integer.parseInt(ready.getString("python").replaceAll(".*:", "")), "dict"))
           .isNotEmpty();
       Vertx vertx = Vertx.vertx();

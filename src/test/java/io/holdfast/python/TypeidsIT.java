@@ -3,6 +3,7 @@ package io.holdfast.python;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,10 @@ class TypeidsIT {
   @Test
   void declarationsOfTheCommandLineOverrideTheBuiltInTypeids() throws Exception {
     Files.write(directory.resolve("key"), StockClient.KEY);
-    try (ServedHost host = ServedHost.start(directory, "--authkey-file", "key", "--in-memory",
+    try (TestHost host = TestHost.serve(directory, "--authkey-file", "key", "--in-memory",
         "--declare", "Lock=lock", "--declare", "dict()=dict", "--declare", "get_event({0})=event",
         "--deploy", "Till()=" + Till.class.getName() + ",count=3")) {
-      int port = Integer.parseInt(host.at().substring(host.at().lastIndexOf(':') + 1));
+      int port = Integer.parseInt(host.at("python").substring(host.at("python").lastIndexOf(':') + 1));
       assertThat(StockClient.create(port, "Lock")).startsWith("Lock*");
       assertThat(StockClient.create(port, "dict")).isNotEqualTo(StockClient.create(port, "dict"));
       assertThat(StockClient.create(port, "get_event", Value.of("level one"))).isEqualTo("get_event/level one");

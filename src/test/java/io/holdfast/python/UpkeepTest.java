@@ -1,5 +1,6 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
@@ -9,7 +10,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,10 +42,6 @@ class UpkeepTest {
   void stop() throws Exception {
     await(host.stop()); // what was dropped last has gone then
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   /** A list with one reference. */

@@ -1,14 +1,18 @@
 package io.holdfast.python;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.kit.TestHost;
 import io.holdfast.python.Pythons.Python;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,11 +37,11 @@ class WorkersIT {
     return all.get(all.size() - 1).executable();
   }
 
-  private static String run(String python, ServedHost host, Path program, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of(python, program.toString(), host.at(), host.keyFile()));
+  private static String run(String python, TestHost host, Path program, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of(python, program.toString(), host.at("python"), host.keyFile()));
     command.addAll(List.of(arguments));
-    try (StockProgram client = StockProgram.start(directory, command, Map.of())) {
-      return client.ended(DEADLINE_S);
+    try (CommandRun client = CommandRun.program(Path.of("."), Map.of(), command)) {
+      return client.output(DEADLINE_S);
     }
   }
 
@@ -46,7 +50,7 @@ class WorkersIT {
     String readme = Files.readString(EXAMPLE.resolve("README.md"));
     int begin = readme.indexOf("```\n", readme.indexOf("It prints")) + 4;
     String shown = readme.substring(begin, readme.indexOf("\n```", begin));
-    try (ServedHost host = ServedHost.start(Files.createDirectory(directory.resolve("guide")));
+    try (TestHost host = TestHost.serve(Files.createDirectory(directory.resolve("guide")));
         AttachedWorkers workers = AttachedWorkers.start(newest(), host, EXAMPLE, "staff", 2)) {
       assertThat(run(newest(), host, EXAMPLE.resolve("office.py"))).isEqualTo(shown);
       assertThat(workers.processes()).hasSize(4);
@@ -60,15 +64,16 @@ class WorkersIT {
     String callers = String.valueOf(TestExtent.of(100, 1_000));
     Path own = Files.createDirectory(directory.resolve("many"));
     Files.writeString(own.resolve("short-grace.json"), "{\"limits\": {\"python\": {\"graceMs\": 1000}}}");
-    try (ServedHost host = ServedHost.start(own, "--config", "short-grace.json");
+    try (TestHost host = new TestHost(own, List.of("--config", "short-grace.json")).withOwnKey().asProcess("-Xmx512m")
+        .start();
         AttachedWorkers workers = AttachedWorkers.start(newest(), host, TESTS, "hosted:Office", 1)) {
       Path program = TESTS.resolve("use_hosted.py");
       run(newest(), host, program, "many", "10", callers); // threads and connections that wait for the next calls stay
-      Map<String, long[]> before = host.heap();
+      Map<String, long[]> before = heapOf(host);
       String[] pieces = run(newest(), host, program, "many", String.valueOf(objects), callers).split(" ");
       assertThat(Long.parseLong(pieces[4]) - Long.parseLong(pieces[3])).as("pieces of the worker's memory")
           .isLessThan(4_000 + objects); // an object that is kept has more than six
-      Map<String, long[]> after = host.heap();
+      Map<String, long[]> after = heapOf(host);
       for (String kind : List.of("io.holdfast.python.HostedObjects$Hosted", "io.holdfast.types.pool.PendingTask")) {
         assertThat(after.getOrDefault(kind, new long[1])[0]).as(kind).isLessThan(10); // the latest few may stay
       }
@@ -82,18 +87,18 @@ class WorkersIT {
     PythonPackage cloudpickle = PythonPackage.install("cloudpickle");
     String python = cloudpickle.python().program().toString();
     Path own = Files.createDirectory(directory.resolve("program"));
-    try (ServedHost host = ServedHost.startWithBridge("127.0.0.1:0", own);
+    try (TestHost host = TestHost.serve(own);
         AttachedWorkers workers = AttachedWorkers.start(python, host, cloudpickle.folder(), "cloudpickle", 2);
-        StockProgram program = StockProgram.start(own, List.of(python, TESTS.resolve("own_functions.py").toString(),
-            host.bridge(), host.keyFile()), Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath() + ":"
-            + cloudpickle.folder()))) {
-      program.ended(DEADLINE_S);
+        CommandRun program = CommandRun.program(Path.of("."),
+            Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath() + ":" + cloudpickle.folder()),
+            List.of(python, TESTS.resolve("own_functions.py").toString(), host.at("bridge"), host.keyFile()))) {
+      program.output(DEADLINE_S);
     }
   }
 
   private static void assertServes(Python worker, Python client) throws Exception {
     Path own = Files.createDirectory(directory.resolve(worker + "-" + client));
-    try (ServedHost host = ServedHost.start(own)) {
+    try (TestHost host = TestHost.serve(own)) {
       try (AttachedWorkers workers = AttachedWorkers.start(worker.executable(), host, TESTS, "hosted", 3)) {
         for (String each : List.of("objects", "errors", "pool", "groups", "nested")) {
           run(client.executable(), host, TESTS.resolve("use_hosted.py"), each);
@@ -120,5 +125,19 @@ class WorkersIT {
       tests.add(DynamicTest.dynamicTest("all " + newest, () -> assertServes(newest, newest)));
     }
     return tests;
+  }
+
+  /** How much of its heap is in use, in the columns of a class histogram: instances, bytes. Collects garbage first. */
+  private static Map<String, long[]> heapOf(TestHost host) throws Exception {
+    List<String> jcmd = List.of(System.getProperty("java.home") + "/bin/jcmd", "" + host.pid(), "GC.class_histogram");
+    Map<String, long[]> heap = new HashMap<>();
+    for (String line : succeeded(CommandRun.program(Path.of("."), Map.of(), jcmd).ended()).out()) {
+      String[] columns = line.strip().split("\\s+"); // 1: 345 6789 java.lang.String; the last line: Total 345 6789
+      if (columns.length >= 3 && columns[1].matches("\\d+") && columns[2].matches("\\d+")) {
+        heap.put(columns.length == 3 ? columns[0] : columns[3], new long[] {Long.parseLong(columns[1]),
+            Long.parseLong(columns[2])});
+      }
+    }
+    return heap;
   }
 }

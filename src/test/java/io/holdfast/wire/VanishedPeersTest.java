@@ -1,5 +1,7 @@
 package io.holdfast.wire;
 
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Bridge;
@@ -8,11 +10,9 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
-import io.holdfast.journal.Events;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.netty.channel.Channel;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -85,9 +85,10 @@ class VanishedPeersTest {
   private static void awaitQuestion(String entrance, int port) {
     try (Socket client = new Socket("127.0.0.1", port)) {
       Pattern timer = Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:(\\w+)".formatted(port, client.getLocalPort()));
-      Events.until(() -> Stream.of("tcp", "tcp6").map(table -> timer.matcher(connections(table))).anyMatch(row ->
-          row.find() && Long.parseLong(row.group(1), 16) <= 10 * 100), // in hundredths of a second
-          "the entrance " + entrance + " to ask within 10 s");
+      until(// in hundredths of a second
+          "the entrance " + entrance + " to ask within 10 s",
+          () -> Stream.of("tcp", "tcp6").map(table -> timer.matcher(connections(table))).anyMatch(row -> row.find()
+          && Long.parseLong(row.group(1), 16) <= 10 * 100));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -99,9 +100,5 @@ class VanishedPeersTest {
     } catch (IOException withoutIpv6) {
       return "";
     }
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 }

@@ -8,7 +8,6 @@ import io.holdfast.archive.HostFiles;
 import io.holdfast.archive.Store;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.NoConnection;
-import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
@@ -94,7 +93,7 @@ final class BackupRunCommand implements CliCommand {
       ArchiveWriter writer = retries.forMinutes(() -> new ArchiveWriter(store, plan, ArchiveOptions.observer(terminal),
           System::currentTimeMillis, ArchiveOptions::steadyMs));
       ArchiveRetries.Attempt<?> round = () -> round(terminal, vertx, writer);
-      return Future.succeededFuture(once ? once(terminal, retries, round) : repeat(retries, round, everyMs));
+      return Future.succeededFuture(once ? once(terminal, retries, round) : repeat(terminal, retries, round, everyMs));
     } catch (IOException e) {
       throw new UsageException(ArchiveOptions.reason(e));
     } finally {
@@ -116,8 +115,9 @@ final class BackupRunCommand implements CliCommand {
     }
   }
 
-  private int repeat(ArchiveRetries retries, ArchiveRetries.Attempt<?> round, long everyMs) throws IOException {
-    StopSignal.on(stopped::countDown);
+  private int repeat(Terminal terminal, ArchiveRetries retries, ArchiveRetries.Attempt<?> round, long everyMs)
+      throws IOException {
+    terminal.signals().onStop(stopped::countDown);
     try {
       while (true) {
         long beganMs = retries.run(() -> {

@@ -1,7 +1,6 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
@@ -262,7 +261,7 @@ public final class StateCommand implements CliCommand {
 
   private Future<Integer> follow(Terminal terminal, SharedObjects objects) {
     StateStream<DictValue> states = objects.follow(actors, DictValue.class);
-    StopSignal.on(states::close);
+    terminal.signals().onStop(states::close);
     return print(terminal, states);
   }
 

@@ -1,7 +1,6 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
@@ -67,7 +66,7 @@ public final class WatchCommand implements CliCommand {
   private Future<Integer> watch(Terminal terminal, SharedObjects objects) {
     Promise<Integer> over = Promise.promise();
     Watch watch = objects.watch(name, from);
-    StopSignal.on(() -> {
+    terminal.signals().onStop(() -> {
       watch.pause();
       over.tryComplete(ExitCode.OK);
     });

@@ -1,7 +1,6 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.CliCommand;
-import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.ExitCode;
@@ -160,7 +159,7 @@ public final class WorkerCommand implements CliCommand {
           .redirectInput(dev ? ProcessBuilder.Redirect.INHERIT : ProcessBuilder.Redirect.PIPE);
       Process workers = command.start(); // they watch that pipe, or else their parent, and end with this process
       AtomicBoolean stopped = new AtomicBoolean();
-      StopSignal.onEach(() -> {
+      terminal.signals().onEachStop(() -> {
         if (stopped.getAndSet(true)) {
           workers.destroyForcibly();
         } else {

@@ -1,7 +1,6 @@
 package io.holdfast.cli.serve;
 
 import io.holdfast.access.NamePattern;
-import io.holdfast.cli.terminal.StopSignal;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Cluster;
 import io.holdfast.host.Host;
@@ -64,8 +63,9 @@ final class ServeProcess implements HostProgram {
     Server server = new Server(this, () -> setup);
     Promise<Void> stopRequested = Promise.promise();
     // The default grace is part of the 10 s within which a host exits.
-    StopSignal.on(stopRequested::tryComplete, settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0);
-    StopSignal.onHangUp(server::reload);
+    terminal.signals().onStop(stopRequested::tryComplete,
+        settings.isGiven(Setting.GRACE) ? settings.whole(Setting.GRACE) : 0);
+    terminal.signals().onHangUp(server::reload);
     Promise<Void> served = Promise.promise(); // of no context, because what follows it outlives Vert.x
     openVertx(settings, setup).compose(opened -> {
       vertx = opened;

@@ -22,15 +22,16 @@ import org.jetbrains.annotations.ApiStatus;
  * @param directory the working directory
  * @param interactive whether standard error is a terminal, so that progress can be drawn in place
  * @param onScreen whether standard output is a terminal too, so that a person reads the results
+ * @param signals tells when to stop or to reload
  */
 @ApiStatus.Internal
 public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
-    Path directory, boolean interactive, boolean onScreen) {
+    Path directory, boolean interactive, boolean onScreen, Signals signals) {
 
   /** A terminal whose results a program reads. */
   public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, Path directory,
       boolean interactive) {
-    this(in, out, err, environment, directory, interactive, false);
+    this(in, out, err, environment, directory, interactive, false, new StopSignal());
   }
 
   /** The terminal of this process. */
@@ -40,7 +41,7 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
     boolean interactive = environment.getOrDefault("HOLDFAST_TERMINAL", System.console() == null ? "0" : "1")
         .equals("1");
     return new Terminal(System.in, System.out, System.err, environment, Path.of("").toAbsolutePath(), interactive,
-        interactive && isTerminal(System.console()));
+        interactive && isTerminal(System.console()), new StopSignal());
   }
 
   /** Java 22 to 24 have a console even if the output is a pipe. */
@@ -102,7 +103,7 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
         LogLevels.logger("Server").info("{}", line.replaceFirst("^holdfast: ", ""));
       }
     };
-    return new Terminal(in, out, logged, environment, directory, false);
+    return new Terminal(in, out, logged, environment, directory, false, false, signals);
   }
 
   /** Prints one line to standard error. */

@@ -4,8 +4,8 @@ import static io.holdfast.cli.checklist.ChecklistShell.HOSTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.cli.HoldfastProcess;
 import io.holdfast.client.BridgeAddress;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -41,7 +41,7 @@ class ChecklistIT {
   private Path directory;
   private ChecklistPage page;
   private ChecklistShell shell;
-  private HoldfastProcess worker;
+  private CommandRun worker;
   private List<ChecklistCaller> application = List.of();
   private long sold;
 
@@ -116,8 +116,8 @@ class ChecklistIT {
 
   private void tryOnTestHost() throws Exception {
     List<String> starts = page.commands("serve", 2);
-    final HoldfastProcess host = ready(starts.get(0));
-    HoldfastProcess itsWorker = ready(starts.get(1));
+    final CommandRun host = ready(starts.get(0));
+    CommandRun itsWorker = ready(starts.get(1));
     assertThat(shell.run(page.commands("types"))).contains("cart\ttrue", "stock\ttrue");
     assertThat(shell.run(page.commands("top"))).contains(CALM);
     shell.stop(itsWorker);
@@ -174,7 +174,7 @@ class ChecklistIT {
     List<String> restore = page.commands("backup restore", 4);
     awaitOutput(restore.get(0), "the last good one is");
     shell.run(restore.subList(1, 3));
-    HoldfastProcess trial = ready(restore.get(3));
+    CommandRun trial = ready(restore.get(3));
     assertThat(shell.run(page.commands("state"))).contains("items")
         .contains(shell.attempt("holdfast state @production cart/42").out());
     shell.stop(trial);
@@ -229,8 +229,8 @@ class ChecklistIT {
     }
   }
 
-  private HoldfastProcess ready(String command) throws Exception {
-    HoldfastProcess process = shell.background(command);
+  private CommandRun ready(String command) throws Exception {
+    CommandRun process = shell.background(command);
     process.awaitLine("READY");
     return process;
   }
@@ -239,7 +239,7 @@ class ChecklistIT {
   private void replaceWorker() throws Exception {
     List<String> commands = page.commands("holdfast worker");
     shell.run(commands.subList(0, commands.size() - 1));
-    HoldfastProcess old = worker;
+    CommandRun old = worker;
     worker = ready(commands.get(commands.size() - 1));
     if (old != null) {
       shell.stop(old);

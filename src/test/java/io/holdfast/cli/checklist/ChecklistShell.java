@@ -2,10 +2,9 @@ package io.holdfast.cli.checklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.CommandRun;
-import io.holdfast.cli.HoldfastProcess;
-import io.holdfast.cli.HoldfastProcess.Ended;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.vertx.core.json.JsonObject;
@@ -34,8 +33,8 @@ final class ChecklistShell {
   private final Path directory;
   private final Map<String, String> environment;
   private final Map<String, String> addresses = new HashMap<>();
-  private final Map<String, HoldfastProcess> services = new HashMap<>();
-  private final List<HoldfastProcess> started = new ArrayList<>();
+  private final Map<String, CommandRun> services = new HashMap<>();
+  private final List<CommandRun> started = new ArrayList<>();
 
   ChecklistShell(Path directory) throws IOException {
     this.directory = directory;
@@ -98,8 +97,7 @@ final class ChecklistShell {
   /** Holdfast's commands run in this JVM, which saves the start of another. */
   private Ended execute(String command) throws Exception {
     if (!command.startsWith("holdfast ")) {
-      return logged(command, HoldfastProcess.startCommand(directory, environment,
-          List.of("bash", "-c", command)).ended());
+      return logged(command, CommandRun.program(directory, environment, List.of("bash", "-c", command)).ended());
     }
     String[] parts = command.split(" (?=[|>])", 2);
     Ended ended = logged(command, CommandRun.run(directory, environment, words(parts[0]).toArray(String[]::new)));
@@ -119,13 +117,13 @@ final class ChecklistShell {
   }
 
   /** Starts a command that the page puts into the background. */
-  HoldfastProcess background(String command) throws IOException {
+  CommandRun background(String command) throws IOException {
     assertThat(command).endsWith(" &");
     return startHoldfast(local(command.replace(" &", ""), OWN_MACHINE));
   }
 
-  private HoldfastProcess startHoldfast(String command) throws IOException {
-    HoldfastProcess process = logged(command, HoldfastProcess.startCommand(directory, environment,
+  private CommandRun startHoldfast(String command) throws IOException {
+    CommandRun process = logged(command, CommandRun.program(directory, environment,
         Stream.concat(HostJvm.command("-Xmx256m").stream(), words(command)).toList()));
     started.add(process);
     return process;
@@ -149,7 +147,7 @@ final class ChecklistShell {
   }
 
   /** Sends SIGTERM, and expects a clean end. */
-  void stop(HoldfastProcess process) throws Exception {
+  void stop(CommandRun process) throws Exception {
     Ended ended = logged("SIGTERM", process.terminate().ended());
     started.remove(process);
     assertThat(ended.code()).as("%s", ended).isZero();
@@ -162,8 +160,8 @@ final class ChecklistShell {
   }
 
   void killAll() throws Exception {
-    started.forEach(HoldfastProcess::kill);
-    for (HoldfastProcess process : started) {
+    started.forEach(CommandRun::kill);
+    for (CommandRun process : started) {
       logged("SIGKILL", process.ended());
     }
   }

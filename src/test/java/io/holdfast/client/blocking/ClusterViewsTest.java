@@ -1,5 +1,7 @@
 package io.holdfast.client.blocking;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;

@@ -1,5 +1,6 @@
 package io.holdfast.client.blocking;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.StaleToken;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedCounter;
@@ -43,10 +43,6 @@ abstract class ViewContract {
 
   Vertx vertx;
   SharedObjects objects;
-
-  static <T> T await(Future<T> future) {
-    return LocalCluster.await(future, "an answer");
-  }
 
   void awaitWaiting(String name, int callers) {
     while (!await(objects.describe(name).map(details -> Value.of(callers).equals(details.entries()

@@ -1,5 +1,6 @@
 package io.holdfast.client.plain;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.holdfast.client.worker.Workers;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.kit.Await;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Names;
 import io.holdfast.object.ObjectType;
@@ -234,7 +236,7 @@ class SharedMethodsTest extends WithHost {
 
     PrinterView view = objects.existing(PrinterView.class, name);
     assertThat(Stream.of(view.print(7L), view.print('x'), view.print((Object) 7), view.pair("a", "b"))
-        .map(WithHost::await)).containsExactly("long", "char", "Object", "second");
+        .map(Await::await)).containsExactly("long", "char", "Object", "second");
     assertThatThrownBy(() -> await(objects.call(name, "print", Arguments.positional(Value.none())
         .forOverload("Runnable")))).isInstanceOf(NoSuchOperation.class);
   }

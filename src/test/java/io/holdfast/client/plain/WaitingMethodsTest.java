@@ -1,5 +1,6 @@
 package io.holdfast.client.plain;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.holdfast.bridge.CuttingProxy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.Await;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.plain.PlainClass;
@@ -114,7 +116,7 @@ class WaitingMethodsTest extends WithHost {
     List<Future<Value>> takers = items.stream().map(each -> objects.call(name, "take")).toList();
     awaitWaiting(name, items.size());
     items.forEach(each -> objects.call(name, "put", each));
-    assertThat(takers.stream().map(WithHost::await).map(JavaValues::toJava)).containsExactlyInAnyOrderElementsOf(items);
+    assertThat(takers.stream().map(Await::await).map(JavaValues::toJava)).containsExactlyInAnyOrderElementsOf(items);
   }
 
   @ParameterizedTest

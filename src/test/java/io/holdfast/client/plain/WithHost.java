@@ -1,5 +1,7 @@
 package io.holdfast.client.plain;
 
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.BridgeAddress;
@@ -8,7 +10,6 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.model.JavaValues;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.nio.charset.StandardCharsets;
@@ -58,9 +59,5 @@ abstract class WithHost {
 
   Object detail(String name, String detail) {
     return JavaValues.toJava(await(objects.describe(name)).get(detail));
-  }
-
-  static <T> T await(Future<T> future) {
-    return future.await();
   }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.host.hazelcast;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +19,6 @@ import io.holdfast.host.Cluster;
 import io.holdfast.host.ClusterOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
@@ -40,13 +40,11 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,10 +112,6 @@ class HazelcastMemberTest {
     Vertx first = started.get(0);
     return Future.future(written -> first.runOnContext(queued ->
         first.eventBus().sender(address).write(text).onComplete(written)));
-  }
-
-  private void until(String what, BooleanSupplier isSo) {
-    await(LocalCluster.until(started.get(0), what, Duration.ofSeconds(50), isSo), what);
   }
 
   private void arrives(Vertx at, String text) {

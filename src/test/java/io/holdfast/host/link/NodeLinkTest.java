@@ -1,6 +1,7 @@
 package io.holdfast.host.link;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,6 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.host.TestCall;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -23,7 +23,6 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -92,8 +91,7 @@ class NodeLinkTest {
   }
 
   private Call arrived(int count) {
-    await(LocalCluster.until(vertx, "call " + count + " arrives", Duration.ofSeconds(60),
-        () -> received.size() >= count), "arrival");
+    until("call " + count + " arrives", () -> received.size() >= count);
     return received.get(count - 1);
   }
 
@@ -166,7 +164,7 @@ class NodeLinkTest {
     losing.set(true);
     TestCall lost = forward("queue", "put");
     await(asking.register(), "the link's context, behind the sending");
-    await(LocalCluster.until(vertx, "the message has been lost", Duration.ofSeconds(60), () -> true), "a tick");
+    await(vertx.timer(10), "a tick");
     losing.set(false);
     assertThatThrownBy(() -> await(lost.answer(), "the end of the lost call")).isInstanceOf(Unknown.class)
         .hasMessageContaining("lost");
@@ -242,7 +240,7 @@ class NodeLinkTest {
     List<Value> answers = new CopyOnWriteArrayList<>();
     vertx.eventBus().<Buffer>consumer("holdfast.host.deaf", message -> LinkMessage.readAll(message.body(), 0,
         frame -> answers.add(frame.result)));
-    await(LocalCluster.until(vertx, "the answer", Duration.ofSeconds(60), () -> !answers.isEmpty()), "the answer");
+    until("the answer", () -> !answers.isEmpty());
     assertThat(answers).containsExactly(Value.of("an item"));
   }
 
@@ -255,7 +253,7 @@ class NodeLinkTest {
     String sent = "{\"type\":\"sing\",\"id\":7}";
     vertx.eventBus().send("holdfast.host.answering", Buffer.buffer().appendInt(sent.length()).appendString(sent),
         new DeliveryOptions().addHeader("from", "later"));
-    await(LocalCluster.until(vertx, "an answer", Duration.ofSeconds(60), () -> !answers.isEmpty()), "the answer");
+    until("an answer", () -> !answers.isEmpty());
     assertThat(answers).containsExactly("{\"type\":\"unknown_type\",\"id\":7,\"of\":\"sing\"}");
   }
 

@@ -1,14 +1,13 @@
 package io.holdfast.host.network;
 
-import static io.holdfast.host.LocalCluster.await;
+import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.ClusterOptions;
-import io.holdfast.host.LocalCluster;
 import io.holdfast.host.cluster.Membership.Seed;
 import io.holdfast.host.cluster.NodeTraits;
 import io.holdfast.host.link.Transport.Refused;
-import io.holdfast.journal.Events;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.vertx.core.Future;
@@ -25,7 +24,6 @@ import java.net.SocketException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
@@ -185,10 +182,6 @@ class LinksTest {
     });
   }
 
-  private void until(String what, BooleanSupplier isSo) {
-    await(LocalCluster.until(vertx, what, Duration.ofSeconds(50), isSo), what);
-  }
-
   private void untilLinked(LinkedNode one, LinkedNode other) {
     until("a link", () -> one.links.to(other.id) != null && other.links.to(one.id) != null);
   }
@@ -237,7 +230,7 @@ class LinksTest {
     until("the last message", () -> receiver.received.contains("50"));
     assertThat(receiver.received).isEqualTo(IntStream.rangeClosed(0, 50).mapToObj(String::valueOf).toList());
     receiver.tick(1);
-    Events.until(() -> ask(sender.links.to("receiver")::bytes) == 0, "the confirmation");
+    until("the confirmation", () -> ask(sender.links.to("receiver")::bytes) == 0);
     assertThat(relay.sockets).as("both ends of two connections").hasSize(4);
   }
 
@@ -314,7 +307,7 @@ class LinksTest {
       LinkedNode other = new LinkedNode(each.getKey(), each.getValue().addSeed(oldest.seed()), true);
       other.tick(1);
       oldest.dial(other);
-      Events.until(() -> ask(other.links::hasTriedAll) && ask(oldest.links::hasTriedAll), "both have dialed");
+      until("both have dialed", () -> ask(other.links::hasTriedAll) && ask(oldest.links::hasTriedAll));
       assertThat(ask(other.links::refusal).orElseThrow())
           .startsWith("the host at " + oldest.seed() + " has another " + each.getKey() + "; start this one");
       assertThat(ask(oldest.links::refusal)).isEqualTo(Optional.empty());
@@ -327,7 +320,7 @@ class LinksTest {
     LinkedNode reused = voter("of another cluster");
     LinkedNode host = voter("host");
     host.dial(reused.address() + " removed");
-    Events.until(() -> ask(host.links::hasTriedAll), "it has dialed");
+    until("it has dialed", () -> ask(host.links::hasTriedAll));
     assertThat(host.links.nodes()).isEmpty();
     assertThat(reused.links.nodes()).isEmpty();
   }

@@ -1,5 +1,6 @@
 package io.holdfast.types.collection;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -226,14 +227,6 @@ class CollectionsAgainstPythonTest {
       return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (TimeoutException | InterruptedException e) {
       throw new AssertionError("no answer within a minute", e);
-    }
-  }
-
-  private static <T> T await(Future<T> future) {
-    try {
-      return get(future);
-    } catch (ExecutionException e) {
-      throw new AssertionError(e.getCause());
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.types.lock;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -33,9 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -149,15 +147,5 @@ class LocksAgainstPythonTest {
   private List<DictValue> runPython(String kind, int seed, int count) throws Exception {
     return PythonScript.run(python, SCRIPT, kind, seed, count).stream()
         .map(line -> (DictValue) ValueJson.fromText(line)).toList();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception failure ? failure : e;
-    } catch (TimeoutException e) {
-      throw new AssertionError("no answer within a minute", e);
-    }
   }
 }

@@ -1,4 +1,4 @@
-package io.holdfast.cluster;
+package io.holdfast.kit;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -8,11 +8,11 @@ import org.junit.jupiter.api.extension.TestWatcher;
 public final class HostLogs implements TestWatcher, AfterAllCallback {
   @Override
   public void testFailed(ExtensionContext test, Throwable cause) {
-    HostProcess.STARTED.forEach(host -> System.out.println(host.log()));
+    TestHost.STARTED.forEach(host -> System.out.println(host.log()));
   }
 
   @Override
   public void afterAll(ExtensionContext tests) {
-    HostProcess.STARTED.clear();
+    TestHost.STARTED.clear();
   }
 }

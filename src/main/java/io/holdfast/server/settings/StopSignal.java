@@ -1,47 +1,36 @@
-package io.holdfast.cli.terminal;
+package io.holdfast.server.settings;
 
-import io.holdfast.server.settings.ExitCode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Turns SIGTERM and Ctrl-C into events. A shutdown hook would not do: the exit code would be 143, and the hooks of
  * libraries would run at the same time and break calls that are still being answered.
  */
-@ApiStatus.Internal
-public final class StopSignal {
+final class StopSignal implements Signals {
   /** The documentation promises a stop within 10 s. */
   private static final long LONGEST_STOP_MS = 9_000;
 
-  private StopSignal() {
-  }
-
-  /** Runs the action on a signal. The process exits with 0 a few seconds later at most, whatever the action does. */
-  public static void on(Runnable action) {
-    on(action, 0);
-  }
-
-  /** The same, for an action that may first wait for this grace period. */
-  public static void on(Runnable action, long graceMs) {
+  @Override
+  public void onStop(Runnable action, long graceMs) {
     long longestMs = LONGEST_STOP_MS + graceMs;
-    onEach(() -> {
+    onEachStop(() -> {
       CompletableFuture.delayedExecutor(longestMs, TimeUnit.MILLISECONDS, Runnable::run)
           .execute(() -> Runtime.getRuntime().halt(ExitCode.OK));
       action.run();
     });
   }
 
-  /** Runs the action on each signal, which then has no other effect. */
-  public static void onEach(Runnable action) {
+  @Override
+  public void onEachStop(Runnable action) {
     onEach(action, "TERM", "INT");
   }
 
-  /** Runs the action on each SIGHUP, which then does not end the process. Windows has no such signal. */
-  public static void onHangUp(Runnable action) {
+  @Override
+  public void onHangUp(Runnable action) {
     if (!System.getProperty("os.name").startsWith("Windows")) {
       onEach(action, "HUP");
     }
