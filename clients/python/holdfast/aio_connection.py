@@ -277,6 +277,13 @@ class Connection:
         elif self.stream is not None:
             self._write(cancel(call))
 
+    async def has_run(self, call: Call) -> bool:
+        """Waits for the end of an abandoned call. False if it was cancelled in time, or the host does not answer."""
+        if not call.done:
+            call.wake = self.loop.create_future()
+            await asyncio.wait([call.wake], timeout=self.settings.patience)
+        return call.done and call.error is None
+
     def cancel(self, call: Call) -> None:
         """Asks the host to cancel a call that was sent. The call itself says whether that was in time."""
         call.abandoned = True  # if there is no connection now, the next one hears of it
@@ -315,8 +322,8 @@ class Connection:
         """Releases what a task held that has ended."""
         def free() -> None:
             if described.error is None and self.session.value(described.body)["options"].get("owned", True):
-                tell("a task ended while it held '%s', which is free again. Acquire and release a lock in one task; "
-                     "acquire(timeout=…) needs no wait_for()", described.name)
+                tell("a task ended while it held '%s', which is free again. Acquire and release a lock in one task, "
+                     "or use 'async with'", described.name)
                 for _ in range(count):
                     self._see_through(Call(prefix, op, rest, None))
         described = Call(prefix, "describe", '"', None)

@@ -1,21 +1,23 @@
 """The proxies of all types for asyncio. They have every operation of their type, as a coroutine."""
 # mypy: disable-error-code="no-any-return"
 import asyncio
+import contextlib
 import sys
 import time
-import weakref
 from types import FrameType
 from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple, Type, TypeVar
 
 from . import _aio_operations as operations
 from .actor_names import for_method, method_at
 from .aio_consumer import Consumer
+from .aio_holders import for_calling_task, running_holder
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
-from .callers import Caller, in_task
-from .holders import Claim, Holder
+from .errors import HoldfastError
+from .holders import Claim
 from .options import if_given
+from .protocol import Call
 from .proxy import MOST_MADE
 from .times import Span, Time, in_ms, in_seconds
 from .unreadable import error_text
@@ -23,34 +25,6 @@ from .values import encoded, encoded_named
 
 K = TypeVar("K")
 V = TypeVar("V")
-
-
-class _Holder(Holder):
-    """A task. What it holds when it ends is released, unless a `with` block has it."""
-
-    def __init__(self, task: Any) -> None:
-        super().__init__("a")
-        task.add_done_callback(self.free)
-
-    def caller(self) -> Caller:
-        return in_task(self.name, asyncio.current_task())
-
-    def free(self, task: Any) -> None:
-        for line, *release in self.left_behind():
-            if not line.closed:
-                line.free(*release)
-
-
-_tasks: "weakref.WeakKeyDictionary[Any, _Holder]" = weakref.WeakKeyDictionary()
-
-
-def _holder() -> _Holder:
-    """The running task."""
-    task = asyncio.current_task()
-    holder = _tasks.get(task)
-    if holder is None:
-        holder = _tasks[task] = _Holder(task)
-    return holder
 
 
 class Inner:
@@ -171,23 +145,26 @@ class _Owned(Proxy):
     __slots__ = ()
 
     def _call(self, op: str, *args: Any) -> Answer[Any]:
-        return self._by_task(op, args)
+        if op[:5] == "lease":  # any task can use the hold, and leases that run side by side must not merge
+            return self._by_task(op, args)
+        return for_calling_task(self._by_task, op, args)
 
     async def _by_task(self, op: str, args: Tuple[Any, ...]) -> Any:
         await self
         return await self._call_as(self._claim(op), op, *args)
 
     def _claim(self, op: str) -> Claim:
-        return _holder().claim((self._line, self._prefix), op)
+        return running_holder().claim((self._line, self._prefix), op)
 
     async def _enter(self, side: str, frame: Optional[FrameType]) -> bool:
         await self
-        claim = _holder().entering((self._line, self._prefix), "release" + side, frame)
+        claim = running_holder().entering((self._line, self._prefix), "release" + side, frame)
         return await self._call_as(claim, "acquire" + side)
 
     async def _exit(self, side: str, frame: Optional[FrameType]) -> None:
         await self
-        await self._call_as(_holder().leaving((self._line, self._prefix), "release" + side, frame), "release" + side)
+        claim = running_holder().leaving((self._line, self._prefix), "release" + side, frame)
+        await self._call_as(claim, "release" + side)
 
     async def _call_as(self, claim: Claim, op: str, *args: Any) -> Any:
         tail = self._tail + claim.field
@@ -203,6 +180,8 @@ class _Owned(Proxy):
         if result is True and op[:7] == "acquire":
             self._count(claim, "release" + op[7:], self._permits(args))
             claim.acquired()
+            if self._is_owned():
+                running_holder().acquired(claim, "release" + op[7:], self._permits(args))
         elif op == "downgrade":
             self._count(claim, "release_write", -1)
             self._count(claim, "release_read", 1)
@@ -230,8 +209,11 @@ class _Held(_Owned):
 
     __slots__ = ()
 
-    async def held(self) -> Optional[Held]:
+    def held(self) -> Answer[Optional[Held]]:
         """What the running task has of it now; None if it has nothing."""
+        return for_calling_task(self._held)
+
+    async def _held(self) -> Optional[Held]:
         token = await self._call("token")
         if token is None:
             return None
@@ -242,7 +224,10 @@ class _Held(_Owned):
         return await self._enter("", sys._getframe().f_back)
 
     async def __aexit__(self, *error: Any) -> None:
-        await self._exit("", sys._getframe().f_back)
+        # A cancelled wait for a condition ends without the lock. The failed release must not hide the cancellation.
+        is_cancelled = any(isinstance(each, (asyncio.CancelledError, asyncio.TimeoutError)) for each in error)
+        with contextlib.suppress(RuntimeError) if is_cancelled else contextlib.nullcontext():
+            await self._exit("", sys._getframe().f_back)
 
 
 class Lock(_Held, operations.LockOperations):
@@ -296,8 +281,21 @@ class Condition(_Held, operations.ConditionOperations):
         is over first."""
         return self._call("await", in_ms(timeout), getattr(self, "_name", ""))
 
-    async def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Any:
+    async def _given_up(self, call: Call, args: Tuple[Any, ...]) -> None:
+        """If the cancellation of a wait comes too late, does what the host would have done."""
+        if call.op == "await" and await self._line.has_run(call):
+            with contextlib.suppress(HoldfastError, RuntimeError):
+                if self._line.session.value(call.body):
+                    await Proxy._call(self, "signal", 1, *args[1:])
+                await Proxy._call(self, "release")
+                while self._at.type != "lock":  # each level, until the host refuses
+                    await Proxy._call(self, "release")
+
+    def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Answer[Any]:
         """Waits until the predicate is true. It runs here, with the lock. Returns its last result."""
+        return for_calling_task(self._wait_for, predicate, timeout)
+
+    async def _wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time]) -> Any:
         until = None if timeout is None else time.monotonic() + in_seconds(timeout)
         result = predicate()
         while not result:

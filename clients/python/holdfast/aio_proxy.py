@@ -62,6 +62,7 @@ class Proxy:
             await call.wake
         except asyncio.CancelledError:
             line._abandon(call)
+            await self._given_up(call, args)
             raise
         try:
             result = line.received_by_program(call)
@@ -74,6 +75,9 @@ class Proxy:
         if self._asked is not None:
             self._asked.begun = line.session.begun
         return result
+
+    async def _given_up(self, call: Call, args: Tuple[Any, ...]) -> None:
+        """Undoes what must be undone before the cancelled task continues."""
 
     async def _in_pages(self, pages: Pages) -> Any:
         one = pinned(self)

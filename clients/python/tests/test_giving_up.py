@@ -2,7 +2,7 @@
 import asyncio
 import itertools
 import unittest
-from typing import Any, Tuple
+from typing import Any, Callable, Dict, Tuple
 
 import holdfast
 from holdfast import aio
@@ -56,3 +56,93 @@ class GivingUpTest(unittest.IsolatedAsyncioTestCase):
         if way != "cancel after the answer":
             supply()
         self.assertTrue(await getattr(own, "get" if kind == "Queue" else "acquire" + mode)(*size, timeout=LATEST_S))
+
+
+WRAPPERS: Dict[str, Callable[[Any], Any]] = {
+    "wait_for": lambda call: asyncio.wait_for(call, LATEST_S), "shield": asyncio.shield,
+    "create_task": asyncio.create_task, "gather": asyncio.gather,
+    "gather of wait_for": lambda call: asyncio.gather(asyncio.wait_for(call, LATEST_S))}
+LOCKS = [(kind, "") for kind in ("Lock", "RLock", "Condition", "Semaphore", "BoundedSemaphore")] + [
+    ("RWLock", "_read"), ("RWLock", "_write")]
+
+
+class WrappedCallsTest(unittest.IsolatedAsyncioTestCase):
+    """asyncio runs these calls in tasks of their own."""
+
+    async def asyncSetUp(self) -> None:
+        self.manager: Any = await aio.Manager(HOST, KEY).__aenter__()
+        self.addAsyncCleanup(self.manager.shutdown)
+        self.other: Any = holdfast.Manager(HOST, KEY)
+        self.addCleanup(self.other.shutdown)
+
+    async def make(self, kind: str) -> Tuple[Any, Any]:
+        name = fresh("wrapped")
+        return await getattr(self.manager.named(name), kind)(), getattr(self.other.named(name), kind)()
+
+    async def until_waiting(self, lock: Any, callers: int) -> None:
+        while (await lock.describe())["waiting"] != callers:
+            pass
+
+    async def test_a_lock_belongs_to_the_task_that_asked_for_it(self) -> None:
+        for (kind, side), (way, wrap) in itertools.product(LOCKS, WRAPPERS.items()):
+            with self.subTest(kind=kind, side=side, way=way):
+                lock, _ = await self.make(kind)
+                acquire, release = getattr(lock, "acquire" + side), getattr(lock, "release" + side)
+                await wrap(acquire())
+                await release()
+                await acquire()
+                if not side:
+                    self.assertNotIn(await wrap(lock.held()), (None, [None]))
+                if kind == "Condition":
+                    await wrap(acquire())
+                    await wrap(lock.wait_for(iter((False, True)).__next__, 0.001))
+                await wrap(release())
+
+    async def test_a_call_that_is_handed_to_a_worker_is_the_workers(self) -> None:
+        lock, _ = await self.make("Lock")
+
+        async def work(acquiring: Any) -> None:
+            await acquiring
+            await lock.release()
+
+        for wrap in WRAPPERS.values():
+            await wrap(work(lock.acquire()))
+            self.assertFalse(await lock.locked())
+
+    async def test_a_lock_that_nobody_can_receive_is_released(self) -> None:
+        async def time_out(lock: Any) -> None:
+            with self.assertRaises(asyncio.TimeoutError):
+                await asyncio.wait_for(asyncio.shield(lock.acquire()), 0.001)
+
+        async def begin(lock: Any) -> Any:
+            return asyncio.create_task(lock.acquire())
+
+        for leave in time_out, lambda lock: asyncio.create_task(begin(lock)):
+            lock, other = await self.make("Lock")
+            with other:
+                kept = await leave(lock)
+                await self.until_waiting(lock, 1)
+            self.assertTrue(await lock.acquire(timeout=LATEST_S), kept)
+
+    async def test_a_cancelled_wait_for_a_condition_keeps_neither_lock_nor_signal(self) -> None:
+        async def wait(condition: Any) -> Any:
+            async with condition, condition:
+                return await asyncio.wait_for(condition.wait(), LATEST_S)
+
+        for is_answered in False, True:
+            with self.subTest(is_answered=is_answered):
+                condition, other = await self.make("Condition")
+                tasks = []
+                for waiters in 1, 2:
+                    tasks.append(asyncio.create_task(wait(condition)))
+                    while (await condition.describe()).get("condition_waits") != waiters:
+                        self.assertFalse(tasks[-1].done())
+                tasks[0].cancel()
+                if not is_answered:
+                    await asyncio.wait(tasks[:1])
+                with other:
+                    other.notify()
+                self.assertTrue(await tasks[1])
+                with self.assertRaises(asyncio.CancelledError):
+                    await tasks[0]
+                self.assertFalse(await condition.locked())

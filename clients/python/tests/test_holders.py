@@ -76,7 +76,10 @@ class HoldersTest(unittest.TestCase):
         async def use():
             async with aio.Manager(HOST, KEY) as m:
                 lock = await m.named("ended-%d" % random.randrange(1 << 60)).Lock()
-                self.assertTrue(await asyncio.ensure_future(lock.acquire()))
+
+                async def forget():
+                    return await lock.acquire()
+                self.assertTrue(await asyncio.ensure_future(forget()))
                 self.assertTrue(await lock.acquire(timeout=20))
         asyncio.run(use())
 

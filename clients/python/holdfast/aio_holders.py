@@ -1,0 +1,99 @@
+"""Decides which task holds a lock.
+
+That is the task that calls the method. `shield`, `gather`, `create_task` and, before Python 3.12, `wait_for` run the
+resulting coroutine in a task of its own, which only stands in for the caller."""
+import asyncio
+import sys
+import weakref
+from types import FrameType
+from typing import Any, Callable, Optional, TypeVar
+
+from .aio_proxy import Answer
+from .callers import Caller, in_task
+from .holders import Claim, Holder
+
+V = TypeVar("V")
+
+
+class TaskHolder(Holder):
+    """A task. What it holds when it ends is released, unless a `with` block has it."""
+
+    def __init__(self, task: Any) -> None:
+        super().__init__("a")
+        self.has_ended = False
+        task.add_done_callback(self._free)
+
+    def caller(self) -> Caller:
+        return in_task(self.name, asyncio.current_task())
+
+    def acquired(self, claim: Claim, releasing: str, permits: int) -> None:
+        """The running task has acquired something that only its holder can release."""
+
+    def _free(self, task: Any) -> None:
+        self.has_ended = True
+        for line, *release in self.left_behind():
+            if not line.closed:
+                line.free(*release)
+
+
+class _StandIn(TaskHolder):
+    """A task that only runs one call of another task."""
+
+    def __init__(self, asker: TaskHolder, caller: Caller) -> None:
+        self.name, self.counts = asker.name, asker.counts
+        self._asker, self._caller = asker, caller
+
+    def caller(self) -> Caller:
+        return self._caller
+
+    def acquired(self, claim: Claim, releasing: str, permits: int) -> None:
+        """Releases it if nobody can learn of it: the asker has ended, or nothing refers to this task any more, as after
+        a timeout around `shield`. A task that is awaited lives until its callbacks have run, which is later."""
+        task, was_too_late = weakref.ref(asyncio.current_task()), self._asker.has_ended
+        line, prefix = claim.lock
+
+        def check() -> None:
+            if (was_too_late or task() is None and not self._asker.has_ended) and not line.closed:
+                claim.count(releasing, -permits)
+                claim.released()
+                line.free(prefix, releasing, '","args":[]' + claim.field, permits)
+
+        line.loop.call_soon(check)
+
+
+_tasks: "weakref.WeakKeyDictionary[Any, TaskHolder]" = weakref.WeakKeyDictionary()
+
+
+def running_holder() -> TaskHolder:
+    """The holder for which the running task acts."""
+    task = asyncio.current_task()
+    holder = _tasks.get(task)
+    if holder is None:
+        holder = _tasks[task] = TaskHolder(task)
+    return holder
+
+
+def for_calling_task(method: Callable[..., Answer[V]], *args: Any) -> Answer[V]:
+    """A coroutine that runs the method for the task that is running now."""
+    try:
+        asker = running_holder() if asyncio.current_task() else None
+    except RuntimeError:  # no loop runs in this thread
+        asker = None
+    return method(*args) if asker is None else _run_for(asker, asker.caller(), method, *args)
+
+
+async def _run_for(asker: TaskHolder, caller: Caller, method: Callable[..., Answer[V]], *args: Any) -> V:
+    if asyncio.current_task() not in _tasks and _is_whole_task(sys._getframe()):
+        _tasks[asyncio.current_task()] = _StandIn(asker, caller)
+    return await method(*args)
+
+
+def _is_whole_task(frame: Optional[FrameType]) -> bool:
+    """Whether the running task has only asyncio's own code around this frame."""
+    task: Any = asyncio.current_task()
+    outermost = getattr(task.get_coro(), "cr_frame", None)
+    while frame is not None and frame is not outermost:
+        frame = frame.f_back
+        if frame is None or frame.f_globals.get("__name__") != "asyncio.tasks":
+            return False
+    return True
