@@ -12,6 +12,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.future.FutureBase;
 import io.vertx.core.impl.future.FutureImpl;
+import io.vertx.core.impl.future.PromiseImpl;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -83,6 +84,19 @@ class CallFuture<T> extends FutureImpl<T> {
     super.addListener(listener);
     if (interest != null) {
       interest.listenerCame();
+      if (listener instanceof PromiseImpl<?> promise) {
+        promise.addListener(new PromiseWatch(this));
+      }
+    }
+  }
+
+  /** A promise that something else has completed, such as a timer, can no longer get the result of the call. */
+  record PromiseWatch(CallFuture<?> call) implements Completable<Object> {
+    @Override
+    public void complete(Object result, Throwable failure) {
+      if (call.canBeGivenUp()) {
+        call.interest.listenerLeft(Interest.CLEANUP); // as for Future.any
+      }
     }
   }
 
@@ -114,7 +128,7 @@ class CallFuture<T> extends FutureImpl<T> {
     return this;
   }
 
-  private boolean isSettled() {
+  final boolean isSettled() {
     return super.isComplete();
   }
 

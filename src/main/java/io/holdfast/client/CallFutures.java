@@ -2,6 +2,7 @@ package io.holdfast.client;
 
 import io.vertx.core.Future;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /** Makes the Futures that programs get: a {@link CallFuture} where Vert.x allows it, and otherwise a plain one. */
 final class CallFutures {
@@ -15,6 +16,10 @@ final class CallFutures {
     try {
       return CallFuture.mapping(Future.succeededFuture(true), Function.<Boolean>identity()).succeeded();
     } catch (LinkageError closed) {
+      Module own = CallFutures.class.getModule();
+      LoggerFactory.getLogger(SharedObjects.class).warn("Vert.x is on the module path, which hides timeouts from "
+          + "Holdfast: a wait that the program gives up still takes its item or lock. Start Java with --add-opens "
+          + "io.vertx.core/io.vertx.core.impl.future={}", own.isNamed() ? own.getName() : "ALL-UNNAMED");
       return false;
     }
   }

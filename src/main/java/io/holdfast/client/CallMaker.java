@@ -46,6 +46,7 @@ final class CallMaker {
   private final CallWindow window; // null if nothing keeps answers, or if the path has its own
   private final LostHolds lostHolds;
   private final GivenUpCalls givenUp = new GivenUpCalls();
+  private final LateResults lateResults = new LateResults();
 
   CallMaker(Vertx vertx, CallPath path) {
     this.vertx = vertx;
@@ -128,7 +129,8 @@ final class CallMaker {
    */
   boolean canBeGivenUp(OperationModel operation, Object[] arguments, CallTerms terms) {
     int wait = operation.waitParameter();
-    boolean mayWait = wait < 0 ? Takings.of(operation) == null : !((Wait) arguments[wait]).isNone();
+    boolean mayWait = wait < 0 ? Takings.of(operation) == null
+        : !((Wait) arguments[wait]).isNone() || operation.name().equals("await"); // which waits for its lock, too
     return CallFutures.EXTENSIBLE && terms.onContext() && (mayWait || path.repeats());
   }
 
@@ -138,7 +140,7 @@ final class CallMaker {
     send(CallTarget.of(""), CallRequest.plain("find", Arguments.positional(Value.of(object)), false,
         new Caller(path.session(), "", Call.NOT_REPEATED, 0), Call.NO_DEADLINE, null, null, found), Call.NO_DEADLINE);
     return found.future().map(answer -> JavaValues.toJava((Value) answer, HostOperations.Created.class))
-        .map(its -> Takings.of(new RefValue(its.name(), its.type(), its.incarnation()), operation));
+        .map(its -> Takings.of(new RefValue(its.name(), its.type(), its.incarnation()), operation, false));
   }
 
   void send(CallTarget target, CallRequest request) {
@@ -241,6 +243,10 @@ final class CallMaker {
 
   GivenUpCalls givenUp() {
     return givenUp;
+  }
+
+  LateResults lateResults() {
+    return lateResults;
   }
 
   long nowMs() {

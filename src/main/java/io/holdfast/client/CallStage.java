@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A {@link CallFuture} as a CompletableFuture, and each stage that is derived from it. */
@@ -51,7 +52,7 @@ final class CallStage<T> extends CompletableFuture<T> {
 
   private <U> CallStage<U> derive() {
     if (super.isDone()) {
-      return new CallStage<>(context, new Interest(context, null, Interest.MAP));
+      return new CallStage<>(context, new Interest(context, interest.detached(), Interest.MAP));
     }
     derived.incrementAndGet();
     interest.listenerCame();
@@ -136,6 +137,7 @@ final class CallStage<T> extends CompletableFuture<T> {
     interest.letResultArrive(super::isDone);
     boolean arrived = super.isDone();
     if (!arrived) {
+      interest.warnIfStepHasResult();
       checkDependents(givenUp.incrementAndGet(), 0);
     } else if (ended instanceof InterruptedException) {
       Thread.currentThread().interrupt();
@@ -173,24 +175,26 @@ final class CallStage<T> extends CompletableFuture<T> {
 
   @Override
   public boolean complete(T value) {
-    expire();
-    return super.complete(value);
+    return expire(() -> super.complete(value));
   }
 
   @Override
   public boolean completeExceptionally(Throwable failure) {
-    expire();
-    return super.completeExceptionally(failure);
+    return expire(() -> super.completeExceptionally(failure));
   }
 
   @Override
   public boolean cancel(boolean mayInterrupt) {
-    expire();
-    return super.cancel(mayInterrupt);
+    return expire(() -> super.cancel(mayInterrupt));
   }
 
-  private void expire() {
+  private boolean expire(BooleanSupplier completion) {
     interest.expire();
     interest.letResultArrive(super::isDone);
+    boolean hasExpired = completion.getAsBoolean();
+    if (hasExpired) {
+      interest.warnIfStepHasResult();
+    }
+    return hasExpired;
   }
 }

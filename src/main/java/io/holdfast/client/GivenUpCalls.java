@@ -57,7 +57,7 @@ final class GivenUpCalls {
   }
 
   private static boolean releases(CallRequest request) {
-    return request.operation().startsWith("release");
+    return request.operation().startsWith("release") || request.operation().equals("await");
   }
 
   /**

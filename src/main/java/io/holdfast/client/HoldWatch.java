@@ -18,6 +18,8 @@ final class HoldWatch {
   private long token;
   private String session;
   private long untilMs = LostHolds.NEVER;
+  private int levels; // of a lock; too many if the hold was lost and never released
+  private long leaseMs;
   // the latest that was lost, as the host or this process's clock said
   private long lostToken;
   private HoldEnd lostHow;
@@ -74,12 +76,56 @@ final class HoldWatch {
     return lostHolds.mayHaveEnded(session) ? HoldEnd.SESSION_ENDED : null;
   }
 
+  /** Makes a call of {@code acquire} or {@code lease}. */
+  Future<Object> acquire(Supplier<Future<Object>> call) {
+    return call(call, true);
+  }
+
+  /** Makes a call of {@code release}. */
+  Future<Object> release(Supplier<Future<Object>> call) {
+    synchronized (this) {
+      if (--levels <= 0) {
+        layDown();
+      }
+    }
+    return call.get();
+  }
+
+  synchronized long leaseMs() {
+    return leaseMs;
+  }
+
+  /** The lock is released completely. Returns how often it was held. */
+  synchronized int layDown() {
+    int held = levels;
+    levels = 0;
+    leaseMs = 0;
+    return held;
+  }
+
+  /** A wait for a condition has the lock again. */
+  synchronized void resumed(int held, long itsLeaseMs) {
+    levels += held;
+    leaseMs = itsLeaseMs;
+  }
+
+  private synchronized void entered() {
+    levels++;
+  }
+
   /** Makes any other call, or a batch, and learns from what it grants. */
   <T> Future<T> call(Supplier<Future<T>> call) {
+    return call(call, false);
+  }
+
+  private <T> Future<T> call(Supplier<Future<T>> call, boolean acquires) {
     long sentMs = lostHolds.nowMs();
     String sentIn = lostHolds.session();
     return call.get().map(result -> {
       learn(result, sentMs, sentIn);
+      if (acquires && (result instanceof Optional<?> grant ? grant.isPresent() : Boolean.TRUE.equals(result))) {
+        entered();
+      }
       return result;
     });
   }
@@ -99,6 +145,7 @@ final class HoldWatch {
         : sentMs + SessionLife.surely(grant.waitedMs() + grant.leaseMs());
     untilMs = grant.token() == token ? Math.max(untilMs, until) : until;
     token = grant.token();
+    leaseMs = grant.leaseMs();
     session = sentIn;
   }
 

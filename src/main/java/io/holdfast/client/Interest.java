@@ -42,7 +42,7 @@ final class Interest {
   private volatile Thread completer; // null unless a thread is about to complete the Future
   private volatile boolean unwanted;
   private volatile boolean shared;
-  private volatile boolean taken;
+  private volatile Runnable taken; // null if the chain has taken nothing; else it warns of the loss
   private volatile Interest source; // null if the Future waits for nothing that can be withdrawn
   private boolean isOver; // only saves work, so a thread may see it late
 
@@ -119,7 +119,7 @@ final class Interest {
       synchronized (link) {
         link.listeners += added;
         link.downstream |= reported;
-        int chain = link.downstream | link.ownCode | (link.taken ? TAKEN : 0);
+        int chain = link.downstream | link.ownCode | (link.taken != null ? TAKEN : 0);
         boolean isUnwanted = link.expired || link.listeners <= 0 && (chain & GIVEN_UP) != 0 && !mustFinish(chain);
         if (isUnwanted == link.unwanted) {
           return;
@@ -155,14 +155,38 @@ final class Interest {
 
   // ---------------------------------------------------------------- results
 
-  void markTaken() {
-    taken = true;
+  void markTaken(Runnable warning) {
+    taken = warning;
+  }
+
+  private Runnable takenUpstream() {
+    Interest link = this;
+    while (link != null && link.taken == null) {
+      link = link.source;
+    }
+    return link == null ? null : link.taken;
+  }
+
+  /** The source for a stage that is derived from this completed one. It knows only what the chain has taken. */
+  Interest detached() {
+    Interest ended = new Interest(null, null);
+    ended.taken = takenUpstream();
+    ended.end();
+    return ended;
+  }
+
+  /** A wait for this stage has ended without the result. */
+  void warnIfStepHasResult() {
+    Runnable warning = takenUpstream();
+    if (warning != null && ownCode == MAP) {
+      warning.run();
+    }
   }
 
   void sourceCompleted() {
     Interest completed = source;
-    if (completed != null && completed.taken) {
-      taken = true;
+    if (completed != null && completed.taken != null) {
+      taken = completed.taken;
     }
   }
 
@@ -232,7 +256,7 @@ final class Interest {
       Thread thread = link.completer;
       if (thread != null && thread != Thread.currentThread()) {
         return link.changed != null ? RESULT_GRACE_MS : STEP_GRACE_MS;
-      } else if (link.taken && link.isOver && link != this && ownCode == MAP) {
+      } else if (link.taken != null && link.isOver && link != this && ownCode == MAP) {
         return STEP_GRACE_MS; // an asynchronous step is about to get the item
       }
     }

@@ -9,6 +9,7 @@ import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.StoredRecords;
+import io.holdfast.types.LockOperations;
 import io.holdfast.value.RefValue;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
@@ -109,6 +110,11 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
       return operation.isFluent() ? CallFutures.map(answer, result -> orProxy(result, proxy)) : CallFutures.of(answer);
     }
     if (method.isDefault()) {
+      if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")
+          && arguments[0] instanceof Supplier<?> predicate) {
+        // Its chain begins with the predicate's Future, which has to notice a timeout.
+        arguments[0] = (Supplier<?>) () -> CallFutures.of((Future<?>) predicate.get());
+      }
       return InvocationHandler.invokeDefault(proxy, method, arguments);
     }
     return switch (method.getName()) {
@@ -152,9 +158,11 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     }
     Takings takings = takingsOf(operation);
     if (takings != Takings.NOTHING && calls.canBeGivenUp(operation, arguments, terms)) {
-      Supplier<Future<Takings>> lookUp = () -> reference.found().map(found -> Takings.of(found, operation.name()));
-      return new TakingCall(calls, takings, lookUp, wait, arguments, holder, terms, (given, itsTerms) ->
-          send(operation, given, given == arguments ? values : stored.arguments(operation, given), itsTerms)).begin();
+      Supplier<Future<Takings>> lookUp = () -> reference.found().map(found -> Takings.of(found, operation));
+      TakingCall.Attempts attempts = (given, itsTerms) ->
+          send(operation, given, given == arguments ? values : stored.arguments(operation, given), itsTerms);
+      return new TakingCall(calls, takings, lookUp, wait, arguments, holder, terms,
+          takings == Takings.SIGNAL ? new ConditionWait(calls, this, holder, attempts) : attempts).begin();
     }
     return stored.call(operation, arguments, values, sent -> send(operation, arguments, sent, terms));
   }
@@ -163,7 +171,7 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
   private Takings takingsOf(OperationModel operation) {
     Takings declared = Takings.of(operation);
     RefValue found = declared == null ? reference.found().result() : null;
-    return found == null ? declared : Takings.of(found, operation.name());
+    return found == null ? declared : Takings.of(found, operation);
   }
 
   private Future<Object> send(OperationModel operation, Object[] arguments, Arguments values, CallTerms itsTerms) {
@@ -180,6 +188,8 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     return switch (operation.name()) {
       case "lost" -> hold.lost((Long) arguments[0], call, calls.promise());
       case "token" -> hold.token(call);
+      case "acquire", "lease" -> hold.acquire(call);
+      case "release" -> hold.release(call);
       default -> hold.call(call);
     };
   }

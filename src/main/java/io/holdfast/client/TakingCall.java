@@ -1,5 +1,6 @@
 package io.holdfast.client;
 
+import io.holdfast.client.LateResults.Obstacle;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Origin;
@@ -12,14 +13,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
  * A request for an item or a lock, which takes it only while the program has an {@link Interest} in it.
  *
  * <p>When the program gives up, the call is <em>withdrawn</em>: it is cancelled, and what it has taken goes back. Its
- * Future stays open, and if the program returns to it, the call is made again.
+ * Future stays open, and if the program returns to it, the call is made again. A call that is not
+ * {@linkplain Takings#isCancellable cancellable} is withdrawn only when its answer comes.
  *
  * <p>A program that has returned once probably waits in a loop. It would starve if each round lost its place in the
  * line, or if each answer came between two rounds. So from then on the call <em>lingers</em> before it is withdrawn,
@@ -32,9 +33,19 @@ import java.util.function.Supplier;
 final class TakingCall implements Closeable {
   private static final long LEAST_LINGER_MS = 50;
   private static final long LONGEST_CLOSE_MS = 1_000;
+  private static final long LEAST_WAIT_MS = 20; // a faster answer has not waited
   private static final Runnable NOTHING = () -> { };
   /** Marks the context of a verticle whose waits have failed because it was undeployed. */
   private static final Object UNDEPLOYED = new Object();
+
+  /** Makes the calls of one request. */
+  interface Attempts {
+    Future<Object> send(Object[] arguments, CallTerms terms);
+
+    default Future<Boolean> giveBack(Takings takings, CallMaker calls, ClientCall call, Value result) {
+      return takings.giveBack(calls, call, result);
+    }
+  }
 
   private enum TakingPhase {
     /** No call is under way. */
@@ -55,7 +66,7 @@ final class TakingCall implements Closeable {
   private final int waitParameter;
   private final Caller holder;
   private final CallTerms terms;
-  private final BiFunction<Object[], CallTerms, Future<Object>> send;
+  private final Attempts attempts;
   private final ContextInternal context; // null for none
   private final boolean endsWithVerticle;
   private final Interest interest;
@@ -80,15 +91,14 @@ final class TakingCall implements Closeable {
   /**
    * @param takings null if {@code lookUp} has to say
    * @param waitParameter the index of the {@link Wait} among the arguments; -1 for none
-   * @param send makes one call with these arguments and terms
    */
   TakingCall(CallMaker calls, Takings takings, Supplier<Future<Takings>> lookUp, int waitParameter, Object[] arguments,
-      Caller holder, CallTerms terms, BiFunction<Object[], CallTerms, Future<Object>> send) {
+      Caller holder, CallTerms terms, Attempts attempts) {
     this.calls = calls;
     this.arguments = arguments;
     this.holder = holder;
     this.terms = terms.of(this);
-    this.send = send;
+    this.attempts = attempts;
     this.takings = takings;
     this.lookUp = lookUp;
     this.waitParameter = waitParameter;
@@ -96,14 +106,14 @@ final class TakingCall implements Closeable {
     endsWithVerticle = context != null && context.isDeployment() && Origin.current() == null;
     interest = new Interest(context, this::advance);
     future = new CallFuture<>(context, interest);
-    beganMs = hasTimedWait() ? calls.nowMs() : 0;
+    beganMs = calls.nowMs();
   }
 
   Future<Object> begin() {
-    if (endsWithVerticle && context.get(UNDEPLOYED) != null) {
+    if (endsWithVerticle && context.get(UNDEPLOYED) != null && (takings == null || takings.isCancellable())) {
       if (takings == null) {
         lookUp.get().otherwise(Takings.NOTHING).onSuccess(found -> {
-          if (found == Takings.NOTHING) {
+          if (!found.isCancellable()) {
             lookedUp(found);
             attempt(arguments);
           }
@@ -123,7 +133,7 @@ final class TakingCall implements Closeable {
   }
 
   private void attempt(Object[] given) {
-    send.apply(given, terms).onComplete(this::attemptEnded);
+    attempts.send(given, terms).onComplete(this::attemptEnded);
   }
 
   private boolean hasTimedWait() {
@@ -153,7 +163,7 @@ final class TakingCall implements Closeable {
   /** Must be called before the call is sent. */
   synchronized void sends(ClientCall next) {
     call = next;
-    if ((takings == null || takings == Takings.ITEMS) && !next.caller().repeatable()) {
+    if ((takings == null || takings.usesPutBack()) && !next.caller().repeatable()) {
       next.carry(new ArrayList<>(1));
     }
     if (isCancelled()) {
@@ -206,6 +216,9 @@ final class TakingCall implements Closeable {
     synchronized (this) {
       wasWithdrawn = failure instanceof Cancelled && (isCancelled() || phase == TakingPhase.GIVING_BACK);
       phase = wasWithdrawn ? TakingPhase.IDLE : TakingPhase.OVER;
+      if (wasWithdrawn && takings == Takings.SIGNAL) {
+        takings = Takings.LOCK; // the wait for the signal is over
+      }
       call = null;
       answer = null;
       if (hasCloseHook) {
@@ -260,7 +273,7 @@ final class TakingCall implements Closeable {
   private void advanceOrEndWithVerticle() {
     boolean ends;
     synchronized (this) {
-      ends = undeployed && takings != null && takings != Takings.NOTHING;
+      ends = undeployed && takings != null && takings.isCancellable();
     }
     if (ends) {
       context.put(UNDEPLOYED, true);
@@ -278,7 +291,7 @@ final class TakingCall implements Closeable {
       isLookingUp = false;
     }
     advanceOrEndWithVerticle();
-    if (isWanted()) {
+    if (isWanted() || !found.isCancellable()) {
       calls.givenUp().remove(this);
     }
   }
@@ -317,7 +330,7 @@ final class TakingCall implements Closeable {
     }
     notePresence(isWanted);
     Runnable action = !isStale && (isWanted || lingers()) ? continuation() : withdrawal();
-    if (isAway && phase != TakingPhase.IDLE) {
+    if (isAway && phase != TakingPhase.IDLE && (phase != TakingPhase.SENT || takings.isCancellable())) {
       calls.givenUp().add(this);
     }
     return action;
@@ -364,15 +377,18 @@ final class TakingCall implements Closeable {
   private Runnable withdrawal() {
     ClientCall withdrawn = call;
     Value result = answer;
-    if (phase == TakingPhase.SENT) {
+    if (phase == TakingPhase.SENT && takings.isCancellable()) {
       phase = TakingPhase.CANCELLED;
       return withdrawn == null ? NOTHING : withdrawn::cancel;
     } else if (phase == TakingPhase.ARRIVING || phase == TakingPhase.ANSWERED) {
       phase = TakingPhase.GIVING_BACK;
-      return () -> takings.giveBack(calls, withdrawn, result).onSuccess(isBack -> {
+      return () -> attempts.giveBack(takings, calls, withdrawn, result).onSuccess(isBack -> {
         if (isBack) {
           withdrawn.complete(null, withdrawn.givenUp());
         } else { // the Future keeps it, in case the program returns
+          if (!isWanted()) {
+            warn(withdrawn, result, Obstacle.NO_WAY_BACK);
+          }
           withdrawn.give(result);
         }
       });
@@ -381,16 +397,33 @@ final class TakingCall implements Closeable {
   }
 
   private Runnable delivery(ClientCall answered, Value result) {
-    if (takings == null || takings.areIn(result)) {
-      interest.markTaken();
+    boolean takes = takings == null || takings.areIn(answered, result);
+    if (takes) {
+      interest.markTaken(() -> warn(answered, result, Obstacle.SLOW_STEP));
     }
     return () -> {
       try {
+        if (takes) {
+          ForeignListeners.check(future, calls.nowMs() - beganMs >= LEAST_WAIT_MS,
+              () -> warn(answered, result, Obstacle.FOREIGN_FUTURE));
+        }
         answered.confirm(NOTHING); // an answer that has lingered cannot wait for its receipt: a poll would miss it
         answered.complete(result, null);
       } finally {
         interest.completing(false);
       }
     };
+  }
+
+  private void warn(ClientCall late, Value result, Obstacle obstacle) {
+    Takings known;
+    synchronized (this) {
+      known = takings;
+    }
+    (known == null ? lookUp.get() : Future.succeededFuture(known)).onSuccess(found -> {
+      if (found != Takings.DECLARED && found.areIn(late, result)) {
+        calls.lateResults().warn(late.toString(), obstacle, calls.nowMs());
+      }
+    });
   }
 }

@@ -23,10 +23,16 @@ enum Takings {
   NOTHING,
   ITEMS, LOCK, PERMITS, LIMITER_PERMITS,
   /** Of a shared instance of the JDK's classes, which promise that an interrupted wait takes nothing. */
-  ITEM_OF_JDK, PERMITS_OF_JDK;
+  ITEM_OF_JDK, PERMITS_OF_JDK,
+  /** A condition's signal, with its lock. {@link ConditionWait} gives both back. */
+  SIGNAL,
+  /** Whatever a waiting operation of the program's own type declares as its {@code removal}. */
+  DECLARED,
+  /** The same, but the operation's name suggests a loss if nothing goes back. */
+  PRESUMED;
 
   private static final Set<String> OF_BUILT_IN = Set.of("get", "get_nowait", "get_many", "drain", "lease", "lease_many",
-      "lease_read", "lease_write", "acquire", "acquire_read", "acquire_write");
+      "lease_read", "lease_write", "acquire", "acquire_read", "acquire_write", "await");
   private static final Set<String> OF_JDK_QUEUE = Set.of("take", "take_first", "take_last", "poll", "poll_first",
       "poll_last");
 
@@ -34,12 +40,21 @@ enum Takings {
   static Takings of(OperationModel operation) {
     Class<?> type = operation.method().getDeclaringClass();
     if (!mayBeIn(operation.name())) {
-      return NOTHING;
+      return waitsForData(operation) && !TypeModel.isBuiltIn(type) ? null : NOTHING;
     }
     return type == SharedQueue.class ? ITEMS
+        : type == LockOperations.class && operation.name().equals("await") ? SIGNAL
         : type == LockOperations.class || type == SharedRwLock.class ? LOCK
         : type == SemaphoreOperations.class ? PERMITS
         : type == SharedLimiter.class ? LIMITER_PERMITS : TypeModel.isBuiltIn(type) ? NOTHING : null;
+  }
+
+  static Takings of(RefValue object, OperationModel operation) {
+    return of(object, operation.name(), waitsForData(operation));
+  }
+
+  private static boolean waitsForData(OperationModel operation) {
+    return operation.waitParameter() >= 0 && operation.answersWithData();
   }
 
   /** Whether an operation of this name takes something at any type. */
@@ -47,38 +62,56 @@ enum Takings {
     return OF_BUILT_IN.contains(operation) || OF_JDK_QUEUE.contains(operation);
   }
 
-  static Takings of(RefValue object, String operation) {
+  static Takings of(RefValue object, String operation, boolean waitsForData) {
     if (object.incarnation() == CallTarget.ANY) {
       return NOTHING; // an actor, whose type may have any name
     }
     Takings ofType = switch (object.type()) {
       case "queue", "joinable_queue" -> ITEMS;
-      case "lock", "rlock", "rwlock", "condition" -> LOCK;
+      case "lock", "rlock", "rwlock", "condition" -> operation.equals("await") ? PRESUMED : LOCK;
       case "semaphore", "bounded_semaphore" -> PERMITS;
       case "limiter" -> LIMITER_PERMITS;
       case "plain_semaphore" -> PERMITS_OF_JDK;
       case "array_blocking_queue", "linked_blocking_queue", "linked_blocking_deque", "linked_transfer_queue",
           "priority_blocking_queue", "synchronous_queue" -> ITEM_OF_JDK;
-      default -> NOTHING;
+      case "pool" -> NOTHING;
+      default -> DECLARED;
     };
+    if (ofType == DECLARED) {
+      boolean isPresumed = OF_JDK_QUEUE.contains(operation) || operation.equals("acquire");
+      return isPresumed ? PRESUMED : waitsForData ? DECLARED : NOTHING;
+    }
     return (ofType == ITEM_OF_JDK ? OF_JDK_QUEUE : OF_BUILT_IN).contains(operation) ? ofType : NOTHING;
   }
 
+  /** Whether the call can be cancelled and made again. Any other keeps waiting, and only its answer goes back. */
+  boolean isCancellable() {
+    return this != NOTHING && this != SIGNAL && this != DECLARED && this != PRESUMED;
+  }
+
+  boolean usesPutBack() {
+    return this == ITEMS || this == DECLARED || this == PRESUMED;
+  }
+
   boolean isHold() {
-    return this == LOCK || this == PERMITS || this == PERMITS_OF_JDK;
+    return this == LOCK || this == SIGNAL || this == PERMITS || this == PERMITS_OF_JDK;
   }
 
   /** Whether this result leaves the program with something to work on or to release. */
-  boolean areIn(Value result) {
-    return this == ITEMS || this == PERMITS_OF_JDK || this == ITEM_OF_JDK && result != Value.none()
-        || isHold() && result.truth();
+  boolean areIn(ClientCall call, Value result) {
+    return switch (this) {
+      case NOTHING, LIMITER_PERMITS -> false;
+      case ITEMS, PERMITS_OF_JDK, SIGNAL, DECLARED -> true;
+      case LOCK, PERMITS -> result.truth();
+      case ITEM_OF_JDK, PRESUMED -> !result.equals(call.operation().equals("acquire") ? BoolValue.FALSE : Value.none());
+    };
   }
 
   /** Completes with true if the call has had no effect after all. Never fails. */
   Future<Boolean> giveBack(CallMaker calls, ClientCall call, Value result) {
-    if (!areIn(result)) {
+    if (!areIn(call, result)) {
       return Future.succeededFuture(false);
-    } else if (this == ITEMS) {
+    } else if (usesPutBack()) {
       return call.putBack();
     } else if (this == ITEM_OF_JDK) {
       return calls.followUp(call, call.operation().replaceFirst("take|poll", "offer"), Arguments.positional(result))

@@ -155,6 +155,10 @@ abstract class GivingUpContract {
 
   private Map<String, ThrowingConsumer<Future<?>>> ways() {
     Map<String, ThrowingConsumer<Future<?>>> all = waysOfThreads();
+    all.put("a promise that fails", call -> Future.<Object>future(promise -> {
+      call.onComplete(promise);
+      promise.fail("too late");
+    }));
     all.put("timeout", GivingUpContract::timeOut);
     all.put("map.compose.timeout", call -> timeOut(call.map(String::valueOf).compose(Future::succeededFuture)));
     all.put("other steps and timeout", call -> timeOut(call.onFailure(why -> { }).expecting(result -> true).mapEmpty()
@@ -218,6 +222,44 @@ abstract class GivingUpContract {
       object.takeAll.get();
       awaitWaiting(object.name, 1);
     });
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aConditionPassesOnItsSignalAndItsLockUntilTheProgramReturns() {
+    return ways().entrySet().stream().map(way -> dynamicTest(way.getKey(), () -> {
+      String name = newName();
+      LockOperations own = objects.rlock(name);
+      LockOperations next = objects.rlock(name);
+      await(own.lease().compose(held -> own.acquire()));
+      AtomicInteger checks = new AtomicInteger();
+      Future<Boolean> call = way.getKey().equals("timeout")
+          ? own.waitFor(() -> Future.succeededFuture(checks.getAndIncrement() > 0), LONG, "c") : own.await(LONG, "c");
+      await(next.acquire());
+      Future<Boolean> signalled = next.await(LONG, "c");
+      way.getValue().accept(call);
+      until(() -> !((CallFuture<?>) call).interest.isWanted()); // some ways reach the call through a later step
+      await(own.acquire().compose(held -> own.signal(1, "c")).compose(done -> own.release()));
+      assertThat(await(signalled)).isTrue();
+      await(next.release());
+      assertThat(await(call)).isTrue();
+      assertThat(await(objects.describe(name)).get("levels")).isEqualTo(Value.of(2));
+    }));
+  }
+
+  @Test
+  void aReleaseAfterTheTimeoutSwallowsNoSignal() {
+    String name = newName();
+    LockOperations own = objects.condition(name);
+    LockOperations next = objects.condition(name);
+    await(own.acquire());
+    timeOut(own.await());
+    await(next.acquire());
+    await(on(((VertxInternal) vertx).createEventLoopContext(), () -> {
+      next.signal();
+      Future<Boolean> signalled = next.await();
+      own.release();
+      return signalled;
+    }));
   }
 
   @TestFactory

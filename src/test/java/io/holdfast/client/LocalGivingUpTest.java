@@ -1,19 +1,176 @@
 package io.holdfast.client;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.model.Operation;
+import io.holdfast.model.SharedType;
+import io.holdfast.model.Wait;
+import io.holdfast.object.ObjectType;
+import io.holdfast.object.SharedObject;
+import io.holdfast.object.WaitLine;
+import io.holdfast.types.SharedQueue;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.slf4j.LoggerFactory;
 
 /** Giving up in the host's own JVM, where calls have no request ids. */
 class LocalGivingUpTest extends GivingUpContract {
+  private final Logger logger = (Logger) LoggerFactory.getLogger(SharedObjects.class);
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
   @BeforeAll
   void start() {
+    log.list = new CopyOnWriteArrayList<>();
+    log.start();
+    logger.addAppender(log);
     vertx = Vertx.vertx();
+    await(Host.start(vertx, new HostOptions().addType(ObjectType.of(TicketsObject.class))));
     objects = SharedObjects.connect(vertx).await();
   }
 
   @AfterAll
   void stop() {
+    logger.detachAppender(log);
     vertx.close().await();
+  }
+
+  private List<String> warnings(String call) {
+    return log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.startsWith(call)).toList();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aForeignFutureGetsItsItemWithAWarningIfNobodyWaits() {
+    Map<String, Function<Future<String>, Future<?>>> chains = Map.of(
+        "compose", call -> Future.succeededFuture().compose(other -> call).onFailure(why -> { }),
+        "all", call -> Future.all(call, Future.succeededFuture()).map(both -> both.resultAt(0)),
+        "promise", call -> Future.<String>future(call::onComplete));
+    return chains.keySet().stream().flatMap(chain -> Stream.of("timeout", "await", "stage", "patient").map(way ->
+        dynamicTest(chain + ", " + way, () -> {
+          SharedQueue<String> jobs = objects.queue(chain + way, String.class);
+          Future<?> foreign = chains.get(chain).apply(jobs.get());
+          switch (way) {
+            case "timeout" -> timeOut(foreign);
+            case "stage" -> foreign.toCompletionStage().toCompletableFuture().cancel(true);
+            default -> catchThrowable(() -> foreign.await(25, MILLISECONDS));
+          }
+          boolean waits = way.equals("patient");
+          Thread waiter = new Thread(waits ? foreign::await : () -> { });
+          waiter.start();
+          until(() -> waiter.getState() == (waits ? Thread.State.WAITING : Thread.State.TERMINATED));
+          await(jobs.put("job").compose(done -> jobs.size()));
+          until(() -> "job".equals(foreign.result()) && warnings(chain + way + ".get").size() == (waits ? 0 : 1));
+        })));
+  }
+
+  @Test
+  void warningsAreLimitedInEachMinute() {
+    LateResults late = new LateResults();
+    for (int second = 0; second < 120; second++) {
+      late.warn("flood-" + second / 2, LateResults.Obstacle.NO_WAY_BACK, second * 1_000L);
+    }
+    assertThat(warnings("flood-")).hasSize(2 * LateResults.MOST_PER_MINUTE).doesNotHaveDuplicates();
+  }
+
+  public static class OwnInbox extends LinkedBlockingQueue<String> {
+    private static final long serialVersionUID = 1;
+  }
+
+  @Test
+  void whatCannotGoBackIsReported() {
+    Future<?> both = Future.all(objects.queue("half").get(), objects.queue("never").get());
+    Future.<Object>future(limited -> {
+      both.onComplete(limited);
+      await(objects.queue("half").put(Value.of(1)).compose(done -> objects.queue("half").size()));
+      limited.fail(new TimeoutException());
+    });
+    await(vertx.deployVerticle(SharedVerticle.ofPlain("inbox", new OwnInbox())));
+    Future<?> taken = objects.call("inbox", "take");
+    timeOut(taken);
+    objects.call("inbox", "release"); // it must not wait for the take, or hold up the put
+    objects.call("inbox", "put", "job");
+    await(objects.queue("queued", String.class).put("job"));
+    Future<?> early = objects.queue("queued").get();
+    await(early);
+    early.toCompletionStage().toCompletableFuture().thenApplyAsync(job -> job, never -> { }).orTimeout(1, MILLISECONDS);
+    until(() -> Stream.of("half.get", "inbox.take", "queued.get").allMatch(call -> warnings(call).size() == 1));
+    assertThat(await(taken)).isEqualTo(Value.of("job"));
+  }
+
+  @SharedType("tickets")
+  public interface Tickets {
+    @Operation
+    Future<String> draw(Wait wait);
+
+    @Operation
+    Future<Long> add(long count);
+  }
+
+  static final class TicketsObject extends SharedObject<TicketsObject.Fact> implements Tickets {
+    sealed interface Fact {
+      long count();
+    }
+
+    record Added(long count) implements Fact {
+    }
+
+    private long left;
+    private final WaitLine waiting = openWhile(() -> left > 0);
+
+    public Future<String> draw(Wait wait) {
+      return waiting.enterOr(wait, () -> null, () -> "ticket " + add(-1).result());
+    }
+
+    public Future<Long> add(long count) {
+      commit(new Added(count));
+      return Future.succeededFuture(left);
+    }
+
+    protected void apply(Fact fact) {
+      left += fact.count();
+    }
+
+    protected Runnable undo(Fact fact) {
+      return () -> left -= fact.count();
+    }
+
+    protected BooleanSupplier putBack(Fact fact) {
+      return () -> add(-fact.count()).succeeded();
+    }
+
+    protected Stream<Fact> snapshot() {
+      return Stream.of(new Added(left));
+    }
+  }
+
+  @Test
+  void aTypeOfTheProgramTakesBackWhatItDeclares() {
+    Tickets tickets = objects.object(Tickets.class, "tickets", DictValue.of());
+    timeOut(tickets.draw(Wait.forever()));
+    await(tickets.add(1));
+    assertThat(await(tickets.draw(Wait.forever()))).isEqualTo("ticket 0");
   }
 }
