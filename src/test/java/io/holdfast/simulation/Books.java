@@ -1,20 +1,21 @@
 package io.holdfast.simulation;
 
 import io.holdfast.actor.state.StateCalls;
+import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.FactObject;
+import io.holdfast.actor.store.FactSheet;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.simulation.Book.Stored;
 import io.holdfast.value.StringValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -32,11 +33,11 @@ final class Books {
 
   private final World world;
   private final Promises promises;
-  private final Map<Long, String> names = new HashMap<>(); // by incarnation
+  private final Map<Long, FactSheet> sheets = new TreeMap<>(); // by incarnation
   private final Map<String, List<Book>> histories = new HashMap<>();
-  private final Set<String> waiting = new HashSet<>(); // the stored messages and reminders
   private final List<Asked> edits = new ArrayList<>();
   private final List<Consumer<BookChange>> watchers = new ArrayList<>();
+  private final Map<String, Long> nextWorkMs = new HashMap<>(); // by customer; a run asks after each event
 
   Books(World world, Promises promises) {
     this.world = world;
@@ -81,23 +82,37 @@ final class Books {
         && after.meansTheSameAs(before.withState(before.state().withNote(id)))));
   }
 
-  /** Returns true if no customer has a message, request, task or reminder that has yet to end. */
-  boolean areAtRest() {
-    return waiting.isEmpty();
+  /** When the next message, task, reminder or expiry of any customer is due, on the wall clock. */
+  long nextWorkMs() {
+    return nextWorkMs.isEmpty() ? ActorData.NEVER : Collections.min(nextWorkMs.values());
   }
 
-  /** The same for one customer. */
+  /** Returns true if the customer has no message, request, task or reminder that has yet to end. */
   boolean isAtRest(String actor) {
-    return waiting.stream().noneMatch(call -> call.startsWith(actor + " "));
+    return factsOf(actor, ActorFact.class)
+        .noneMatch(fact -> fact instanceof ActorFact.MessageSent || fact instanceof ActorFact.ReminderSet);
+  }
+
+  /** The customer's facts of this kind that are still in force. */
+  <T> Stream<T> factsOf(String actor, Class<T> kind) {
+    return sheets.values().stream().filter(sheet -> sheet.actor.equals(actor)).flatMap(sheet -> sheet.all(kind));
+  }
+
+  Map<Long, FactSheet> sheetsIn(int partition) {
+    Map<Long, FactSheet> own = new TreeMap<>(sheets);
+    own.values().removeIf(sheet -> promises.layout().partitionOf(sheet.actor) != partition);
+    return own;
   }
 
   private void committed(StoredRecord record) {
-    String actor = names.get(record.incarnation());
+    FactSheet sheet = sheets.get(record.incarnation());
+    String actor = sheet == null ? null : sheet.actor;
     if (record instanceof JournalRecord.Made made && histories.containsKey(made.object())) {
       world.require(!of(made.object()).exists(), () -> made.object() + " is made again, though it has a state");
-      names.put(made.incarnation(), made.object());
+      sheets.put(made.incarnation(), new FactSheet(made.object()));
     } else if (actor != null && record instanceof JournalRecord.Dropped) {
-      world.require(!of(actor).exists(), () -> actor + " is dropped, though it has a state");
+      world.require(sheet.parts.isEmpty(), () -> actor + " is dropped, though it has " + sheet.parts.keySet());
+      sheets.remove(record.incarnation());
     } else if (actor != null && record instanceof StoredRecord.Turn turn) {
       Book before = of(actor);
       Book after = before;
@@ -105,32 +120,18 @@ final class Books {
       for (byte[] bytes : turn.facts()) {
         Object fact = FactObject.STORED.facts().decode(bytes);
         after = apply(after, fact);
-        noteWaiting(actor, fact);
+        sheet.apply(fact);
+        world.require(!(fact instanceof ActorFact.MessageFailed failed) || failed.op().equals("accept"),
+            () -> actor + " keeps " + fact);
         isOnlyBookkeeping &= fact instanceof ActorFact.AnswersStored || fact instanceof ActorFact.StateNumbered
-            || fact instanceof ActorFact.EntriesMixed;
+            || fact instanceof ActorFact.EntriesMixed || fact instanceof ActorFact.ReminderSet;
       }
+      nextWorkMs.put(actor, sheet.nextWorkMs());
       if (turn.stamp() != null && !isOnlyBookkeeping) {
         changed(turn.stamp(), before, new Book(actor, before.index() + 1, after.state(), after.lines()));
       } else {
         world.require(after == before, () -> actor + " has a change that its history would not show");
       }
-    }
-  }
-
-  /** The log stores requests, tasks and their outcomes as messages. */
-  private void noteWaiting(String actor, Object fact) {
-    if (fact instanceof ActorFact.MessageSent sent) {
-      waiting.add(actor + " message " + sent.number());
-    } else if (fact instanceof ActorFact.MessageDelivered delivered) {
-      waiting.remove(actor + " message " + delivered.number());
-    } else if (fact instanceof ActorFact.ReminderSet set) {
-      waiting.add(actor + " reminder " + set.name());
-    } else if (fact instanceof ActorFact.ReminderEnded ended) {
-      waiting.remove(actor + " reminder " + ended.name());
-    } else if (fact instanceof ActorFact.Deleted) {
-      waiting.removeIf(call -> call.startsWith(actor + " reminder "));
-    } else if (fact instanceof ActorFact.MessageFailed failed) {
-      world.require(false, () -> actor + " keeps " + failed.op() + " as failed: " + failed.error());
     }
   }
 

@@ -25,7 +25,7 @@ final class CallsWorkload extends Workload {
   /** The other clients of a leader that is cut off soon wait for a change, and would never see it answer wrongly. */
   private void readAgainAndAgain(SimulatedClient reader) {
     world.after(READ_EVERY_MS, () -> {
-      if (!scene.isOver) {
+      if (!scene.isResting) {
         scene.expect("a read", read(reader)).onComplete(done -> readAgainAndAgain(reader));
       }
     });

@@ -4,6 +4,7 @@ import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.StoredRecord;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,16 +22,17 @@ final class Consensus {
   private static final int TICK_MS = 100;
   private static final int USUAL_COMMIT_US = 2_000;
 
-  /** The state after so many entries. */
-  record Snapshot(int entries, List<StoredRecord> records) {
+  /** The state after so many entries. Only a checkpoint has files; else they are null. */
+  record Snapshot(int entries, List<StoredRecord> records, Path files) {
   }
 
-  final List<byte[]> entries = new ArrayList<>();
+  /** The records of each entry, decoded once for all voters. */
+  final List<List<StoredRecord>> entries = new ArrayList<>();
   final int partition;
   /** The log of each voter in its latest process. */
   final Map<String, SimulatedLog> logs = new TreeMap<>();
   List<String> voters = List.of();
-  Snapshot snapshot = new Snapshot(0, List.of());
+  Snapshot snapshot = new Snapshot(0, List.of(), null);
   /** Then each hand-over fails. */
   boolean refusesTransfers;
   private final World world;
@@ -178,9 +180,10 @@ final class Consensus {
   }
 
   private void append(byte[] entry) {
-    entries.add(entry);
+    List<StoredRecord> records = new ArrayList<>();
+    entries.add(records);
     world.steps++;
-    Entry.Header header = reader.read(entry, committed);
+    Entry.Header header = reader.read(entry, committed.andThen(records::add));
     protocol = Math.max(protocol, header.protocol());
     numbers = Math.max(numbers, header.numbers());
   }

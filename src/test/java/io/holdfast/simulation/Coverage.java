@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  */
 final class Coverage {
   private static final String PARTITIONS = "partitions";
-  private static final String FILES = "files";
+  private static final String SMALL_HEAP = "a small heap";
 
   private final Map<String, Integer> runs = new TreeMap<>(); // how many have tested each subject
 
   Coverage() {
     for (Workload.Kind kind : Workload.Kind.values()) {
-      Stream.of(Workload.Kind.values(), Fault.values(), new Object[] {PARTITIONS, FILES}).flatMap(Stream::of)
+      Stream.of(Workload.Kind.values(), Fault.values(), new Object[] {PARTITIONS, SMALL_HEAP}).flatMap(Stream::of)
           .forEach(other -> count(kind + " with " + other, false));
     }
   }
@@ -33,7 +33,7 @@ final class Coverage {
         workloads.forEach((other, its) -> count(kind + " with " + other, meet(objects, objectsOf(its))));
         struck.forEach(fault -> count(kind + " with " + fault, true));
         count(kind + " with " + PARTITIONS, mix.partitions() > 1);
-        count(kind + " with " + FILES, mix.heapBytes().isPresent());
+        count(kind + " with " + SMALL_HEAP, mix.heapBytes().orElse(SimulatedDisk.ROOMY) < SimulatedDisk.ROOMY);
       }
     });
   }

@@ -5,6 +5,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.Index;
+import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.error.HoldfastException;
@@ -70,6 +71,13 @@ public interface Customer {
   /** Changes nothing unless the number of bookings is even. */
   Future<Boolean> bringIfEven(String id, String ledger);
 
+  /** Sends the other customer a message that it may refuse. */
+  Future<Boolean> offer(String id, String other);
+
+  /** Throws unless the number of bookings is a multiple of 3. */
+  @Internal
+  Future<Boolean> accept(String id);
+
   /** Makes a request of the ledger, a request of the other customer, and a task. */
   Future<Boolean> order(String id, String ledger, String other);
 
@@ -106,8 +114,11 @@ public interface Customer {
     return 1 + Math.floorMod(id.hashCode(), 9);
   }
 
-  /** Succeeds, fails or hangs. */
+  /** Succeeds, fails, hangs, or asks for a long pause. */
   private static Future<String> work(String id) {
+    if (id.endsWith("7" + WORKED) && TaskAttempt.current().number() == 1) {
+      throw new RetryAfter(Duration.ofHours(2), "closed for lunch");
+    }
     int luck = Math.floorMod(id.hashCode() * TaskAttempt.current().number(), 5);
     return luck < 2 ? Future.succeededFuture(id) : luck < 4 ? Future.failedFuture("no luck")
         : Promise.<String>promise().future();
@@ -190,6 +201,17 @@ public interface Customer {
     @Override
     public Future<Boolean> bringIfEven(String id, String ledger) {
       return state().bookings() % 2 == 0 ? bring(id, ledger, 0) : Future.succeededFuture(false);
+    }
+
+    @Override
+    public Future<Boolean> offer(String id, String other) {
+      send(Customer.class, other, Customer::accept, id + SENT);
+      return book(id);
+    }
+
+    @Override
+    public Future<Boolean> accept(String id) {
+      return state().bookings() % 3 == 0 ? book(id) : Future.failedFuture("not now");
     }
 
     @Override

@@ -26,7 +26,7 @@ final class DeletionsWorkload extends Workload {
       case 1 -> edit(client, id, seen, seen.deleted(), "mend_state", List.of(), null, null, true);
       default -> book(client, id, seen.actor());
     };
-    return act.compose(done -> scene.audit(client, seen.actor()));
+    return act.compose(done -> scene.readStatement(client, seen.actor()));
   }
 
   private Future<?> close(SimulatedClient client, String id, Book seen) {

@@ -44,7 +44,7 @@ final class EditsWorkload extends Workload {
             Customer.LINES, key, changes);
       }
     };
-    return act.recover(tolerate(e -> isTooNew(seen, e))).compose(done -> scene.audit(client, seen.actor()));
+    return act.recover(tolerate(e -> isTooNew(seen, e))).compose(done -> scene.readStatement(client, seen.actor()));
   }
 
   private Future<?> revert(SimulatedClient client, String id, Book seen, Book past) {

@@ -91,4 +91,12 @@ final class KeysWorkload extends Workload {
   void check(SimulatedClient client) {
     payments.forEach(payment -> world.await("the repeat of " + payment, pay(client, payment)));
   }
+
+  @Override
+  void checkAfterDays(SimulatedClient client) {
+    payments.stream().limit(3).forEach(old -> {
+      world.await("the expired key of " + old, call(client, new Payment(old.actor, old.id, -1), old.id + " again"));
+      promises.acknowledged(old.id + " again");
+    });
+  }
 }

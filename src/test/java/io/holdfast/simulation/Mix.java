@@ -13,13 +13,16 @@ import java.util.stream.Stream;
  * @param heapBytes what actors may keep in the heap before they go to real files; empty if they have no files
  * @param faults the first strikes first. A fault that is listed twice strikes twice as often
  * @param patienceMs after at most this time without an answer, a client gives up on its connection
+ * @param auditsEarly false if the only audit is at the end. An audit updates indexes and counts, which can hide a bug
  */
 record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads, List<Fault> faults,
-    int longestFaultMs, int patienceMs) {
+    int longestFaultMs, int patienceMs, boolean auditsEarly) {
   /** Each fifth seed has all workloads and begins with the next fault, so that few seeds bring all pairs together. */
   private static final int ALL_EVERY = 5;
-  /** Not left to chance, so that one seed in 35 has files and all workloads. */
-  private static final int FILES_EVERY = 7;
+  /** Not left to chance, so that one seed in 35 has next to no heap and all workloads. */
+  private static final int SMALL_HEAP_EVERY = 7;
+  private static final int NO_FILES_EVERY = 4;
+  private static final int UNAUDITED_EVERY = 3;
 
   static Mix of(long seed) {
     World dice = new World(~seed);
@@ -35,10 +38,11 @@ record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads,
       faults.add(Fault.SNAPSHOT); // a wrong snapshot shows only if another fault follows
     }
     return new Mix(dice.any(List.of(1, 1, 1, 5)),
-        seed % FILES_EVERY == 0 ? OptionalInt.of(dice.any(List.of(0, 0, 40_000))) : OptionalInt.empty(),
+        seed % SMALL_HEAP_EVERY == 0 ? OptionalInt.of(dice.any(List.of(0, 0, 40_000)))
+            : seed % NO_FILES_EVERY == 1 ? OptionalInt.empty() : OptionalInt.of(SimulatedDisk.ROOMY),
         kinds.stream().limit(seed % ALL_EVERY == 0 ? kinds.size() : 1 + dice.random.nextInt(4)).sorted().toList(),
         faults,
         dice.any(List.of(500, 2_500, 2_500, 2_500, 2_500, 15_000)), // after 15 s, hosts take each other for dead
-        dice.any(List.of(500, 60_000)));
+        dice.any(List.of(500, 60_000)), seed % UNAUDITED_EVERY != 0);
   }
 }

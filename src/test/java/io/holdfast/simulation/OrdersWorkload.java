@@ -54,7 +54,7 @@ final class OrdersWorkload extends Workload {
   }
 
   @Override
-  void check(SimulatedClient client) {
+  void checkAfterDays(SimulatedClient client) {
     world.require(open.isEmpty(), () -> "no continuation has run for " + open);
   }
 }

@@ -3,6 +3,7 @@ package io.holdfast.simulation;
 import static io.holdfast.simulation.Workload.Kind.CALLS;
 import static io.holdfast.simulation.Workload.Kind.DELETIONS;
 import static io.holdfast.simulation.Workload.Kind.EDITS;
+import static io.holdfast.simulation.Workload.Kind.FAILURES;
 import static io.holdfast.simulation.Workload.Kind.KEYS;
 import static io.holdfast.simulation.Workload.Kind.MESSAGES;
 import static io.holdfast.simulation.Workload.Kind.ORDERS;
@@ -26,9 +27,14 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,21 +42,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whether the simulation would notice a bug. Each test compiles a class with one, and runs random seeds with that.
- * Votes that are given too early lie below it: {@code RatisBehaviourTest} finds those.
+ * Whether the simulation would notice a bug. All bugs are compiled into one copy of Holdfast, each behind a switch, so
+ * that its classes are loaded only once. Each test turns one bug on, and runs random seeds.
+ *
+ * <p>Votes that are given too early lie below the simulation: {@code RatisBehaviourTest} finds those.
  */
 @ReleaseTest
 @Tag("lane:objects") @Tag("host/cluster")
-class PlantedBugsTest {
+public final class PlantedBugsTest {
   private static final int MOST_SEEDS = 3_000;
   /** These need races that are too rare for the seeds of the continuous build, which must find the others. */
   private static final Set<Bug> RARE = EnumSet.of(Bug.TRUSTS_ITS_LEASE_FOR_EVER, Bug.REPEATS_A_CALL_WITHOUT_A_NUMBER,
       Bug.SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN, Bug.LETS_AN_ENDED_SESSION_COME_BACK,
       Bug.FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE);
 
+  private static WithBug loader;
+
   /**
    * The workload that should find the bug, or null for a {@link FoundingRun}. Then a class, a piece of its source, what
-   * replaces that, and what the simulation says.
+   * replaces that, and what the simulation says. The piece is an expression or a statement. If it occurs twice, it
+   * stands in «quotes» within its surroundings.
    */
   enum Bug {
     ANSWERS_BEFORE_A_QUORUM_HAS_IT(CALLS, "journal.write.LeaderTerm",
@@ -69,14 +80,12 @@ class PlantedBugsTest {
         "mayRunTwice || call.caller().repeatable()", "true",
         "ran"),
     SAYS_THAT_A_DOUBTFUL_CALL_DID_NOT_RUN(CALLS, "host.cluster.Forwarder",
-        "call.fail(new Unknown(why));\n        return;",
-        "call.fail(new Unavailable(why));\n        return;", "Unavailable"),
+        "«call.fail(new Unknown(why));»\n        return;",
+        "call.fail(new Unavailable(why));", "Unavailable"),
     LETS_AN_ENDED_SESSION_COME_BACK(CALLS, "host.session.SessionRegistry",
         "ended.put(id, last);", "", "ran"),
     CHANGES_A_SESSION_ON_ANY_THREAD(CALLS, "host.session.Connections",
-        "return clock.ask(() -> {\n      Line before",
-        "return ((java.util.function.Function<Supplier<Future<T>>, Future<T>>) Supplier::get).apply(() -> {\n"
-            + "      Line before", "only the core's thread"),
+        "«»return clock.ask(() -> {\n      Line before", "return step.get();", "only the core's thread"),
     FORGETS_THE_ANSWER_OF_A_REPEAT_WITHOUT_A_CHANGE(CALLS, "object.CallChecks",
         "call.keepAnswer();", "", "ran, though"),
     ASKS_NO_PARTITION_FOR_THE_LAST_FLOOR(QUEUE, "host.session.Ledgers",
@@ -86,14 +95,14 @@ class PlantedBugsTest {
         "Math.min(earliest, latest + 1)",
         "latest + 1_000", "delivered before"),
     GIVES_ALL_PARTITIONS_THE_SAME_NUMBERS(CALLS, "journal.format.LogHead",
-        "own == null ?", "true ?", "number of another"),
+        "«own == null» ?", "true", "number of another"),
     FORGETS_CONTINUATIONS_WITH_THE_LEADER(ORDERS, "actor.store.ActorData",
         "outcomes.addTo(facts);",
         "", "task and reminder has ended"),
     ENDS_A_TASK_THAT_NEVER_BEGAN(ORDERS, "actor.java.TaskClass",
         "run.began();", "", "cannot go from Offered"),
     COMMITS_WHILE_AN_OPERATION_RUNS(ORDERS, "actor.run.ActorObject",
-        "last = become(IDLE);", "last = phase;", "broke"),
+        "last = «become(IDLE)»;", "phase", "broke"),
     FORGETS_KEYS_IN_A_SNAPSHOT(KEYS, "actor.store.ActorData",
         "answers.generations()", "List.of()", "ran"),
     KEEPS_NO_EXCEPTION_FOR_A_KEY(KEYS, "actor.run.ActorObject",
@@ -103,17 +112,17 @@ class PlantedBugsTest {
     KEEPS_THE_REMINDERS_OF_A_DELETED_ACTOR(REMINDERS, "actor.store.ActorData",
         "reminders.clear();", "", "its reminder had ended"),
     FORGETS_REMINDERS_IN_A_SNAPSHOT(REMINDERS, "actor.store.ActorData",
-        "-> reminders.values()", "-> List.of()", "reminder has ended"),
+        "-> «reminders.values()»", "List.of()", "reminder has ended"),
     SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "host.routing.StateService",
-        "Optional.of(partition + 1 + \":\")))\n", "Optional.empty()))\n", "a search has found"),
+        "«Optional.of(partition + 1 + \":\")»))\n", "Optional.empty()", "a search has found"),
     COMPARES_CENTS_WITH_EUROS(SEARCHES, "actor.state.StateFilter",
-        "condition.version(), sight.converted()", "condition.version(), state.state()", "a search has found"),
+        "condition.version(), «sight.converted()»", "state.state()", "a search has found"),
     MIGRATES_ENTRIES_WITHOUT_CONVERTING(VERSIONS, "actor.state.ActorMigration",
-        "before.key(), all.get(i).value()", "before.key(), before.value()", "$migrate has changed the books wrongly"),
+        "before.key(), «all.get(i).value()»", "before.value()", "$migrate has changed the books wrongly"),
     ENDS_A_ROLLBACK_WITH_THE_FIRST_RESTART(VERSIONS, "host.objects.Migrations",
         "one != null && one.version() > stored", "false", "the rollback has ended"),
     REVERTS_WHAT_HAS_CHANGED_MEANWHILE(EDITS, "actor.state.ActorRevert",
-        "else if (asked.number() != number", "else if (false", "$revert has changed the books wrongly"),
+        "else if («asked.number() != number»", "false", "$revert has changed the books wrongly"),
     REVERTS_ENTRIES_WITHOUT_CONVERTING(EDITS, "actor.state.ActorRevert",
         "values.entries().get(name)", "page.get(name)", "$revert has changed the books wrongly"),
     REVERTS_A_FIELD_THAT_HAS_CHANGED_MEANWHILE(UNDOS, "actor.state.ActorRevert",
@@ -123,7 +132,17 @@ class PlantedBugsTest {
     SEARCHES_AN_INDEX_THAT_LAGS(SORTING, "actor.run.TableIndexes",
         "own.hasAny = true;", "", "a sorted page"),
     INDEXES_EUROS_AS_CENTS(SORTING, "schema.IndexSchema",
-        "storedVersion == version ?", "true ?", ""),
+        "«storedVersion == version» ?", "true", ""),
+    REVERTS_WITHOUT_THE_INDEX(EDITS, "actor.run.Commit",
+        "home.changed();", "if (!StateCalls.REVERT.equals(operation)) { home.changed(); return; }"
+            + "home.cell.count(home.object().summary()); home.cell.shard.weigh(home);"
+            + "home.cell.shard.planReminder(home.cell); home.cell.shard.reads.changed(home.name());"
+            + "home.journal().skipNumbers(StateNumbers.sum(home.runtime, data));", "the index"),
+    REMINDS_FROM_DISK_ONLY_WHEN_AN_ANSWER_EXPIRES(REMINDERS, "actor.store.ActorFile",
+        "Math.min(actor.reminderMs(), actor.expiryMs())",
+        "actor.answerBytes() > 0 ? actor.expiryMs() : actor.reminderMs()", "during a rest"),
+    LISTS_NO_FAILED_MESSAGE_FROM_DISK(FAILURES, "actor.store.ActorFile",
+        "change.after.summary().hasMessages()", "change.after.summary().waiting() > 0", "the senders on disk"),
     FOUNDS_WITH_ANY_HOSTS(null, "host.cluster.Founders",
         "2 * away.size() < deciding.size()", "true", "a second log"),
     IGNORES_WHAT_HOSTS_HAVE_ACCEPTED(null, "host.cluster.Founding",
@@ -154,11 +173,14 @@ class PlantedBugsTest {
           .filter(seed -> workload == null || Mix.of(seed).workloads().contains(workload)).toArray();
     }
 
-    void plant(Path classes) throws Exception {
-      String source = Files.readString(Path.of("src", "main", "java").resolve(name.replace('.', '/') + ".java"));
-      assertThat(source).as("the source of %s; if it has changed, plant the bug in another way", name)
-          .containsOnlyOnce(right);
-      SourceCode.compile(classes, name, source.replace(right, wrong));
+    String plantIn(String source) {
+      String[] parts = (right.contains("«") ? right : "«" + right + "»").split("[«»]", -1);
+      String place = String.join("", parts);
+      assertThat(source).as("the source of %s; if it has changed, plant %s in another way", name, this)
+          .containsOnlyOnce(place);
+      String isOn = Runs.class.getCanonicalName() + ".bug == " + ordinal();
+      String choice = (parts[1] + wrong).contains(";") ? "if (%s) { %s } else { %s }" : "(%s ? %s : %s)";
+      return source.replace(place, parts[0] + choice.formatted(isOn, wrong, parts[1]) + parts[2]);
     }
   }
 
@@ -186,12 +208,35 @@ class PlantedBugsTest {
 
   /** The way into the classes of a {@link WithBug}. */
   public static final class Runs {
-    public static void run(boolean founds, long seed, Path files) {
-      if (founds) {
+    /** The ordinal of the bug that is turned on. */
+    public static int bug;
+
+    public static void run(int planted, long seed, Path files) {
+      bug = planted;
+      if (Bug.values()[bug].workload == null) {
         FoundingRun.of(seed);
       } else {
         RandomRun.of(seed, files, new Coverage());
       }
+    }
+  }
+
+  @BeforeAll
+  static void plantAll(@TempDir Path classes) throws Exception {
+    Map<String, String> sources = new TreeMap<>();
+    for (Bug bug : Bug.values()) {
+      String original = Files.readString(Path.of("src/main/java", bug.name.replace('.', '/') + ".java"));
+      sources.put(bug.name, bug.plantIn(sources.getOrDefault(bug.name, original)));
+    }
+    SourceCode.compile(classes, sources, List.of("-parameters"));
+    loader = new WithBug(classes);
+  }
+
+  @AfterAll
+  static void closeLoader() throws IOException {
+    if (loader != null) {
+      loader.close();
+      loader = null; // which lets the JVM unload the copy
     }
   }
 
@@ -210,20 +255,17 @@ class PlantedBugsTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void aPlantedBugIsFound(Bug bug, @TempDir Path classes, @TempDir Path files) throws Exception {
-    bug.plant(classes);
-    try (WithBug loader = new WithBug(classes)) {
-      Method run = loader.loadClass(Runs.class.getName()).getMethod("run", boolean.class, long.class, Path.class);
-      for (long seed : bug.seeds()) {
-        try {
-          run.invoke(null, bug.workload == null, seed, files);
-        } catch (InvocationTargetException found) {
-          String finding = found.getCause().getMessage().lines().findFirst().orElseThrow();
-          System.out.println(bug + ": " + finding);
-          if (finding.contains(bug.finding)) { // else another check was first with this seed
-            assertThat(finding).startsWith("seed ").doesNotContain("Error", "Exception");
-            return;
-          }
+  void aPlantedBugIsFound(Bug bug, @TempDir Path files) throws Exception {
+    Method run = loader.loadClass(Runs.class.getName()).getMethod("run", int.class, long.class, Path.class);
+    for (long seed : bug.seeds()) {
+      try {
+        run.invoke(null, bug.ordinal(), seed, files);
+      } catch (InvocationTargetException found) {
+        String finding = found.getCause().getMessage().lines().findFirst().orElseThrow();
+        System.out.println(bug + ": " + finding);
+        if (finding.contains(bug.finding)) { // else another check was first with this seed
+          assertThat(finding).startsWith("seed ").doesNotContain("Error", "Exception");
+          return;
         }
       }
     }

@@ -2,11 +2,15 @@ package io.holdfast.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.actor.run.ActorShard;
+import io.holdfast.actor.store.ActorData;
 import io.holdfast.host.session.Session;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.StringValue;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +19,8 @@ import java.util.Set;
 
 /**
  * Clients take the steps of some workloads while some faults strike. Then the faults end, everything that waits must go
- * on, and the cluster must agree with the books.
+ * on, and the cluster must agree with the books. The clients fall silent twice: for hours, after which they return,
+ * and at the end for days.
  */
 final class RandomRun {
   private static final int LEAST_ROUNDS = 3;
@@ -26,6 +31,13 @@ final class RandomRun {
   private static final int LONGEST_CALM_MS = 500;
   /** For what takes many steps, such as a deployment or the moves of partitions. */
   private static final int FINISHING_MS = 90_000;
+  /** Less than the day for which answers are kept. */
+  private static final Duration NIGHT = Duration.ofHours(23);
+  private static final Duration HOLIDAY = Duration.ofDays(7);
+  /** A run waits for work that is due within this time, and skips to later work. */
+  private static final int SOON_MS = 3_000;
+  /** Actors are unloaded and written to disk within this time, once their timers have fired. */
+  private static final int SETTLING_MS = 300;
 
   private final Mix mix;
   private final Scene scene;
@@ -34,6 +46,8 @@ final class RandomRun {
   private final Promises promises;
   private final Map<Workload.Kind, Workload> workloads = new EnumMap<>(Workload.Kind.class);
   private final Set<Fault> struck = EnumSet.noneOf(Fault.class);
+  private final Auditor auditor;
+  private final List<SimulatedClient> resting = new ArrayList<>();
   private int begunSteps;
   private int endedSteps;
 
@@ -41,6 +55,7 @@ final class RandomRun {
     this.mix = mix;
     this.cluster = cluster;
     scene = new Scene(cluster);
+    auditor = new Auditor(scene);
     world = cluster.world;
     promises = cluster.promises;
     mix.workloads().forEach(kind -> workloads.put(kind, kind.factory.apply(scene)));
@@ -62,7 +77,9 @@ final class RandomRun {
         run.start();
         run.strike();
         run.awaitProgress();
+        run.restOverNight();
         run.check();
+        run.restForDays();
         coverage.add(mix, run.workloads, run.struck);
       });
     } catch (AssertionError finding) {
@@ -71,6 +88,9 @@ final class RandomRun {
   }
 
   private void start() {
+    if (mix.auditsEarly()) {
+      auditor.followOperators();
+    }
     for (Workload workload : workloads.values()) {
       scene.books.watch(workload::changed);
       workload.start();
@@ -85,7 +105,8 @@ final class RandomRun {
 
   private void next(SimulatedClient client, int pauseMs) {
     world.after(pauseMs, () -> {
-      if (scene.isOver) {
+      if (scene.isResting) {
+        resting.add(client);
         return;
       }
       long beganMs = world.nowMs();
@@ -126,16 +147,64 @@ final class RandomRun {
   /** Calls no actor, because a call could wake one that would otherwise wait for ever. */
   private void awaitProgress() {
     world.until("each workload has finished", FINISHING_MS, () -> !isUnderWay());
-    scene.isOver = true;
+    scene.isResting = true;
     world.until("all hosts are ready", Scene.HEALING_MS, () -> cluster.hosts().stream().allMatch(host ->
         host.ready().succeeded()));
     world.until("every call is answered", Scene.HEALING_MS, () -> endedSteps == begunSteps
         && scene.clients.stream().noneMatch(SimulatedClient::isWaiting));
     world.until("every message of an actor has arrived", Scene.HEALING_MS, () -> promises.underWay().isEmpty());
-    world.until("every message, request, task and reminder has ended", Scene.HEALING_MS, scene.books::areAtRest);
+    world.until("every message, request, task and reminder has ended", Scene.HEALING_MS, this::hasNoWorkSoon);
     scene.clients.stream().filter(SimulatedClient::hasLease).forEach(client -> world.until(
         "the leader knows that " + client + " is connected", Scene.HEALING_MS, () -> isKnownToBeThere(client)));
-    scene.hasRecovered = true;
+    if (mix.auditsEarly()) {
+      auditor.auditAtRest();
+    }
+  }
+
+  private boolean hasNoWorkSoon() {
+    return scene.books.nextWorkMs() > world.wallMs() + SOON_MS;
+  }
+
+  /** A fault may strike while the actors are on disk. The clients then find them there. */
+  private void restOverNight() {
+    rest(Duration.ofMinutes(10));
+    if (scene.books.nextWorkMs() != ActorData.NEVER && world.random.nextBoolean()) {
+      for (Fault fault : List.of(Fault.SNAPSHOT, world.any(List.of(Fault.HAND_OVER, Fault.KILL, Fault.KILL_ALL)))) {
+        fault.strike(scene);
+        world.run(SETTLING_MS);
+      }
+      scene.heal();
+      awaitProgress();
+    }
+    rest(NIGHT);
+    scene.isResting = false;
+    resting.forEach(client -> next(client, 0));
+    world.run(LONGEST_CALM_MS);
+    awaitProgress();
+  }
+
+  private void restForDays() {
+    rest(HOLIDAY);
+    world.require(scene.books.nextWorkMs() == ActorData.NEVER, () -> "work is left after " + HOLIDAY);
+    auditor.auditAtRest();
+    SimulatedClient client = cluster.client(cluster.anyReadyHost(), 60_000);
+    workloads.values().forEach(workload -> workload.checkAfterDays(client));
+    world.require(promises.underWay().isEmpty(), () -> "messages are lost: " + promises.underWay());
+  }
+
+  /** Skips from one due time to the next. It stops halfway, so that the actors leave the heap before they are due. */
+  private void rest(Duration time) {
+    long endMs = world.wallMs() + time.toMillis();
+    while (world.wallMs() + SOON_MS < endMs) {
+      long nextMs = Math.min(endMs, scene.books.nextWorkMs());
+      if (nextMs - world.wallMs() > 2 * ActorShard.SPARE_IDLE_MS) {
+        world.skip((nextMs - world.wallMs()) / 2);
+        world.run(SETTLING_MS);
+      }
+      world.skip(Math.max(0, nextMs - world.wallMs() - SETTLING_MS));
+      world.run(SETTLING_MS);
+      world.until("what is due during a rest has happened", Scene.HEALING_MS, this::hasNoWorkSoon);
+    }
   }
 
   /** Otherwise its lease runs, and its session will end under it. */
@@ -147,6 +216,7 @@ final class RandomRun {
   }
 
   private void check() {
+    scene.hasRecovered = true;
     for (SimulatedHost host : cluster.hosts()) {
       int before = promises.ledger().size();
       List<String> all = ((ListValue) world.await("the ledger at " + host, cluster.client(host, 60_000)
@@ -158,9 +228,9 @@ final class RandomRun {
       cluster.awaitBalance(() -> cluster.hosts().stream().filter(host -> host.log != null
           && !promises.layout().retired().contains(host.log.id())).map(host -> host.machine).toList(), FINISHING_MS);
     }
-    SimulatedClient auditor = cluster.client(cluster.anyReadyHost(), 60_000);
-    workloads.values().forEach(workload -> workload.check(auditor));
-    Customer.NAMES.forEach(actor -> world.await("the statement of " + actor, scene.audit(auditor, actor)));
+    SimulatedClient client = cluster.client(cluster.anyReadyHost(), 60_000);
+    workloads.values().forEach(workload -> workload.check(client));
+    Customer.NAMES.forEach(actor -> world.await("the statement of " + actor, scene.readStatement(client, actor)));
     world.until("every message of an actor has arrived", Scene.HEALING_MS, () -> promises.underWay().isEmpty());
   }
 }

@@ -1,9 +1,17 @@
 package io.holdfast.simulation;
 
+import io.holdfast.actor.store.ActorFact.ReminderSet;
+import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.overview.ActorUndo;
+import io.holdfast.overview.PastTurn.PastReminder;
+import io.holdfast.overview.PastTurn.ReminderChange;
+import io.holdfast.overview.StoredState;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +27,8 @@ final class RemindersWorkload extends Workload {
   }
 
   private final Goal came = new Goal("a reminder comes");
+  private final Goal cameLate = new Goal("a reminder comes after hours");
+  private final Goal moved = new Goal("an operator brings a reminder forward");
   private final Goal repeated = new Goal("a reminder repeats");
   private final Goal replaced = new Goal("a reminder is replaced or cancelled");
   private final Goal deleted = new Goal("a deletion ends a reminder");
@@ -31,11 +41,31 @@ final class RemindersWorkload extends Workload {
 
   @Override
   Future<?> step(SimulatedClient client, String id) {
-    long periodMs = 100 + world.random.nextInt(world.any(List.of(100, 1_000)));
+    List<Plan> late = waiting.values().stream().filter(plan -> plan.periods == 1 && plan.periodMs > 60_000).toList();
+    if (!late.isEmpty() && world.random.nextInt(4) == 0) {
+      return bringForward(client, world.any(late));
+    }
+    long periodMs = world.random.nextInt(3) == 0 ? Duration.ofHours(world.any(List.of(1, 5, 30))).toMillis()
+        : 100 + world.random.nextInt(world.any(List.of(100, 1_000)));
     Plan plan = new Plan(id, anyCustomer(), world.any(List.of("a", "b", "c")), periodMs,
         world.any(List.of(0, 1, 1, 1, 3)), world.wallMs() + periodMs);
     asked.put(id, plan);
     return change(client, id, plan.actor, "plan", id, plan.name, periodMs, plan.periods);
+  }
+
+  /** As {@code holdfast revert} does with a reminder that was put off. */
+  private Future<?> bringForward(SimulatedClient client, Plan plan) {
+    PastReminder set = books.factsOf(plan.actor, ReminderSet.class).filter(each -> each.name().equals(plan.name))
+        .findAny().orElseThrow().toPast();
+    long atMs = Math.min(plan.earliestMs, world.wallMs() + world.any(List.of(300L, plan.periodMs / 2)));
+    asked.put(plan.id, plan.notBefore(atMs));
+    waiting.put(plan.id, plan.notBefore(atMs));
+    List<ReminderChange> changes = List.of(new ReminderChange(plan.name, Optional.of(set),
+        Optional.of(new PastReminder(atMs, 0, set.op(), set.args()))));
+    return client.command(StoredState.class, "actor_state", plan.actor)
+        .compose(read -> client.command(Long.class, "undo_actor", plan.actor, new ActorUndo(read.number(),
+            Optional.empty(), false, Optional.empty(), List.of(), List.of(), changes, Map.of(), List.of())))
+        .onSuccess(number -> moved.reach(plan.actor)).recover(tolerate(StaleToken.class::isInstance));
   }
 
   @Override
@@ -65,7 +95,7 @@ final class RemindersWorkload extends Workload {
     if (nextMs == 0) {
       world.require(change.wallMs() >= asked.get(plan.id).earliestMs + (plan.periods - 1) * plan.periodMs,
           () -> plan + " does not repeat");
-      came.reach(plan.actor);
+      (plan.periodMs > 60_000 && scene.isResting ? cameLate : came).reach(plan.actor);
     } else {
       world.require(plan.periods > 1 && nextMs <= change.wallMs() + plan.periodMs,
           () -> plan + " has the wrong next time " + nextMs);
@@ -75,7 +105,7 @@ final class RemindersWorkload extends Workload {
   }
 
   @Override
-  void check(SimulatedClient client) {
+  void checkAfterDays(SimulatedClient client) {
     world.require(waiting.isEmpty(), () -> "reminders are lost: " + waiting.values());
   }
 }

@@ -26,8 +26,8 @@ final class Scene {
   final List<SimulatedClient> clients = new ArrayList<>();
   /** Here a workload names the calls that may be {@code Unavailable} or {@code Unknown} although a leader serves. */
   final List<Predicate<SimulatedClient.FailedCall>> refusals = new ArrayList<>();
-  /** Clients begin no further step. */
-  boolean isOver;
+  /** Clients begin no step meanwhile. */
+  boolean isResting;
   /** The cluster has recovered from all faults, so no call may fail because of them. */
   boolean hasRecovered;
   /** A host that runs has been cut off or paused at some time. */
@@ -79,7 +79,7 @@ final class Scene {
   }
 
   /** Has the customer's class read its state and entries, and compares them with the books. */
-  Future<?> audit(SimulatedClient client, String actor) {
+  Future<?> readStatement(SimulatedClient client, String actor) {
     Book first = books.of(actor);
     return client.call(actor, "statement").map(read -> JavaValues.toJava(read, Customer.Statement.class))
         .onSuccess(read -> world.require(books.since(first).map(Book::statement).anyMatch(read::equals),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.cluster.Role;
+import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -17,6 +18,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -40,6 +42,10 @@ final class SimulatedCluster {
   final String ledger;
   /** Null if actors stay in the heap. */
   SimulatedDisk actorDisk;
+  /** Sees each record that a leader writes, before anything else runs. */
+  BiConsumer<SimulatedLog, JournalRecord> onWrite = (log, record) -> { };
+  /** Sees a follower whenever it has replayed all that is committed. */
+  Consumer<SimulatedLog> onCaughtUp = log -> { };
   private final int partitions;
   private final int expected;
   private final List<Consensus> logs = new ArrayList<>();

@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Real files for the actors of one run, which simulated threads read and write. The hosts have next to no heap. */
+/** Real files for the actors of one run, which simulated threads read and write. */
 final class SimulatedDisk implements ActorDisk.Space {
+  /** With this heap, actors and entries go to disk only when they rest. With less, they do so all the time. */
+  static final int ROOMY = 64 << 20;
+  private static final int UPKEEP_MS = 5_000;
+
   private final Path directory;
   private final long heapBytes;
   private int files;
@@ -16,15 +20,25 @@ final class SimulatedDisk implements ActorDisk.Space {
     this.heapBytes = heapBytes;
   }
 
-  /** The files never shrink. Where a few messages fit into the heap, so do a few changes of entries. */
+  /** Where a few messages fit into the heap, so do a few changes of entries. */
   ActorDisk of(SimulatedHost host) {
-    return new ActorDisk(this, 0, 1, host.thread(), host.thread(), never -> { }, heapBytes,
-        () -> heapBytes > 0 ? 6_000 : 0);
+    SimulatedThread reader = host.thread();
+    SimulatedThread writer = host.thread();
+    if (heapBytes == ROOMY) {
+      return new ActorDisk(this, 0, 1_000, reader, writer, task -> writer.scheduler().after(UPKEEP_MS, task), heapBytes,
+          () -> heapBytes);
+    }
+    return new ActorDisk(this, 0, 1, reader, writer, never -> { }, heapBytes, () -> heapBytes > 0 ? 6_000 : 0);
   }
 
   @Override
   public Path newFile() throws IOException {
-    return Files.createDirectories(directory).resolve("actors-" + files++);
+    Files.createDirectories(directory);
+    return newName();
+  }
+
+  Path newName() {
+    return directory.resolve("actors-" + files++);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.holdfast.actor.Actors;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
+import io.holdfast.host.Quota;
 import io.holdfast.host.cluster.Role;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
@@ -76,7 +77,7 @@ final class SimulatedHost {
 
   void start(SimulatedNetwork network, int partitions, int expected, Deployment classes) {
     Vertx vertx = vertx();
-    HostOptions options = new HostOptions().setPartitions(partitions)
+    HostOptions options = new HostOptions().setPartitions(partitions).setQuotas(List.of(Quota.ofNames("customer/*")))
         .setReplaceAfterMs(SimulatedCluster.REPLACE_AFTER_MS);
     classes.types.forEach(options::addType);
     if (log != null) {
@@ -137,6 +138,10 @@ final class SimulatedHost {
 
   boolean isDead() {
     return isDead;
+  }
+
+  boolean isIdle() {
+    return threads.stream().allMatch(SimulatedThread::isIdle);
   }
 
   boolean runs() {

@@ -6,7 +6,6 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalCopy;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
-import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.PartitionLayout;
@@ -18,6 +17,9 @@ import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -120,7 +122,16 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
 
   // ---------------------------------------------------------------- what the other voters tell it
 
-  private boolean isLeader() {
+  int partition() {
+    return consensus.partition;
+  }
+
+  /** Returns true if it knows its role, and has exactly what is committed. */
+  boolean isSettled() {
+    return isCurrent() && !forgets && isLeader() == (term != null) && !consensus.hasEntryOnItsWay();
+  }
+
+  boolean isLeader() {
     return consensus.leader() == this && (term == null || term.number() == consensus.term());
   }
 
@@ -143,12 +154,14 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
     }
     if (applied < consensus.snapshot.entries()) {
       replica.begin();
+      Optional.ofNullable(consensus.snapshot.files()).ifPresent(this::restore);
       consensus.snapshot.records().forEach(replica::replay);
       applied = consensus.snapshot.entries();
     }
     while (applied < consensus.entries.size()) {
-      new Entry.Joiner().read(consensus.entries.get(applied++), replica::replay);
+      consensus.entries.get(applied++).forEach(replica::replay);
     }
+    cluster.onCaughtUp.accept(this);
     if (isLeader()) {
       long number = consensus.term();
       consensus.continueIn(head);
@@ -158,6 +171,14 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
           head, MOST_WAITING_BYTES), entry -> consensus.submit(number, entry), () -> world.nowUs() * 1_000,
           Consensus.ELECTION_MS);
       replica.own();
+    }
+  }
+
+  private void restore(Path checkpoint) {
+    try {
+      replica.restoreFiles(checkpoint);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -190,20 +211,32 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
     });
   }
 
-  /** Writes a snapshot, from which all voters start afterwards. A leader goes on with its calls meanwhile. */
+  /** Writes a snapshot or a checkpoint, from which all voters start afterwards. A leader keeps running meanwhile. */
   void snapshot() {
     applier.execute(() -> {
       if (isOpen() && !forgets && applied > consensus.snapshot.entries()) {
-        capture(new Consensus.Snapshot(applied, new ArrayList<>(replica.sessions())), replica.capture(), journal);
+        Replica.InHeap parts = cluster.actorDisk != null && world.random.nextBoolean() ? replica.inHeap().orElseThrow()
+            : new Replica.InHeap(replica.sessions(), replica.capture(), null);
+        capture(new Consensus.Snapshot(applied, new ArrayList<>(parts.sessions()),
+            parts.files() == null ? null : cluster.actorDisk.newName()), parts, journal);
       }
     });
   }
 
-  private void capture(Consensus.Snapshot snapshot, Replica.Capture objects, LeaderTerm leading) {
-    objects.next().onSuccess(next -> {
+  private static Future<?> copy(Replica.ScratchFiles files, Path to) {
+    try {
+      return files == null ? Future.succeededFuture()
+          : files.copyTo(java.nio.file.Files.createDirectories(to), () -> { });
+    } catch (IOException | UncheckedIOException termIsOver) {
+      return Future.failedFuture(termIsOver);
+    }
+  }
+
+  private void capture(Consensus.Snapshot snapshot, Replica.InHeap parts, LeaderTerm leading) {
+    parts.objects().next().onSuccess(next -> {
       if (next.isEmpty()) {
-        (leading == null ? Future.succeededFuture() : leading.append(new JournalRecord.SessionEnded("nobody"),
-            Runnable::run)).onSuccess(allStored -> {
+        copy(parts.files(), snapshot.files()).compose(copied -> leading == null ? Future.succeededFuture()
+            : leading.append(new JournalRecord.SessionEnded("nobody"), Runnable::run)).onSuccess(allStored -> {
               world.note(host + " has a snapshot after " + snapshot.entries() + " entries");
               consensus.snapshot = snapshot.entries() > consensus.snapshot.entries() ? snapshot : consensus.snapshot;
             });
@@ -212,7 +245,7 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
         snapshot.records().add(new StoredRecord.Kept(object.made(), object.factNumber(), object.sessions(),
             object.latest(), object.answers()));
         snapshot.records().add(new StoredRecord.KeptFacts(object.made().incarnation(), object.encodeAll()));
-        capture(snapshot, objects, leading);
+        capture(snapshot, parts, leading);
       }
     });
   }
@@ -226,7 +259,14 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
 
   @Override
   public Journal current() {
-    return journal == null ? this : journal;
+    LeaderTerm ofTerm = journal;
+    return ofTerm == null ? this : (Journal) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {Journal.class}, (proxy, method, arguments) -> {
+          if (method.getName().equals("append") && journal == ofTerm) {
+            cluster.onWrite.accept(this, (JournalRecord) arguments[0]);
+          }
+          return method.invoke(ofTerm, arguments);
+        });
   }
 
   @Override

@@ -57,6 +57,10 @@ final class SimulatedThread extends AbstractEventLoop {
     }
   }
 
+  boolean isIdle() {
+    return tasks.isEmpty();
+  }
+
   /** It runs nothing until {@link #release}. */
   void hold() {
     holds++;

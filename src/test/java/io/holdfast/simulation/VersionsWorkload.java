@@ -54,7 +54,7 @@ final class VersionsWorkload extends Workload {
 
   @Override
   Future<?> step(SimulatedClient client, String id) {
-    return world.random.nextBoolean() ? book(client, id, anyCustomer()) : scene.audit(client, anyCustomer());
+    return world.random.nextBoolean() ? book(client, id, anyCustomer()) : scene.readStatement(client, anyCustomer());
   }
 
   @Override

@@ -33,7 +33,8 @@ abstract class Workload {
     VERSIONS(VersionsWorkload::new),
     EDITS(EditsWorkload::new),
     UNDOS(UndosWorkload::new),
-    SORTING(SortingWorkload::new);
+    SORTING(SortingWorkload::new),
+    FAILURES(FailuresWorkload::new);
 
     final Function<Scene, Workload> factory;
 
@@ -91,8 +92,12 @@ abstract class Workload {
     return false;
   }
 
-  /** Runs when the cluster has recovered, and no call, message, task or reminder is left. It may wait. */
+  /** Runs when the cluster has recovered, and nothing is under way. No answer has expired yet. It may wait. */
   void check(SimulatedClient client) {
+  }
+
+  /** Runs days later, when no task, reminder or answer is left. It may wait. */
+  void checkAfterDays(SimulatedClient client) {
   }
 
   // ---------------------------------------------------------------- for steps

@@ -99,12 +99,18 @@ final class World {
     until("the time has passed", ms + 1, () -> nowUs >= endUs);
   }
 
+  /** Moves all clocks forward at no cost, as if all machines had slept. The events of that time run afterwards. */
+  void skip(long ms) {
+    note("SKIP " + ms + " ms");
+    nowUs += ms * 1_000;
+  }
+
   /** Runs events until the condition holds. That must not take longer than so many simulated milliseconds. */
   void until(String what, long mostMs, BooleanSupplier condition) {
     long endUs = nowUs + mostMs * 1_000;
     while (finding == null && !condition.getAsBoolean()) {
       Event next = events.poll();
-      nowUs = next.atUs;
+      nowUs = Math.max(nowUs, next.atUs);
       next.action.run();
       check.run();
       require(nowUs <= endUs, () -> "not within " + mostMs + " ms: " + what);
