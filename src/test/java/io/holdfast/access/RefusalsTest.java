@@ -2,41 +2,24 @@ package io.holdfast.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class RefusalsTest {
-  private final Logger logger = (Logger) LoggerFactory.getLogger(Principal.class);
-  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+  @Closing
+  private final LogLines lines = new LogLines(Principal.class).quiet();
   private final Users users = new Users(UsersFile.EMPTY.with(UserEntry.of("ana",
       new UserKey("0123456789abcdef"), Optional.empty())));
-
-  @BeforeEach
-  void listen() {
-    logger.setAdditive(false);
-    lines.start();
-    logger.addAppender(lines);
-  }
-
-  @AfterEach
-  void stopListening() {
-    logger.detachAppender(lines);
-    logger.setAdditive(true);
-  }
 
   private Principal ana(String address) {
     return users.claim("ana").proved(Optional.empty(), address, () -> { }).orElseThrow();
   }
 
   private List<String> logged() {
-    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    return lines.messages();
   }
 
   @Test

@@ -3,9 +3,8 @@ package io.holdfast.access;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class UsersReloadTest {
   @TempDir
@@ -34,8 +32,8 @@ class UsersReloadTest {
   private Users users;
   private Principal principal;
   private UsersReload reload;
-  private final Logger logger = (Logger) LoggerFactory.getLogger(Users.class);
-  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+  @Closing
+  private final LogLines lines = new LogLines(Users.class);
 
   @BeforeEach
   void open() throws IOException {
@@ -43,16 +41,12 @@ class UsersReloadTest {
     UsersFile.EMPTY.with(ana).write(file);
     reload = new UsersReload(file, "users.json");
     users = reload.users();
-    lines.list = new java.util.concurrent.CopyOnWriteArrayList<>();
-    lines.start();
-    logger.addAppender(lines);
     reload.start(vertx, 5);
     principal = users.claim("ana").proved(Optional.empty(), "here", anaRevoked::incrementAndGet).orElseThrow();
   }
 
   @AfterEach
   void close() throws Exception {
-    logger.detachAppender(lines);
     reload.stop();
     vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
@@ -112,14 +106,14 @@ class UsersReloadTest {
     UsersFile.EMPTY.with(ana.withPermissions(List.of(everything()))).write(file);
     until("the new permission", () -> principal.decide("jobs", "get") == Decision.ALLOWED);
     Files.writeString(file, "{\"users\": {");
-    until("the log saying where it breaks off", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
+    until("the log saying where it breaks off", () -> lines.messages().stream()
         .anyMatch(line -> line.contains("users are as before") && line.contains("line 1")));
     UsersFile later = UsersFile.EMPTY.with(ana).with(bob);
     Path open = directory.resolve("open.json");
     later.write(open);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
     Files.move(open, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-    until("the log saying what is wrong", () -> lines.list.stream().map(ILoggingEvent::getFormattedMessage)
+    until("the log saying what is wrong", () -> lines.messages().stream()
         .anyMatch(line -> line.contains("users are as before") && line.contains("rw-r--r--")));
     assertThat(users.size()).isEqualTo(1);
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.ALLOWED);

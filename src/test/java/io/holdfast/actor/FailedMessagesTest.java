@@ -3,9 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.FailureEnded;
 import io.holdfast.actor.store.ActorFact.MessageFailed;
@@ -14,10 +12,11 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.journal.format.FactCodec;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.SharedType;
-import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorDelays;
+import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Overview.Event;
 import io.holdfast.overview.Overview.Thresholds;
@@ -32,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** No message or reminder is dropped. */
 class FailedMessagesTest extends Steps {
@@ -211,20 +209,15 @@ class FailedMessagesTest extends Steps {
 
   @Test
   void aReminderThatAlwaysThrowsIsKeptOnceAndLoggedWithOneStack() {
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    Logger log = (Logger) LoggerFactory.getLogger("io.holdfast.actor.ActorObject");
     String thread = Thread.currentThread().getName();
-    lines.start();
-    log.addAppender(lines);
-    try {
+    LogLines lines = new LogLines("io.holdfast.actor.ActorObject");
+    try (lines) {
       steps.put("tick", FailedMessagesTest::bug);
       let(actor -> actor.remindEvery("tick", Duration.ofMillis(100), step("tick")));
       kit.advance(Duration.ofMillis(25_700));
-    } finally {
-      log.detachAppender(lines);
     }
     assertThat(kit.failed()).singleElement().extracting(FailedMessage::times).isEqualTo(257L);
-    assertThat(lines.list.stream().filter(line -> line.getThreadName().equals(thread))
+    assertThat(lines.events().stream().filter(line -> line.getThreadName().equals(thread))
         .map(ILoggingEvent::getFormattedMessage)).satisfiesExactly(
             line -> assertThat(line).contains("FailedMessagesTest.bug"),
             line -> assertThat(line).endsWith("(10 such failures so far)"),

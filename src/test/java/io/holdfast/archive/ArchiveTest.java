@@ -19,6 +19,7 @@ import io.holdfast.host.KeptHost;
 import io.holdfast.journal.LogRetention;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.PastEntries;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.BackupStatus;
@@ -49,7 +50,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +71,7 @@ class ArchiveTest {
   private Path location;
   private WatchedStore store;
   private Path data;
+  @Closing
   private KeptHost host;
   private HostOperations operations;
   private ArchiveWriter writer;
@@ -94,11 +95,6 @@ class ArchiveTest {
     data = its;
     host = new KeptHost(data, now::get);
     operations = await(SharedObjects.connect(host.host().vertx())).host();
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private ArchiveWriter writer(Plan plan) throws IOException {

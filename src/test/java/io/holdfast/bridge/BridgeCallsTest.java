@@ -1,10 +1,12 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -228,10 +230,7 @@ class BridgeCallsTest extends BridgeHost {
         .getInteger("waiting")).isEqualTo(1);
     broken.close();
     RawClient other = client();
-    long deadline = System.nanoTime() + 10_000_000_000L;
-    while (waiting(other, "left-waiting") > 0) {
-      assertThat(System.nanoTime()).as("still missing after 10 s: the end of the waiting call").isLessThan(deadline);
-    }
+    until("the end of the waiting call", Duration.ofSeconds(10), () -> waiting(other, "left-waiting") == 0);
     other.call("left-waiting", new JsonObject().put("op", "put").put("args", new JsonArray().add("item")));
     assertThat(other.call("left-waiting", new JsonObject().put("op", "get"))).isEqualTo("item");
   }

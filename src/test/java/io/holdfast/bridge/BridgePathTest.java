@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
@@ -27,6 +24,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
 import io.holdfast.kit.Await;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -61,7 +59,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** The Java client through a bridge, over a network that breaks. */
 @Tag("lane:clients") @Tag("bridge") @Tag("client")
@@ -643,26 +640,12 @@ class BridgePathTest extends BridgeHost {
 
   @Test
   void aClientThatClosesLeavesNoErrorInTheLogOfTheHost() {
-    List<String> errors = new CopyOnWriteArrayList<>();
-    AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-      @Override
-      protected void append(ILoggingEvent event) {
-        if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
-          errors.add(event.getFormattedMessage());
-        }
-      }
-    };
-    appender.start();
-    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.addAppender(appender);
-    try {
+    try (LogLines log = LogLines.ofAll()) {
       SharedObjects objects = SharedObjects.over(vertx(), path(10_000));
       await(objects.counter("quiet").add());
       await(objects.close());
       until("the host to end the connection", () -> bridge().connections() == 0);
-      assertThat(errors).isEmpty();
-    } finally {
-      root.detachAppender(appender);
+      assertThat(log.atLeast(Level.WARN)).isEmpty();
     }
   }
 

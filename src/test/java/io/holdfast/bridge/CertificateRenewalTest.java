@@ -7,6 +7,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.Overview;
@@ -26,7 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +43,7 @@ class CertificateRenewalTest {
   @TempDir static Path issued;
   private static Certificates certificates;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final MeterRegistry meters = new SimpleMeterRegistry();
   @TempDir Path directory;
@@ -61,11 +62,6 @@ class CertificateRenewalTest {
   void start() {
     host = Host.start(vertx, new HostOptions()).await();
     host.metrics().bindTo(meters);
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private String file(String name) {

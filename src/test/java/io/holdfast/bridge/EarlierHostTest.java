@@ -8,20 +8,16 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A host of version 0.4 would ignore an idempotency key, and run a repeat again. */
 class EarlierHostTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void end() {
-    await(vertx.close());
-  }
 
   @Test
   void itGetsNeitherACallWithAKeyNorItsRepeat() {

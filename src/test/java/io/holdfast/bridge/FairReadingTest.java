@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Connections on one event loop do not disturb each other. */
@@ -22,12 +22,8 @@ class FairReadingTest {
   private static final int ITEMS = 100_000;
   private static final int CALLS = 300;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
-  }
 
   @Test
   void anotherConnectionIsServedAmongTheLongCallsOfOne() throws Exception {

@@ -3,9 +3,7 @@ package io.holdfast.bridge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import io.vertx.core.json.JsonObject;
@@ -14,12 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /**
  * What strangers and broken clients send. Afterwards the bridge works as before, and so does everybody else's
@@ -32,15 +27,7 @@ class HostileFramesTest extends BridgeHost {
   private static final long LEFT_OVER = 32 << 20;
   private static final long SEED = Long.getLong("holdfast.hostile.seed", Seeds.of(20_261_121L));
 
-  private final Queue<String> errors = new ConcurrentLinkedQueue<>();
-  private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-    @Override
-    protected void append(ILoggingEvent event) {
-      if (event.getLevel().isGreaterOrEqual(Level.ERROR)) {
-        errors.add(event.getLoggerName() + " " + event.getFormattedMessage() + " " + event.getThrowableProxy());
-      }
-    }
-  };
+  private LogLines log;
 
   @Override
   BridgeOptions options() {
@@ -49,8 +36,7 @@ class HostileFramesTest extends BridgeHost {
 
   @BeforeEach
   void watchTheLog() {
-    appender.start();
-    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(appender);
+    log = LogLines.ofAll();
     if (host().size() == 0) {
       client().create("counter", "fuzz");
       vertx().eventBus().consumer("echo", message -> message.reply(message.body()));
@@ -59,8 +45,8 @@ class HostileFramesTest extends BridgeHost {
 
   @AfterEach
   void nothingWentUnhandled() {
-    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).detachAppender(appender);
-    assertThat(errors).as("uncaught exceptions").isEmpty();
+    log.close();
+    assertThat(log.atLeast(Level.ERROR)).isEmpty();
   }
 
   private static byte[] bytes(String text) {

@@ -4,6 +4,8 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import java.io.File;
@@ -14,7 +16,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,27 +32,8 @@ class ThirdPartyClientsIT extends BridgeHost {
     return permitted(super.options(), List.of("news"), List.of("news"));
   }
 
-  private record Ended(int code, String output) {
-  }
-
-  private static Ended run(Map<String, String> environment, String... command) {
-    try {
-      Path output = Files.createTempFile("holdfast-client", ".txt");
-      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-      builder.environment().putAll(environment);
-      Process process = builder.start();
-      boolean ended = process.waitFor(120, TimeUnit.SECONDS);
-      if (!ended) {
-        process.destroyForcibly();
-      }
-      String text = Files.readString(output, StandardCharsets.UTF_8);
-      Files.delete(output);
-      return new Ended(ended ? process.exitValue() : -1, ended ? text : "did not end within 120 s: " + text);
-    } catch (IOException notThere) {
-      return new Ended(-1, notThere.toString());
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+  private static Ended run(Map<String, String> environment, String... command) throws IOException {
+    return CommandRun.program(Path.of("."), environment, List.of(command)).ended();
   }
 
   private String port() {
@@ -63,16 +45,16 @@ class ThirdPartyClientsIT extends BridgeHost {
   }
 
   /** The environment in which Python finds the published client. */
-  private static Map<String, String> withPythonClient() {
+  private static Map<String, String> withPythonClient() throws IOException {
     File packages = new File("target/third-party/python");
-    if (run(Map.of(), "python3", "--version").code() != 0) {
+    if (!CommandRun.works("python3", "--version")) {
       abort("python3 is not installed");
     }
     if (!new File(packages, "vertx").isDirectory()) {
       Ended installed = run(Map.of(), "python3", "-m", "pip", "install", "--quiet", "--target", packages.getPath(),
           PYTHON_PACKAGE);
       if (installed.code() != 0) {
-        abort(PYTHON_PACKAGE + " cannot be installed: " + installed.output());
+        abort(PYTHON_PACKAGE + " cannot be installed: " + installed.text());
       }
     }
     return Map.of("PYTHONPATH", packages.getPath(), "PYTHONWARNINGS", "ignore::DeprecationWarning");
@@ -92,7 +74,7 @@ class ThirdPartyClientsIT extends BridgeHost {
   void theHandshakeOfThePageLetsThePublishedPythonClientIn(@TempDir Path directory) throws IOException {
     Path key = Files.write(directory.resolve("authkey"), RawClient.KEY);
     assertThat(run(withPythonClient(), "python3", "-c", programOf("docs/bridge-protocol.md"), port(), key.toString()))
-        .isEqualTo(new Ended(0, "1\n"));
+        .isEqualTo(new Ended(0, List.of("1"), List.of()));
   }
 
   @ReleaseTest
@@ -101,25 +83,25 @@ class ThirdPartyClientsIT extends BridgeHost {
     VertxBridge started = await(VertxBridge.start(host(), 0));
     closing(() -> await(started.close()));
     assertThat(run(withPythonClient(), "python3", "-c", programOf("docs/event-bus.md"),
-        Integer.toString(started.port()))).isEqualTo(new Ended(0, "1\n"));
+        Integer.toString(started.port()))).isEqualTo(new Ended(0, List.of("1"), List.of()));
   }
 
   @ReleaseTest
   @Test
-  void thePublishedPythonClientWorks() {
+  void thePublishedPythonClientWorks() throws IOException {
     Ended ended = run(withPythonClient(), "python3", "src/test/python/stock_client.py", port(), key());
-    assertThat(ended.output()).endsWith("OK\n");
+    assertThat(ended.text()).endsWith("OK");
     assertThat(ended.code()).isZero();
   }
 
   @LongTest
   @Test
-  void aNodeClientWorks() {
-    if (run(Map.of(), "node", "--version").code() != 0) {
+  void aNodeClientWorks() throws IOException {
+    if (!CommandRun.works("node", "--version")) {
       abort("node is not installed");
     }
     Ended ended = run(Map.of(), "node", "src/test/node/bridge_client.js", port(), key());
-    assertThat(ended.output()).isEqualTo("OK\n");
+    assertThat(ended.text()).isEqualTo("OK");
     assertThat(ended.code()).isZero();
   }
 }

@@ -11,6 +11,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.client.Watch;
 import io.holdfast.client.WatchEvent;
 import io.holdfast.http.Program;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,9 @@ class ActorClientsIT {
   @TempDir
   static Path directory;
 
+  @Closing
   private static Vertx vertx;
+  @Closing
   private static TestHost shop;
 
   @BeforeAll
@@ -61,12 +63,6 @@ class ActorClientsIT {
     List<String> line = new ArrayList<>(List.of("users", "allow", user));
     line.addAll(List.of(permission));
     succeeded(CommandRun.run(directory, Map.of(), line.toArray(String[]::new)));
-  }
-
-  @AfterAll
-  static void stop() {
-    shop.close();
-    await(vertx.close());
   }
 
   private static void runs(CommandRun program) throws Exception {

@@ -18,6 +18,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Overview.Thresholds;
@@ -38,7 +39,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ActorViewsTest {
   @TempDir
   private Path directory;
+  @Closing
   private AnasHost host;
   private SharedObjects objects;
   private String deployment;
@@ -62,11 +63,6 @@ class ActorViewsTest {
         new Permission(List.of(new NamePattern("cart/4")), List.of(), List.of("reads", "retry_messages")));
     deployment = await(host.vertx().deployVerticle(Actors.of(CartActor.class, StockActor.class)));
     objects = host.connect("shop");
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private List<String> topWith(String text) throws Exception {

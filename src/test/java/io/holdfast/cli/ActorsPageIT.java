@@ -14,6 +14,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.FindingSamples;
@@ -31,8 +32,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,9 @@ class ActorsPageIT {
 
   @TempDir
   private static Path profile;
+  @Closing
   private static Browser browser;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private Host host;
   private SharedObjects objects;
@@ -58,13 +59,6 @@ class ActorsPageIT {
   static void startBrowser() {
     Browser.assumeInstalled();
     browser = Browser.start(profile);
-  }
-
-  @AfterAll
-  static void stopBrowser() {
-    if (browser != null) {
-      browser.close();
-    }
   }
 
   @BeforeEach
@@ -78,11 +72,6 @@ class ActorsPageIT {
     browser.open("http://127.0.0.1:" + http.port() + "/");
     browser.find("input[name=key]").sendKeys(KEY, Keys.ENTER);
     browser.awaitHeading("Nothing is stuck");
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   @Test

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A host for commands, with one user, ana. */
@@ -86,7 +85,7 @@ final class AnasHost implements AutoCloseable {
 
   @Override
   public void close() {
-    Future.join(clients.stream().map(SharedObjects::close).toList()).eventually(bridge::stop).eventually(vertx::close)
-        .toCompletionStage().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+    await(Future.join(clients.stream().map(SharedObjects::close).toList()).eventually(bridge::stop)
+        .eventually(vertx::close));
   }
 }

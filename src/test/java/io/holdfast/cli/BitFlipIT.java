@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.kit.BitFlips;
 import io.holdfast.kit.CommandRun;
@@ -21,13 +22,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,26 +48,15 @@ class BitFlipIT {
   private final List<DamagedHost> hosts = new ArrayList<>();
 
   private final class DamagedHost {
-    private final String cluster = ClusterOfHosts.freeAddress();
-    private final String bridge = ClusterOfHosts.freeAddress();
-    private final Path data = Files.createDirectory(directory.resolve("host" + hosts.size()));
-    private CommandRun process;
+    private final TestHost process;
+    private final String bridge;
+    private final Path data;
 
-    DamagedHost() throws Exception {
-      Files.setPosixFilePermissions(Files.writeString(data.resolve("authkey"), TestHost.KEY),
-          PosixFilePermissions.fromString("rw-------"));
-    }
-
-    void start() throws IOException {
-      List<String> serve = new ArrayList<>(List.of("serve", "--config", "settings.json", "--data", data.toString(),
-          "--bridge", bridge, "--actors", DebtActor.class.getName(),
-          "--classpath", Path.of("target/test-classes").toAbsolutePath().toString()));
-      if (hosts.size() > 1) {
-        serve.addAll(List.of("--cluster", cluster, "--cluster-secret-file", "secret", "--expect", "3", "--join",
-            hosts.stream().map(each -> each.cluster).collect(Collectors.joining(","))));
-      }
-      process = CommandRun.fork(directory, Map.of("JAVA_TOOL_OPTIONS", "-Dholdfast.test.scrubRestMs=1"),
-          serve.toArray(String[]::new));
+    DamagedHost(TestHost host) throws IOException {
+      process = host.plus("--config", directory + "/settings.json", "--actors", DebtActor.class.getName())
+          .asProcess("-Dholdfast.test.scrubRestMs=1").withKeyInFile();
+      bridge = host.address("bridge");
+      data = host.data();
     }
 
     Ended run(String command) throws Exception {
@@ -116,12 +104,7 @@ class BitFlipIT {
   }
 
   private void startAll() throws Exception {
-    for (DamagedHost host : hosts) {
-      host.start();
-    }
-    for (DamagedHost host : hosts) {
-      host.process.awaitBridge();
-    }
+    TestHost.startAll(hosts.stream().map(host -> host.process).toList());
   }
 
   /** Without the host's numbers, and the progress of ended sessions, which a snapshot forgets. */
@@ -132,10 +115,9 @@ class BitFlipIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void eachReadAndEachExportIsRightOrFails(int count) throws Exception {
-    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
     Files.writeString(directory.resolve("settings.json"), "{\"journal\": {\"spillBytes\": 2000}}");
-    while (hosts.size() < count) {
-      hosts.add(new DamagedHost());
+    for (Place place : new ClusterOfHosts(directory).add(count, "--expect", "3")) {
+      hosts.add(new DamagedHost(count > 1 ? place.host() : place.host().with("--bridge", place.bridge())));
     }
     startAll();
     DamagedHost first = hosts.get(0);
@@ -156,7 +138,7 @@ class BitFlipIT {
     }
     assertThat(objectsIn(first.run("journal export --without-sessions -"))).isEqualTo(exported);
     for (DamagedHost host : hosts) {
-      host.process.terminate().ended();
+      host.process.stop();
       succeeded(CommandRun.run(directory, Map.of(), "journal", "check", "--data", host.data.toString()));
     }
     damageEachKindWhileStopped(first, exported);
@@ -183,10 +165,10 @@ class BitFlipIT {
       assertRightOrFailed(CommandRun.run(directory, Map.of(), "journal", "export", "--without-sessions", "--data",
           host.data.toString(), "-"), exported);
       if (hosts.size() == 1) { // a voter that has run must not get its earlier files back
-        host.start();
-        until("a start or a refusal", () -> host.process.endsWithin(200) || host.readsAll()
+        host.process.start();
+        until("a start or a refusal", () -> host.process.command().endsWithin(200) || host.readsAll()
             || kind.equals("authkey") && host.run("ls").err().toString().contains("key"));
-        host.process.kill().ended();
+        host.process.kill();
       }
       LogFiles.deleteAll(host.data);
       Replays.copy(intact, host.data);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,17 +17,13 @@ class ClusterCommandTest {
   @TempDir
   Path directory;
 
+  @Closing
   private AnasHost host;
 
   @BeforeEach
   void serve() throws Exception {
     host = new AnasHost(directory, new Permission(List.of(new NamePattern("")), List.of(),
         List.of("reads", "cluster_add")));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    host.close();
   }
 
   private String refused(String command, String... arguments) throws Exception {

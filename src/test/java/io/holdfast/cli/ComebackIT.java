@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Shop;
 import io.holdfast.cluster.ClusterOfHosts;
-import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.cluster.ClusterOfHosts.Place;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.system.WorkDirectory;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,10 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,82 +37,41 @@ class ComebackIT {
   @TempDir
   Path directory;
 
-  private final List<Machine> machines = new ArrayList<>();
-  private int partitions;
+  @Closing
+  private final List<TestHost> machines = new ArrayList<>();
+  @Closing
+  private final List<TestHost> withoutActors = new ArrayList<>();
 
-  private final class Machine {
-    private final String cluster = ClusterOfHosts.freeAddress();
-    private final String bridge = ClusterOfHosts.freeAddress();
-    private final String http = ClusterOfHosts.freeAddress();
-    private final Path data = directory.resolve("host" + machines.size());
-    private CommandRun process;
-
-    Machine() throws IOException {
-      machines.add(this);
+  private void begin(int partitions) throws Exception {
+    Path settings = Files.writeString(directory.resolve("settings.json"), "{\"journal\": {\"spillBytes\": 1}}");
+    for (Place place : new ClusterOfHosts(directory).add(3, "--config", settings.toString(), "--expect", "3",
+        "--partitions", String.valueOf(partitions))) {
+      TestHost bare = place.host().plus("--http", ClusterOfHosts.freeAddress());
+      withoutActors.add(bare);
+      machines.add(bare.plus("--actors", Shop.StockActor.class.getName()));
     }
-
-    CommandRun start(boolean withActors) throws IOException {
-      List<String> serve = new ArrayList<>(List.of("serve", "--config", "settings.json", "--data", data.toString(),
-          "--cluster", cluster, "--bridge", bridge, "--http", http, "--expect", "3", "--cluster-secret-file", "secret",
-          "--join", machines.stream().map(each -> each.cluster).collect(Collectors.joining(",")),
-          "--partitions", String.valueOf(partitions)));
-      if (withActors) {
-        serve.addAll(List.of("--classpath", Path.of("target/test-classes").toAbsolutePath().toString(), "--actors",
-            Shop.StockActor.class.getName()));
-      }
-      process = CommandRun.fork(directory, TestHost.WITH_KEY, serve.toArray(String[]::new));
-      return process;
-    }
-
-    Ended run(String command, String... arguments) throws Exception {
-      return CommandRun.run(directory, TestHost.WITH_KEY, Stream.of(command.split(" "), new String[] {"--at", bridge},
-          arguments).flatMap(Stream::of).toArray(String[]::new));
-    }
-
-    String say(String command, String... arguments) throws Exception {
-      return String.join("\n", succeeded(run(command, arguments)).out());
-    }
-
-    JsonObject health() throws Exception {
-      return new JsonObject(HttpClient.newHttpClient().send(HttpRequest.newBuilder(
-          URI.create("http://" + http + "/health/ready")).build(), BodyHandlers.ofString()).body());
-    }
+    TestHost.startAll(machines);
   }
 
-  private void begin(int count) throws Exception {
-    partitions = count;
-    Files.writeString(directory.resolve("secret"), "a secret that all hosts have");
-    Files.writeString(directory.resolve("settings.json"), "{\"journal\": {\"spillBytes\": 1}}");
-    while (machines.size() < 3) {
-      new Machine();
-    }
-    for (Machine machine : machines) {
-      machine.start(true);
-    }
-    for (Machine machine : machines) {
-      machine.process.awaitBridge();
-    }
+  private static JsonObject health(TestHost host) throws Exception {
+    return new JsonObject(HttpClient.newHttpClient().send(HttpRequest.newBuilder(
+        URI.create("http://" + host.address("http") + "/health/ready")).build(), BodyHandlers.ofString()).body());
   }
 
-  @AfterEach
-  void stop() {
-    machines.forEach(machine -> machine.process.close());
-  }
-
-  private void reserve(Machine at, int expected) throws Exception {
+  private void reserve(TestHost at, int expected) throws Exception {
     for (int key = 0; key < 12; key++) {
-      at.say("call", "stock/" + key, "reserve", "cart", "1");
-      assertThat(at.say("call", "stock/" + key, "reserved")).isEqualTo(String.valueOf(expected));
+      at.call("stock/" + key, "reserve", "cart", "1");
+      assertThat(at.call("stock/" + key, "reserved")).isEqualTo(String.valueOf(expected));
     }
   }
 
   /** When it is ready, the next host may go. */
   private void replaceDiskAndLoseNext(int reserved) throws Exception {
-    Machine wiped = machines.get(1);
-    wiped.process.kill().ended();
-    WorkDirectory.deleteAll(wiped.data);
-    wiped.start(true).awaitBridge();
-    machines.get(0).process.kill().ended();
+    TestHost wiped = machines.get(1);
+    wiped.kill();
+    WorkDirectory.deleteAll(wiped.data());
+    wiped.start().awaitReady();
+    machines.get(0).kill();
     reserve(wiped, reserved + 1);
   }
 
@@ -123,16 +79,14 @@ class ComebackIT {
   void withPartitionsAHostComesBackWithoutItsActorsAndThenWithoutItsData() throws Exception {
     begin(4);
     reserve(machines.get(0), 1);
-    Machine bare = machines.get(1);
-    bare.process.terminate().ended();
-    bare.start(false).awaitError("this host is not ready: it has no class for the actors of the type stock");
-    assertThat(bare.health().getString("why")).contains("no class", "deploy the same classes");
-    assertThat(machines.get(2).say("cluster status").replaceAll("\\s+", " "))
-        .contains("Host " + bare.cluster + " has no class");
+    machines.get(1).stop();
+    TestHost bare = withoutActors.get(1).start();
+    bare.awaitNext("this host is not ready: it has no class for the actors of the type stock");
+    assertThat(health(bare).getString("why")).contains("no class", "deploy the same classes");
+    assertThat(succeeded(machines.get(2).run("cluster status")).text().replaceAll("\\s+", " "))
+        .contains("Host " + bare.address("cluster") + " has no class");
     reserve(bare, 2);
-    Ended ended = succeeded(bare.process.terminate().ended());
-    assertThat(ended.out()).as("no READY line").isEmpty();
-    assertThat(ended.err()).noneMatch(line -> line.contains("leads partition"));
+    assertThat(bare.stop()).noneMatch(line -> line.startsWith("READY") || line.contains("leads partition"));
     replaceDiskAndLoseNext(2);
   }
 
@@ -140,15 +94,16 @@ class ComebackIT {
   void allHostsLoseTheirScratchFilesInTurnAndThenOneItsData() throws Exception {
     begin(1);
     reserve(machines.get(0), 1);
-    Machine client = machines.get(0);
+    TestHost client = machines.get(0);
     List<String> jobs = IntStream.range(0, JOBS).mapToObj(String::valueOf).toList();
     for (String job : jobs) {
-      client.say("call", "--create", "queue", "jobs", "put", job);
+      client.call("--create", "queue", "jobs", "put", job);
     }
     List<String> taken = new ArrayList<>();
-    for (Machine machine : machines) {
-      until("all have their copies", () -> client.say("cluster status").contains("survives the loss of any one"));
-      try (Stream<Path> files = Files.list(machine.data.resolve("journal/scratch"))) {
+    for (TestHost machine : machines) {
+      until("all have their copies",
+          () -> succeeded(client.run("cluster status")).text().contains("survives the loss of any one"));
+      try (Stream<Path> files = Files.list(machine.data().resolve("journal/scratch"))) {
         assertThat(files.filter(file -> file.toFile().delete()).count()).isPositive();
       }
       int goal = taken.size() + JOBS / 4;
@@ -158,9 +113,9 @@ class ComebackIT {
         }
         return taken.size() == goal;
       });
-      machine.process.awaitError("a scratch file in");
-      machine.process.awaitError("works again");
-      until("it is ready", () -> machine.health().getBoolean("ready"));
+      machine.awaitNext("a scratch file in");
+      machine.awaitNext("works again");
+      until("it is ready", () -> health(machine).getBoolean("ready"));
     }
     assertThat(taken).isEqualTo(jobs.subList(0, taken.size()));
     replaceDiskAndLoseNext(1);

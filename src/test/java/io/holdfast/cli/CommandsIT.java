@@ -1,7 +1,9 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
@@ -11,11 +13,10 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class CommandsIT {
   @TempDir
   static Path directory;
 
+  @Closing
   private static TestHost host;
   private static String bridge;
 
@@ -31,11 +33,6 @@ class CommandsIT {
   static void serve() throws Exception {
     host = TestHost.serve(directory, "--declare", "ls/b=queue", "--declare", "ls/a=counter", "--declare", "ls/c=queue");
     bridge = host.at("bridge");
-  }
-
-  @AfterAll
-  static void stop() {
-    host.close();
   }
 
   /** Runs the command in process, which is much faster; the exit code and output are the same. */
@@ -128,13 +125,8 @@ class CommandsIT {
 
   /** Within less than any lease: a call that a dead client left behind must not wait on. */
   private static void awaitWaiting(String name, int callers) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(callers == 0 ? 1_000 : 30_000);
-    String said;
-    do {
-      said = call(name, "describe").out().get(0);
-      assertThat(System.nanoTime()).as("%d callers should wait at %s, but it says %s", callers, name, said)
-          .isLessThan(deadline);
-    } while (new JsonObject(said).getInteger("waiting") != callers);
+    until(callers + " callers wait at " + name, Duration.ofSeconds(callers == 0 ? 1 : 30),
+        () -> new JsonObject(host.call(name, "describe")).getInteger("waiting") == callers);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,15 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 @ReleaseTest
 @Tag("lane:commands") @Tag("types") @Tag("client") @Tag("clients/python") @Tag("clients/node")
 class ConsumersPageIT {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
 
   @TempDir
   Path directory;
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
-  }
 
   @Test
   void onOneHost() throws Exception {

@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.overview.Erasure;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +34,7 @@ class EraseCommandTest {
   @TempDir
   private Path directory;
   private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
+  @Closing
   private AnasHost host;
   private DiskJournal journal;
   private SharedObjects objects;
@@ -48,11 +49,6 @@ class EraseCommandTest {
     host = new AnasHost(directory, new HostOptions().setJournal(journal),
         new Permission(List.of(new NamePattern("")), List.of(), List.of(operationsOfAna)));
     objects = host.connect("shop");
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private void storeAndDelete() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestHost;
@@ -13,7 +14,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,12 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EraseIT {
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-  }
 
   private TestHost serve() throws Exception {
     Files.writeString(directory.resolve("settings.json"), MarkedData.SETTINGS);
@@ -35,16 +31,12 @@ class EraseIT {
         .start();
   }
 
-  private SharedObjects connect(TestHost host) throws Exception {
-    return SharedObjects.connect(vertx, host.at("bridge"), TestHost.KEY).await();
-  }
-
   @Test
   void noFileHasRemovedTextAfterwardsAndAllElseIsWhole() throws Exception {
     Path data = directory.resolve("data");
     Path journal = data.resolve("journal");
     try (TestHost host = serve()) {
-      SharedObjects client = connect(host);
+      SharedObjects client = host.connect(vertx);
       MarkedData marked = new MarkedData(client).store(List.of(data));
       succeeded(host.run("erase")); // nothing is removed yet
       until("a checkpoint", () -> MarkedData.findIn(data).contains("GONE-actor in journal/checkpoint/actors"));
@@ -67,7 +59,7 @@ class EraseIT {
       assertThat(String.join("\n", host.kill())).contains("called erase").doesNotContain("WARN", "ERROR");
     }
     try (TestHost host = serve()) {
-      MarkedData.assertTheRestIsWhole(connect(host));
+      MarkedData.assertTheRestIsWhole(host.connect(vertx));
       assertThat(MarkedData.findIn(data)).isEmpty();
     }
   }

@@ -10,6 +10,7 @@ import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +38,7 @@ class FailedDeploymentTest {
   private static final String SHARED_THREADS = "vert\\.?x-(?!.*cluster).*|holdfast-own-.*|globalEventExecutor.*"
       + "|ForkJoinPool.common.*|CompletableFutureDelayScheduler";
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   @TempDir
   private Path directory;
@@ -46,11 +47,6 @@ class FailedDeploymentTest {
   enum Mistake {
     UNKNOWN_KEY, WRONG_VALUE, MISSING_CLASS, MISSING_USERS, LOCKED_DIRECTORY, HTTP_PORT, UNKNOWN_TYPE, BRIDGE_PORT,
     PYTHON_PORT, CLUSTER_SECRET, CLUSTER_LOG_PORT, CLUSTER_PORT
-  }
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
   }
 
   @LongTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.http.Echo;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonPackage;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,9 @@ class GeneratedClientsIT {
   private Path directory;
   private Map<String, String> withPython;
   private String python;
+  @Closing
   private TestHost host;
+  @Closing
   private CommandRun worker;
   private String address;
   private String token;
@@ -69,16 +71,6 @@ class GeneratedClientsIT {
     worker.awaitLine("READY");
     host.call("java_echo/first", "count"); // A class of Java tells its entries with its first instance.
     until("the worker has offered its classes", () -> host.run("types", "python_echo", "lenient_echo").code() == 0);
-  }
-
-  @AfterAll
-  void stop() {
-    if (worker != null) {
-      worker.close();
-    }
-    if (host != null) {
-      host.close();
-    }
   }
 
   private List<String> users(String... arguments) throws Exception {

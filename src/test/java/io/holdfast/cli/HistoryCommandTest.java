@@ -14,6 +14,7 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
@@ -34,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +49,7 @@ class HistoryCommandTest {
 
   @TempDir
   private Path directory;
+  @Closing
   private AnasHost host;
   private SharedObjects objects;
 
@@ -65,11 +66,6 @@ class HistoryCommandTest {
 
   private void start() throws Exception {
     start(1_000_000);
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private Passbook account(int key) {

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -18,6 +16,8 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -37,9 +37,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,9 +48,10 @@ import org.slf4j.LoggerFactory;
 
 /** A {@link HostVerticle} among the other verticles of an application. */
 class HostVerticleTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-  private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @Closing
+  private final LogLines log = LogLines.ofAll();
   @TempDir
   private Path directory;
   private JsonObject config;
@@ -94,15 +93,6 @@ class HostVerticleTest {
   @BeforeEach
   void configure() throws IOException {
     config = VerticleHost.config(directory);
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    root.addAppender(log);
-  }
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
-    root.detachAppender(log);
   }
 
   private SharedObjects objects() {
@@ -110,7 +100,7 @@ class HostVerticleTest {
   }
 
   private List<String> logged(String part) {
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.contains(part)).toList();
+    return log.messages().stream().filter(line -> line.contains(part)).toList();
   }
 
   private void deployTill() {
@@ -224,7 +214,7 @@ class HostVerticleTest {
     for (String key : List.of("first", "second")) {
       assertThat(await(objects().actor(Debt.class, key).read())).isEqualTo(Debt.answerFor("saved"));
     }
-    assertThat(log.list).noneMatch(event -> event.getLevel() == Level.ERROR);
+    assertThat(log.events()).noneMatch(event -> event.getLevel() == Level.ERROR);
     assertThat(logged("not clean")).isEmpty();
   }
 
@@ -287,7 +277,7 @@ class HostVerticleTest {
     await(vertx.undeploy(again));
     assertThatThrownBy(() -> await(stale.counter("hits").add(1))).isInstanceOf(Unavailable.class);
     await(stale.close());
-    assertThat(log.list).noneMatch(event -> event.getLevel() == Level.ERROR);
+    assertThat(log.events()).noneMatch(event -> event.getLevel() == Level.ERROR);
     assertThat(logged("not clean")).isEmpty();
   }
 }

@@ -16,10 +16,10 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.HostOptions;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostedIndexesTest {
   @TempDir
   private Path directory;
+  @Closing
   private AnasHost host;
   private SharedObjects objects;
 
@@ -38,11 +39,6 @@ class HostedIndexesTest {
         new Permission(List.of(new NamePattern("purchase/ana*")), List.of(), List.of("reads")));
     host.vertx().deployVerticle(Actors.of(IndexedPurchase.class)).await();
     objects = host.connect("shop");
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private void requireIndex() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.http.Program;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,12 +34,8 @@ class JsonLogIT {
 
   @TempDir
   Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void end() {
-    await(vertx.close());
-  }
 
   private CommandRun serve() throws Exception {
     DurableFiles.createPrivate(directory.resolve("users.json"), """

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.TestHost.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,9 +9,9 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.types.SharedDict;
 import io.holdfast.value.DictValue;
@@ -35,24 +36,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("lane:commands") @Tag("types")
 class LargeObjectsIT {
-  private static final String KEY = "a key for these tests";
   private static final Map<String, String> ENVIRONMENT = Map.of(AuthKey.VARIABLE, KEY);
 
   @TempDir
   Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private CommandRun host;
+  private TestHost host;
   private String bridge;
   private SharedObjects objects;
 
   @BeforeEach
   void serve() throws Exception {
     Files.writeString(directory.resolve("host.json"), "{\"limits\": {\"bridge\": {\"frameBytes\": 32768}}}");
-    List<String> command = HostJvm.command("-Xmx96m", "-XX:-UseSerialGC", "-XX:+UseG1GC");
-    command.addAll(List.of("serve", "--in-memory", "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", "--http",
-        "off", "--config", "host.json"));
-    host = CommandRun.program(directory, ENVIRONMENT, command);
-    bridge = host.awaitBridge();
+    host = new TestHost(directory, List.of("--in-memory", "--config", "host.json"))
+        .asProcess("-Xmx96m", "-XX:-UseSerialGC", "-XX:+UseG1GC").start();
+    bridge = host.at("bridge");
     objects = SharedObjects.connect(vertx, bridge, KEY).await();
   }
 
@@ -76,7 +74,7 @@ class LargeObjectsIT {
       objects.dict("other-" + i, String.class, String.class).set("job", job).await();
     }
     assertThat(top()).containsPattern("FULL for .*: urgent: The host's memory is nearly full");
-    host.awaitError("'urgent' takes about");
+    host.awaitNext("'urgent' takes about");
 
     IntStream.range(0, 600).forEach(i -> objects.call("urgent", "get").await());
     boolean isTaken;

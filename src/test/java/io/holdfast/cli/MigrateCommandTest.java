@@ -9,13 +9,13 @@ import io.holdfast.actor.Savings;
 import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.SecondSavings;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @LongTest
 class MigrateCommandTest {
+  @Closing
   private AnasHost host;
   private SharedObjects objects;
 
@@ -33,11 +34,6 @@ class MigrateCommandTest {
     host = new AnasHost(directory, new Permission(List.of(new NamePattern("savings/1*")), List.of(), List.of("*")));
     host.vertx().deployVerticle(Actors.of(FirstSavings.class)).await();
     objects = host.connect("bank");
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private Savings savings(int key) {

@@ -1,10 +1,9 @@
 package io.holdfast.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +28,6 @@ public final class NodeProgram {
 
   /** Runs a program of this repository to its end. @return the lines that it printed */
   public static List<String> run(String... arguments) throws Exception {
-    try (CommandRun program = start(Path.of("."), arguments)) {
-      Ended ended = program.ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
-      return ended.out();
-    }
+    return succeeded(start(Path.of("."), arguments).ended()).out();
   }
 }

@@ -6,13 +6,13 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
+import io.holdfast.kit.Closing;
 import io.holdfast.types.SharedTopic;
 import io.holdfast.types.TopicOptions;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OptionsAndLossesTest {
   @TempDir
   private Path directory;
+  @Closing
   private AnasHost host;
   private SharedObjects objects;
   private SharedTopic<Integer> news;
@@ -34,11 +35,6 @@ class OptionsAndLossesTest {
     objects = host.connect("press");
     news = objects.topic("news", Integer.class, new TopicOptions().setHistory(2));
     news.subscribe("archive").await();
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   @Test

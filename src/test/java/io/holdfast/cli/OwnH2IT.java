@@ -86,8 +86,7 @@ class OwnH2IT {
   private void requireBoth(String version, String classPath, String... arguments) throws Exception {
     Path home = Files.createTempDirectory(directory, "host");
     Files.writeString(home.resolve("small.json"), "{\"journal\": {\"spillBytes\": 1}}");
-    List<String> command = HostJvm.command();
-    command.set(command.indexOf(HostJvm.CLASS_PATH), classPath);
+    List<String> command = HostJvm.commandFrom(classPath);
     command.addAll(List.of("serve", "--config=small.json", "--bridge=127.0.0.1:0", "--python=off", "--http=off",
         "--deploy=database=Database", "--actors=" + NotebookActor.class.getName()));
     command.addAll(List.of(arguments));

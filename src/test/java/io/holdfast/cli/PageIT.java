@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,8 +47,10 @@ class PageIT {
 
   @TempDir
   static Path directory;
+  @Closing
   private static Browser browser;
   private static Path python;
+  @Closing
   private static CommandRun host;
   private static JsonObject ready;
   @Parameter
@@ -79,16 +81,6 @@ class PageIT {
         "ledger=lock", "--declare", "invoices=queue");
     browser = Browser.start(directory.resolve("profile"));
     ready = host.awaitReady();
-  }
-
-  @AfterAll
-  static void stop() {
-    if (host != null) {
-      host.close();
-    }
-    if (browser != null) {
-      browser.close();
-    }
   }
 
   @BeforeEach

@@ -12,15 +12,14 @@ import io.holdfast.host.LocalCluster;
 import io.holdfast.host.Quota;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
-import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.DictValue;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,15 +46,10 @@ class PartitionsPageIT {
   private int bridge;
 
   private String run(int code, String... command) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    Terminal terminal = new Terminal(InputStream.nullInputStream(), print, print, Map.of("HOLDFAST_AUTHKEY", KEY),
-        directory, false);
-    int ended = await(HoldfastCommand.run(terminal, Stream.concat(Stream.of(command),
-        Stream.of("--at", "127.0.0.1:" + bridge)).toArray(String[]::new)), "the command");
-    String printed = out.toString(StandardCharsets.UTF_8);
-    assertThat(ended).as(printed).isEqualTo(code);
-    return printed;
+    Ended ended = CommandRun.run(directory, Map.of("HOLDFAST_AUTHKEY", KEY),
+        Stream.concat(Stream.of(command), Stream.of("--at", "127.0.0.1:" + bridge)).toArray(String[]::new));
+    assertThat(ended.code()).as("%s", ended).isEqualTo(code);
+    return ended.text() + "\n";
   }
 
   private static String page(Host host) {

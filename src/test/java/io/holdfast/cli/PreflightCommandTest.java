@@ -10,6 +10,7 @@ import io.holdfast.cli.PreflightOrders.Bank;
 import io.holdfast.cli.PreflightOrders.ClosedBank;
 import io.holdfast.cli.PreflightOrders.FirstActor;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
@@ -27,7 +28,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +40,7 @@ class PreflightCommandTest {
 
   @TempDir
   static Path directory;
+  @Closing
   private static PreflightHost host;
 
   @BeforeAll
@@ -54,11 +55,6 @@ class PreflightCommandTest {
 
   private static ActorUse orders() {
     return await(host.objects.host().overview()).actors().get(0);
-  }
-
-  @AfterAll
-  static void stopHost() {
-    host.close();
   }
 
   @Test
@@ -140,12 +136,10 @@ class PreflightCommandTest {
     String classPath = Stream.concat(Stream.of("src/test/released/49d6d624/host.jar"),
         Stream.of(HostJvm.CLASS_PATH.split(File.pathSeparator)).filter(each -> each.endsWith(".jar")))
         .map(each -> Path.of(each).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
-    try (CommandRun old = CommandRun.program(home, TestHost.WITH_KEY, List.of(
-        ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-cp", classPath,
-        "io.holdfast.Main", "serve", "--bridge", "127.0.0.1:0", "--python", "off", "--http", "off", "--classpath",
+    try (TestHost old = new TestHost(home, List.of("--classpath",
         Path.of("target/test-classes").toAbsolutePath().toString(), "--actors", FirstActor.class.getName(),
-        "--tasks", ClosedBank.class.getName()))) {
-      String at = old.awaitBridge();
+        "--tasks", ClosedBank.class.getName())).replaceClassPath(classPath).start()) {
+      String at = old.at("bridge");
       SharedObjects objects = await(SharedObjects.connect(host.vertx, at, TestHost.KEY));
       await(objects.call("order/1", "place", 5, 2).compose(placed -> objects.call("order/1", "pay")));
       until("the failures of the task and the message", () -> await(objects.host().failedMessages("", "", 10))

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,9 +11,9 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +36,8 @@ class ProjectsIT {
   }
 
   private void awaitTop(String bridge, String text) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    Ended top;
-    do {
-      top = CommandRun.run(directory, Map.of(), "top", "--at", bridge, "--once");
-    } while (!String.join("\n", top.out()).contains(text) && System.nanoTime() < deadline);
-    assertThat(String.join("\n", top.out())).as("%s", top).contains(text);
+    until("top says: " + text, Duration.ofSeconds(DEADLINE_S),
+        () -> CommandRun.run(directory, Map.of(), "top", "--at", bridge, "--once").text().contains(text));
   }
 
   @Test

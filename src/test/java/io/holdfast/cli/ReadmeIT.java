@@ -2,13 +2,15 @@ package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.TestHost;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -22,7 +24,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ReadmeIT {
 
   private final Map<String, String> environment = new HashMap<>();
   private final Map<String, String> addresses = new HashMap<>(); // as printed in the README, and as they are here
+  @Closing
   private final List<CommandRun> hosts = new ArrayList<>();
 
   private static List<String> blocks(String language) throws IOException {
@@ -201,13 +203,14 @@ class ReadmeIT {
       words.set(bridge + 1, "127.0.0.1:0");
     }
     words.addAll(List.of("--http", "127.0.0.1:0"));
-    CommandRun host = CommandRun.fork(directory, own, words.toArray(String[]::new));
+    TestHost.avoidDefaultPorts(words);
+    CommandRun host = CommandRun.start(directory, own, words.toArray(String[]::new));
     hosts.add(host);
-    String ready = host.awaitLine("READY ");
-    addresses.put(shown, ready.replaceAll(".*\"bridge\":\"([^\"]*)\".*", "$1"));
-    addresses.put(HTTP, ready.replaceAll(".*\"http\":\"([^\"]*)\".*", "$1"));
-    if (ready.contains("\"python\":\"")) {
-      addresses.put(PYTHON, ready.replaceAll(".*\"python\":\"([^\"]*)\".*", "$1"));
+    JsonObject ready = host.awaitReady();
+    addresses.put(shown, ready.getString("bridge"));
+    addresses.put(HTTP, ready.getString("http"));
+    if (ready.getString("python") != null) {
+      addresses.put(PYTHON, ready.getString("python"));
     }
   }
 
@@ -221,7 +224,7 @@ class ReadmeIT {
   /** A request or a task ends before a reader has typed the next command, but not before this test has. */
   private void awaitState(Map<String, String> own, List<String> words, String output) {
     until(words + " printing " + output, () -> shown(output).matcher(String.join(" ",
-        assertDoesNotThrow(() -> holdfast(own, words)).out())).matches());
+        holdfast(own, words).out())).matches());
   }
 
   /** An ellipsis in the output that a page shows stands for any text. */
@@ -235,10 +238,5 @@ class ReadmeIT {
       assertThat(String.join(" ", ended.out())).as("%s\n%s", line, ended).matches(shown(output));
     }
     return output == null ? 0 : 1;
-  }
-
-  @AfterEach
-  void stop() {
-    hosts.forEach(CommandRun::close);
   }
 }

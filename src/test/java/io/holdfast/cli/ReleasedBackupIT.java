@@ -29,10 +29,7 @@ class ReleasedBackupIT {
   private Path directory;
 
   private CommandRun start(boolean isReleased, String arguments) throws IOException {
-    List<String> command = HostJvm.command();
-    if (isReleased) {
-      command.set(command.indexOf("-cp") + 1, RELEASED + File.pathSeparator + HostJvm.CLASS_PATH);
-    }
+    List<String> command = HostJvm.commandFrom((isReleased ? RELEASED + File.pathSeparator : "") + HostJvm.CLASS_PATH);
     command.addAll(List.of(arguments.split(" ")));
     return CommandRun.program(directory, Map.of(), command);
   }

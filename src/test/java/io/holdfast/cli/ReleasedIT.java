@@ -122,11 +122,7 @@ class ReleasedIT {
         run(command, interpreter.program().toString());
       }
     } finally {
-      for (CommandRun program : beside.values()) {
-        List<ProcessHandle> children = program.descendants();
-        program.close();
-        children.forEach(ProcessHandle::destroyForcibly);
-      }
+      beside.values().forEach(CommandRun::close);
     }
   }
 

@@ -86,9 +86,8 @@ class ReleasedValuesIT {
   }
 
   private Map<String, String> run(String version, String setting) throws Exception {
-    List<String> java = HostJvm.command();
-    java.subList(java.indexOf("-cp"), java.size()).clear();
-    java.addAll(List.of("-cp", HostJvm.CLASS_PATH + File.pathSeparator + "classes", "OddValues", "use", "data", "out"));
+    List<String> java = HostJvm.javaFrom(HostJvm.CLASS_PATH + File.pathSeparator + "classes");
+    java.addAll(List.of("OddValues", "use", "data", "out"));
     for (List<String> command : List.of(List.of("tar", "-xzf", TABLE.resolve(version + ".tar.gz").toString()), java)) {
       Ended ended = CommandRun.program(directory, Map.of("HOLDFAST_VALUE_FORMS", setting), command).ended();
       assertThat(ended.code()).as("%s", ended).isZero();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.PartitionFiles;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,13 +37,9 @@ class RescueIT {
 
   @TempDir
   Path directory;
+  @Closing
   private final List<TestHost> started = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
-
-  @AfterEach
-  void stop() {
-    started.forEach(TestHost::close);
-  }
 
   private static String page() throws Exception {
     String all = Files.readString(Path.of("docs/running.md"));

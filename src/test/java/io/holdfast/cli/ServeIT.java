@@ -2,6 +2,7 @@ package io.holdfast.cli;
 
 import static io.holdfast.cluster.ClusterOfHosts.freeAddress;
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.bridge.Certificates;
@@ -21,7 +22,6 @@ import io.holdfast.kit.StartsCluster;
 import io.holdfast.server.settings.Endpoint;
 import io.holdfast.server.settings.ExitCode;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -260,14 +260,7 @@ class ServeIT {
   }
 
   private static void awaitParked(SharedObjects objects) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    DictValue description;
-    do {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("nobody waits in the queue after 10 s: " + await(objects.describe("jobs")));
-      }
-      description = await(objects.describe("jobs"));
-    } while (!(description.get("waiting") instanceof IntValue waiting && waiting.value() == 1));
+    until("a caller waits", () -> Value.of(1).equals(await(objects.describe("jobs")).get("waiting")));
   }
 
   private static HoldfastException failureOf(Future<?> future) throws Exception {

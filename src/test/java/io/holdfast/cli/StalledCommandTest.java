@@ -3,13 +3,12 @@ package io.holdfast.cli;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Terminal;
@@ -21,14 +20,13 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 @LongTest
 class StalledCommandTest {
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @Closing
+  private final LogLines log = LogLines.ofAll();
   private final CompletableFuture<Void> goesOn = new CompletableFuture<>();
 
   private void stall(String name) {
@@ -37,17 +35,13 @@ class StalledCommandTest {
   }
 
   private long warningsAbout(String thread) {
-    return log.list.stream().filter(line -> line.getFormattedMessage().contains(thread)).count();
+    return log.events().stream().filter(line -> line.getFormattedMessage().contains(thread)).count();
   }
 
   /** An ordinary event loop that stalls later shows when the warnings would have come. */
   @Test
   @Timeout(120)
   void aCommandThatGetsNoTimeSaysNothingOfBlockedThreads() {
-    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    root.addAppender(log);
     CompletableFuture<Void> prints = new CompletableFuture<>();
     PrintStream pager = new PrintStream(new OutputStream() {
       @Override
@@ -70,7 +64,6 @@ class StalledCommandTest {
       assertThat(warningsAbout("loop-of-command")).isZero();
     } finally {
       goesOn.complete(null);
-      root.detachAppender(log);
       vertx.close().await();
     }
   }

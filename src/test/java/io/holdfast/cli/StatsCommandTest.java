@@ -2,11 +2,11 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,16 +15,12 @@ class StatsCommandTest {
   @TempDir
   Path directory;
 
+  @Closing
   private AnasHost host;
 
   @BeforeEach
   void serve() throws Exception {
     host = new AnasHost(directory);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    host.close();
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.holdfast.cli.VersionSources.Subject;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
@@ -40,7 +41,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -75,6 +75,7 @@ class VersionChangesIT {
 
   @TempDir
   static Path directory;
+  @Closing
   private static PreflightHost host;
 
   private final List<String> faults = new ArrayList<>();
@@ -83,11 +84,6 @@ class VersionChangesIT {
   @BeforeAll
   static void startHost() throws IOException {
     host = new PreflightHost(directory, JsonObject.of("declare", List.of("verdicts=dict", "changes=queue")));
-  }
-
-  @AfterAll
-  static void stopHost() {
-    host.close();
   }
 
   @Test

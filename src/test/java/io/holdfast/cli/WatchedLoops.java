@@ -43,10 +43,11 @@ public final class WatchedLoops {
 
   /** The command, without its arguments. */
   static List<String> command() throws URISyntaxException {
-    List<String> command = HostJvm.java("-XX:+AllowRedefinitionToAddDeleteMethods", "-Djdk.attach.allowAttachSelf");
+    String classPath = HostJvm.CLASS_PATH + File.pathSeparator
+        + Path.of(BlockHound.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    List<String> command = HostJvm.javaFrom(classPath, "-XX:+AllowRedefinitionToAddDeleteMethods",
+        "-Djdk.attach.allowAttachSelf");
     command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile")); // with an agent, it crashes Java 17
-    command.set(command.indexOf(HostJvm.CLASS_PATH), HostJvm.CLASS_PATH + File.pathSeparator
-        + Path.of(BlockHound.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
     command.add(WatchedLoops.class.getName());
     return command;
   }

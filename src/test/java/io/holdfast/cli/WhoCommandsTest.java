@@ -8,6 +8,7 @@ import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.session.ClientInfo;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.types.SharedLimiter;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +31,7 @@ class WhoCommandsTest {
   @TempDir
   Path directory;
 
+  @Closing
   private AnasHost host;
   private SharedLock held; // by web-1
   private Future<Boolean> waiting; // of a client with a hostile name
@@ -49,11 +50,6 @@ class WhoCommandsTest {
 
   private static SharedLock lock(SharedObjects client) {
     return client.object(SharedLock.class, "stock", DictValue.of());
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    host.close();
   }
 
   @Test

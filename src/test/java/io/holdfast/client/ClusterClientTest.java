@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
@@ -18,7 +19,6 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 @StartsCluster
 @Tag("lane:faults") @Tag("client")
 class ClusterClientTest {
+  @Closing
   private static LocalCluster cluster;
   private static Host owner;
   private static SharedObjects objects;
@@ -37,11 +38,6 @@ class ClusterClientTest {
     cluster = new LocalCluster();
     owner = cluster.host(new HostOptions());
     objects = await(SharedObjects.connect(cluster.vertx()));
-  }
-
-  @AfterAll
-  static void leave() {
-    cluster.close();
   }
 
   /** An object keeps 10,000 answers of a session. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -18,20 +19,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Calls that are made before there is a host. */
 class EarlyPathTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final Promise<Host> serving = Promise.promise();
   private final EarlyPath path = new EarlyPath(serving.future());
   private final SharedObjects objects = SharedObjects.over(vertx, path);
-
-  @AfterEach
-  void close() {
-    await(vertx.close(), "the end");
-  }
 
   private void startHost() {
     await(Host.start(vertx, new HostOptions()).onComplete(serving), "the host");

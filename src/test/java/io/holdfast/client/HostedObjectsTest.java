@@ -21,6 +21,7 @@ import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -45,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
 class HostedObjectsTest {
   private static final DictValue FIFTY = DictValue.of("args", List.of("bob", 50));
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private Host host;
   private SharedObjects objects;
@@ -64,11 +65,6 @@ class HostedObjectsTest {
     host = await(Host.start(vertx, new HostOptions()));
     await(host.create("pool", SharedPool.WORKERS, DictValue.of()));
     objects = await(SharedObjects.connect(vertx));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private TestWorker attach(String... classes) throws Exception {

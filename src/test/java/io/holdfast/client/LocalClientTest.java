@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Call;
 import io.holdfast.model.Wait;
 import io.holdfast.object.ObjectLimits;
@@ -24,11 +25,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LocalClientTest {
+  @Closing
   private Vertx vertx;
   private Host host;
   private SharedObjects objects;
@@ -39,11 +40,6 @@ class LocalClientTest {
     host = await(Host.start(vertx, new HostOptions().setLimits(new ObjectLimits().setParkedCalls(100)
         .setQueuedCalls(100).setAnswersPerSession(50))));
     objects = await(SharedObjects.connect(vertx));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -19,17 +20,12 @@ import io.vertx.core.Vertx;
 import java.time.DayOfWeek;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Plain classes as shared objects: one's own instance, and types that others make objects of by name. */
 class PlainClassTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
-  }
 
   public static final class Employee {
     private double salary;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.Closing;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.QueuedJob;
 import io.holdfast.types.SharedQueue;
@@ -16,22 +17,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The worker loop. {@code ConsumersPageIT} has it in a process of its own, with SIGTERM. */
 class QueueConsumerTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final SharedObjects objects = await(SharedObjects.connect(vertx));
   private final SharedQueue<Integer> jobs =
       objects.queue("jobs", Integer.class, new QueueOptions().setMaxDeliveries(1));
   private final ConsumeOptions untilEmpty = new ConsumeOptions().setIdleTimeout(Duration.ZERO);
   private final Promise<Void> finish = Promise.promise();
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
-  }
 
   private String nextError() {
     return await(objects.call("jobs", "take_dead_letter")).toString();

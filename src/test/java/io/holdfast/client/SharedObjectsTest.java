@@ -13,6 +13,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -23,11 +24,11 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SharedObjectsTest {
+  @Closing
   private Vertx vertx;
   private Host host;
   private SharedObjects objects;
@@ -37,11 +38,6 @@ class SharedObjectsTest {
     vertx = Vertx.vertx();
     host = await(Host.start(vertx, new HostOptions()));
     objects = await(SharedObjects.connect(vertx));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.ShopExample;
@@ -12,7 +13,6 @@ import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.value.Value;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +114,7 @@ class ActorsInClusterIT {
       shoppers.awaitCalls(1_000);
       TestHost paused = cluster.owner();
       paused.signal("STOP");
-      shoppers.until("another leader", () -> Future.future(other -> other.complete(leader() != paused)));
+      until("another leader", () -> cluster.owner() != paused);
       paused.signal("CONT");
 
       shoppers.awaitCalls(1_000);
@@ -124,14 +124,6 @@ class ActorsInClusterIT {
       shoppers.awaitCalls(200);
       killed.start().awaitReady();
     } while (System.nanoTime() < end);
-  }
-
-  private TestHost leader() {
-    try {
-      return cluster.owner();
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
   }
 
   private void replaceClassesHostByHostWhileOldAndNewOnesLead() throws Exception {

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
@@ -22,9 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,16 +41,11 @@ class BacklogIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final NumberedJobs jobs = new NumberedJobs(JOB_BYTES);
+  @Closing
   private final List<TestHost> hosts = new ArrayList<>();
-
-  @AfterEach
-  void end() throws Exception {
-    hosts.forEach(TestHost::close);
-    hosts.forEach(TestHost::awaitEnd);
-    await(vertx.close(), "the end of the clients");
-  }
 
   private static SharedQueue<String> queue(SharedObjects client) {
     return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
@@ -68,12 +62,7 @@ class BacklogIT {
   }
 
   private void journal(String command, TestHost host) throws Exception {
-    try (CommandRun tool = CommandRun.program(directory, Map.of("HOLDFAST_JAVA_OPTS", SINGLE),
-        List.of(TestHost.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
-      assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
-      CommandRun.Ended ended = tool.ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
-    }
+    CommandRun.byLauncher(directory, SINGLE, "journal", command, "export.jsonl", "--data", host.data().toString());
   }
 
   private static double bytesInMetrics(JsonObject ready) throws Exception {

@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.SmallDisks;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.Await;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Skips;
@@ -28,9 +29,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -52,7 +52,7 @@ class ClusterAccidentsIT {
   private static final long PLANNING_MS = 3_000;
 
   private final Vertx vertx = Vertx.vertx();
-  private final List<Process> programs = new ArrayList<>();
+  private final List<CommandRun> programs = new ArrayList<>();
   private ClusterOfHosts cluster;
   private SmallDisks disks;
   private TestHost owner;
@@ -78,20 +78,14 @@ class ClusterAccidentsIT {
 
   @AfterAll
   void end() throws Exception {
-    programs.forEach(program -> {
-      program.descendants().forEach(ProcessHandle::destroyForcibly);
-      program.destroyForcibly();
-    });
+    programs.forEach(CommandRun::close);
     cluster.close();
     disks.close();
     await(vertx.close(), "the end of Vert.x");
   }
 
   private <T> void until(String what, Supplier<Future<T>> question, Predicate<T> isSo) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!isSo.test(await(vertx.timer(20).compose(next -> question.get()), what))) {
-      assertThat(System.nanoTime()).as(() -> what + "\n" + cluster.logs()).isLessThan(end);
-    }
+    Await.until(what, () -> isSo.test(await(question.get(), what)));
   }
 
   private void awaitSpare(TestHost asked, int spare) throws Exception {
@@ -190,17 +184,10 @@ class ClusterAccidentsIT {
     await(Future.all(planners.stream().map(SharedObjects::close).toList()), "the end of the clients");
   }
 
-  private Process start(String... command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-    builder.environment().put("PYTHONPATH", "clients/python" + File.pathSeparator + "examples/employees");
-    builder.environment().put("HOLDFAST_AUTHKEY", TestHost.KEY);
-    programs.add(builder.start());
+  private CommandRun start(String... command) throws IOException {
+    programs.add(CommandRun.program(Path.of("."), Map.of("HOLDFAST_AUTHKEY", TestHost.KEY,
+        "PYTHONPATH", "clients/python" + File.pathSeparator + "examples/employees"), List.of(command)));
     return programs.get(programs.size() - 1);
-  }
-
-  private static String line(Process program) throws Exception {
-    return CompletableFuture.supplyAsync(() -> program.inputReader().lines().findFirst().orElse("its errors are above"))
-        .get(120, TimeUnit.SECONDS);
   }
 
   @Test
@@ -218,9 +205,9 @@ class ClusterAccidentsIT {
       employees.add(await(objects.host().create("Employee", name, DictValue.of("args", List.of("ann", 100))),
           "an object in the worker").name());
     }
-    List<Process> clients = new ArrayList<>(List.of(start(python, "src/test/python/owner_is_killed.py",
+    List<CommandRun> clients = new ArrayList<>(List.of(start(python, "src/test/python/owner_is_killed.py",
         TestHost.KEY, first.bridge(), next.bridge(), next.python().split(":")[1])));
-    if (start("sh", "-c", "command -v node").waitFor() == 0) {
+    if (CommandRun.works("node", "--version")) {
       clients.add(start("node", "src/test/node/owner-is-killed.mjs", TestHost.KEY,
           first.bridge() + "," + next.bridge()));
     } else {
@@ -228,25 +215,24 @@ class ClusterAccidentsIT {
     }
     SharedLock lock = objects.lock("java-lock");
     await(lock.acquire(), "the lock");
-    for (Process client : clients) {
-      assertThat(line(client)).isEqualTo("ready");
+    for (CommandRun client : clients) {
+      assertThat(client.awaitLine("")).isEqualTo("ready");
     }
 
     owner.kill();
     objects.within(lock, Duration.ofMillis(1)).release();
-    for (Process client : clients) {
-      client.outputWriter().append('\n').close();
+    for (CommandRun client : clients) {
+      client.type("");
+      client.endInput();
     }
     for (String employee : employees) {
       assertThat(await(objects.call(employee, "raise_salary", 10), employee)).isEqualTo(Value.of(110));
     }
     assertThat(await(objects.lock("java-lock").acquire(), "the lock, for another holder")).isTrue();
-    for (Process client : clients) {
-      assertThat(line(client)).isEqualTo("done");
+    for (CommandRun client : clients) {
+      assertThat(client.awaitLine("")).isEqualTo("done");
     }
-    List<String> check = HostJvm.command();
-    check.addAll(List.of("journal", "check", "--data", owner.data().toString()));
-    assertThat(new ProcessBuilder(check).redirectErrorStream(true).start().inputReader().lines())
+    assertThat(CommandRun.run(owner.data(), Map.of(), "journal", "check", "--data", ".").text().lines())
         .anyMatch(line -> line.contains(" objects, ")).noneMatch(line -> line.contains("schema"));
     await(objects.close(), "the end of a client");
   }

@@ -3,25 +3,22 @@ package io.holdfast.cluster;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.cli.HoldfastCommand;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Await;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
-import io.holdfast.server.settings.Terminal;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +34,9 @@ class ClusterCommandIT {
   @TempDir
   Path directory;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private ClusterOfHosts cluster;
 
   /** What a command has printed, on both outputs. */
@@ -52,12 +51,6 @@ class ClusterCommandIT {
     cluster = new ClusterOfHosts(directory);
   }
 
-  @AfterEach
-  void close() throws Exception {
-    cluster.close();
-    await(vertx.close(), "the end of Vert.x");
-  }
-
   private Printed run(TestHost at, String command, String... arguments) throws Exception {
     List<String> line = new ArrayList<>(List.of("cluster", command, "--at", cluster.placeOf(at).bridge()));
     line.addAll(List.of(arguments));
@@ -65,12 +58,8 @@ class ClusterCommandIT {
   }
 
   private Printed run(String... line) throws Exception {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-    Terminal terminal = new Terminal(InputStream.nullInputStream(), print, print, TestHost.WITH_KEY, directory, false);
-    int code = HoldfastCommand.run(terminal, line).toCompletionStage().toCompletableFuture()
-        .get(DEADLINE_S, TimeUnit.SECONDS);
-    return new Printed(code, out.toString(StandardCharsets.UTF_8));
+    Ended ended = CommandRun.run(directory, TestHost.WITH_KEY, line);
+    return new Printed(ended.code(), ended.text() + "\n");
   }
 
   private Printed done(TestHost at, String command, String... arguments) throws Exception {
@@ -210,10 +199,6 @@ class ClusterCommandIT {
   }
 
   private void until(String what, Callable<Boolean> isSo) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-    while (!isSo.call()) {
-      assertThat(System.nanoTime()).as(() -> what + " in time\n" + cluster.logs()).isLessThan(end);
-      await(vertx.timer(200), "the next look"); // the hosts need the processors
-    }
+    Await.until(what, Duration.ofSeconds(DEADLINE_S), isSo);
   }
 }

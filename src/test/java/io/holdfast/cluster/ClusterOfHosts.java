@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -17,10 +18,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Hosts on this machine that find each other by their addresses. */
@@ -30,7 +31,6 @@ public final class ClusterOfHosts implements AutoCloseable {
   private static final int HIGHEST_PORT = 32_000;
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
   private static final String OWNS = "this host owns the objects of the cluster now";
-  private static final long OWNER_S = 60;
 
   /** One of the hosts, and where its clients find it. */
   public record Place(TestHost host, String cluster, String bridge, String python) {
@@ -99,29 +99,18 @@ public final class ClusterOfHosts implements AutoCloseable {
 
   /** Starts all hosts that do not run, and waits until they serve. */
   public void startAll() throws Exception {
-    for (TestHost host : hosts()) {
-      if (!host.isAlive()) {
-        host.start();
-      }
-    }
-    for (TestHost host : hosts()) {
-      host.awaitReady();
-    }
+    TestHost.startAll(hosts());
   }
 
   /** The host that owns the objects. Waits for an election to end, if the last owner does not run any more. */
   public TestHost owner() throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(OWNER_S);
-    while (System.nanoTime() < end) {
-      TestHost latest = hosts().stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
-      if (latest.isAlive() && !latest.latest(OWNS).isEmpty()) {
-        return latest;
-      }
-      synchronized (latest) {
-        latest.wait(20); // for a line of any host
-      }
-    }
-    throw new AssertionError("no host owned the objects within " + OWNER_S + " s: " + logs());
+    until("a host that owns the objects", () -> latestOwner().filter(TestHost::isAlive).isPresent());
+    return latestOwner().orElseThrow();
+  }
+
+  private Optional<TestHost> latestOwner() {
+    return hosts().stream().filter(host -> !host.latest(OWNS).isEmpty())
+        .max(Comparator.comparing(host -> host.latest(OWNS)));
   }
 
   /** As the host of that client knows it. */
@@ -154,5 +143,6 @@ public final class ClusterOfHosts implements AutoCloseable {
   @Override
   public void close() {
     hosts().forEach(TestHost::close);
+    hosts().forEach(TestHost::awaitEnd);
   }
 }

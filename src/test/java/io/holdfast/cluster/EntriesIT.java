@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Room.Post;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -19,10 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,16 +39,11 @@ class EntriesIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private final List<TestHost> hosts = new ArrayList<>();
   private long posted;
-
-  @AfterEach
-  void end() throws Exception {
-    hosts.forEach(TestHost::close);
-    hosts.forEach(TestHost::awaitEnd);
-    await(vertx.close(), "the end of the clients");
-  }
 
   private static Post postOf(long number) {
     return new Post("author " + number, Character.toString('a' + (int) (number % 26)).repeat(POST_BYTES));
@@ -93,12 +87,7 @@ class EntriesIT {
   }
 
   private void journal(String command, TestHost host) throws Exception {
-    try (CommandRun tool = CommandRun.program(directory, Map.of("HOLDFAST_JAVA_OPTS", JAVA),
-        List.of(TestHost.LAUNCHER, "journal", command, "export.jsonl", "--data", host.data().toString()))) {
-      assertThat(tool.endsWithin(Duration.ofMinutes(10).toMillis())).as("the end of the %s", command).isTrue();
-      CommandRun.Ended ended = tool.ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
-    }
+    CommandRun.byLauncher(directory, JAVA, "journal", command, "export.jsonl", "--data", host.data().toString());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,19 +38,15 @@ class GrownClusterIT {
   @TempDir
   private Path directory;
 
+  @Closing
   private Vertx vertx;
+  @Closing
   private ClusterOfHosts cluster;
 
   @BeforeEach
   void begin() throws Exception {
     vertx = Vertx.vertx();
     cluster = new ClusterOfHosts(directory);
-  }
-
-  @AfterEach
-  void end() throws Exception {
-    cluster.close();
-    await(vertx.close(), "the end of Vert.x");
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,13 +73,7 @@ class KeptAnswersIT {
   }
 
   private void run(String... arguments) throws Exception {
-    try (CommandRun tool = CommandRun.program(directory,
-        Map.of("HOLDFAST_JAVA_OPTS", JAVA, "HOLDFAST_AUTHKEY", TestHost.KEY),
-        Stream.concat(Stream.of(TestHost.LAUNCHER), Stream.of(arguments)).toList())) {
-      assertThat(tool.endsWithin(PATIENCE.toMillis())).as("the end of %s", List.of(arguments)).isTrue();
-      CommandRun.Ended ended = tool.ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
-    }
+    CommandRun.byLauncher(directory, JAVA, arguments);
   }
 
   private static List<Path> filesOf(TestHost host) {

@@ -10,6 +10,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.http.Program;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,19 +41,13 @@ class KeyChangeIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final List<Place> places = new ArrayList<>();
+  @Closing
   private ClusterOfHosts cluster;
   private int http; // the port of the first host
   private int entries;
-
-  @AfterEach
-  void end() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
-    await(vertx.close(), "the end of Vert.x");
-  }
 
   /** The files of that round, by their settings. */
   private static Map<String, String> round(int number) throws Exception {

@@ -7,6 +7,7 @@ import io.holdfast.cli.ShopExample;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
 import io.holdfast.host.HostOperations.PartitionStatus;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,9 @@ class PartitionedShopIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private ClusterOfHosts cluster;
   private SharedObjects objects;
   private Shoppers shoppers;
@@ -59,13 +61,6 @@ class PartitionedShopIT {
     cluster.add(3, arguments);
     cluster.add(3, arguments); // the first three do not know these
     cluster.hosts().forEach(host -> host.byLauncher(JAVA_OPTIONS));
-  }
-
-  @AfterEach
-  void end() throws Exception {
-    cluster.close();
-    cluster.hosts().forEach(TestHost::awaitEnd);
-    await(vertx.close(), "the end of Vert.x");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -137,7 +138,7 @@ class PythonActorsIT {
     String top;
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
     do {
-      top = output(start(TestHost.LAUNCHER, "top", "--once", "--at", bridge, "--authkey-file", key));
+      top = succeeded(host.run("top", "--once")).text();
     } while (!top.contains("actor type") && !waiting.endsWithin(0) && System.nanoTime() < deadline);
     assertThat(top).contains("waits for a worker that has the actor type 'employee'");
     work(places.get(0));

@@ -2,6 +2,7 @@ package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,7 +13,6 @@ import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.host.HostOperations.Listed;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -33,6 +33,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedUpgradeIT {
   private static final String FORMER_PROTOCOL = "io.holdfast.journal.Protocol"; // its name in 0.2
   private static final Path RELEASED = Path.of("src/test/released").toAbsolutePath();
+  private static final Map<Path, String> LIBRARIES = new HashMap<>(); // class paths, by the jar of their release
   private static final int PARTITIONS = 12;
   /** Braces and slashes meant nothing in a name. */
   private static final List<String> FORMER_NAMES = List.of("{ann}visits", "{ann}/cart", "{bob}", "{a/b}c", "{{x}}y",
@@ -215,7 +217,7 @@ class ReleasedUpgradeIT {
     makeLeader(hosts.get(1));
 
     hosts.get(1).stop();
-    hosts.get(1).replaceClassPath(jar + File.pathSeparator + Files.readString(directory.resolve("libraries")).strip());
+    hosts.get(1).replaceClassPath(jar + File.pathSeparator + librariesOf(jar));
     assertThat(hosts.get(1).start().awaitReady().getString("version"))
         .isEqualTo(packageOf(jar).getImplementationVersion());
     hosts.get(2).stop();
@@ -329,9 +331,7 @@ class ReleasedUpgradeIT {
   }
 
   private void command(TestHost at, String name, String argument) throws Exception {
-    List<String> command = HostJvm.command();
-    command.addAll(List.of("cluster", name, "--at", cluster.placeOf(at).bridge(), argument));
-    require(command, TestHost.WITH_KEY);
+    succeeded(at.run("cluster " + name, argument));
   }
 
   private void awaitAnswers() throws InterruptedException {
@@ -359,17 +359,20 @@ class ReleasedUpgradeIT {
   }
 
   private String librariesOf(Path jar) throws Exception {
+    if (!LIBRARIES.containsKey(jar)) {
+      LIBRARIES.put(jar, askMaven(jar));
+    }
+    return LIBRARIES.get(jar);
+  }
+
+  private String askMaven(Path jar) throws Exception {
     try (FileSystem files = FileSystems.newFileSystem(jar)) {
       Files.copy(files.getPath("META-INF/maven/io.holdfast/holdfast/pom.xml"), directory.resolve("pom.xml"));
     }
-    require(List.of("mvn", "-q", "-B", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath",
-        "-Dmdep.includeScope=runtime", "-Dmdep.outputFile=libraries"), Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED));
+    CommandRun.program(directory, Map.of("MAVEN_OPTS", HostJvm.SHORT_LIVED), List.of("mvn", "-q", "-B",
+        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath", "-Dmdep.includeScope=runtime",
+        "-Dmdep.outputFile=libraries")).output(CommandRun.BUILD_S);
     return Files.readString(directory.resolve("libraries")).strip();
-  }
-
-  private void require(List<String> command, Map<String, String> environment) throws Exception {
-    Ended ended = CommandRun.program(directory, environment, command).ended();
-    assertThat(ended.code()).as("%s: %s", command, ended).isZero();
   }
 
   private static Class<?> protocolIn(ClassLoader released) throws Exception {

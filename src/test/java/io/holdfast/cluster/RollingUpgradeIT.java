@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeIT {
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private ClusterOfHosts cluster;
 
   @BeforeEach
@@ -40,12 +42,6 @@ class RollingUpgradeIT {
     cluster = new ClusterOfHosts(directory);
     cluster.add(3, "--expect", "3");
     cluster.startAll();
-  }
-
-  @AfterEach
-  void end() throws Exception {
-    cluster.close();
-    await(vertx.close(), "the end of Vert.x");
   }
 
   private String nextVersion() throws Exception {

@@ -7,6 +7,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
+import io.holdfast.kit.Await;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
@@ -16,6 +17,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -162,11 +163,9 @@ final class Shoppers {
   void audit() throws InterruptedException {
     stopped = true;
     await(Future.all(ended), "the last customers");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-    while (ofAllCarts(key -> objects.describe("cart/" + key)).stream().anyMatch(cart ->
-        !cart.get("reminders").equals(DictValue.of()) || !cart.get("outbox").equals(Value.of(0)))) {
-      assertThat(System.nanoTime()).as("reminders or messages are left").isLessThan(end);
-    }
+    Await.until("no reminders or messages are left", Duration.ofMinutes(2),
+        () -> ofAllCarts(key -> objects.describe("cart/" + key)).stream().allMatch(cart ->
+            cart.get("reminders").equals(DictValue.of()) && cart.get("outbox").equals(Value.of(0))));
 
     Map<String, Integer> found = new HashMap<>();
     Map<String, Long> inCarts = new HashMap<>();

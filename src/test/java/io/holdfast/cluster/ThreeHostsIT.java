@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +39,9 @@ class ThreeHostsIT {
   @TempDir
   private static Path directory;
 
+  @Closing
   private Vertx vertx;
+  @Closing
   private ClusterOfHosts cluster;
 
   @BeforeAll
@@ -52,12 +54,6 @@ class ThreeHostsIT {
   @BeforeEach
   void startAll() throws Exception {
     cluster.startAll();
-  }
-
-  @AfterAll
-  void end() throws Exception {
-    cluster.close();
-    await(vertx.close(), "the end of Vert.x");
   }
 
   private static void print(String what, long ms) {

@@ -18,6 +18,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
 import io.holdfast.host.TestCall;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -33,15 +34,12 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +59,7 @@ class TwoNodesIT {
   private final LocalCluster cluster = new LocalCluster();
   private Host survivor;
   private Vertx plain;
-  private Process other;
+  private CommandRun other;
   private String otherNode;
   private String otherSession;
   private String leasedSession;
@@ -77,32 +75,18 @@ class TwoNodesIT {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-D"))
         .forEach(command::add);
     command.addAll(List.of(NodeMain.class.getName(), cluster.invitation(), QUEUE, LOCK, LEASED_LOCK));
-    other = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String[] ready = CompletableFuture.supplyAsync(this::readyLine).get(60, TimeUnit.SECONDS).split(" ");
+    other = CommandRun.program(Path.of("."), Map.of(), command);
+    String[] ready = other.awaitLine("READY ").split(" ");
     otherNode = ready[1];
     otherSession = ready[2];
     leasedSession = ready[3];
     leasedSecret = HexFormat.of().parseHex(ready[4]);
   }
 
-  private String readyLine() {
-    try {
-      BufferedReader lines = new BufferedReader(new InputStreamReader(other.getInputStream(), StandardCharsets.UTF_8));
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith("READY ")) {
-          return line;
-        }
-      }
-    } catch (IOException e) {
-      throw new IllegalStateException("the other node's output cannot be read", e);
-    }
-    throw new IllegalStateException("the other node ended before it was ready");
-  }
-
   @AfterEach
   void stop() throws Exception {
     if (other != null) {
-      other.destroyForcibly().waitFor(60, TimeUnit.SECONDS);
+      other.kill().ended();
     }
     cluster.close();
   }
@@ -139,7 +123,7 @@ class TwoNodesIT {
     assertThat(lock.isComplete()).as("the other's session holds the lock").isFalse();
     await(TestCall.call(survivor, QUEUE, "size"), "a call behind the parked ones"); // they have arrived
 
-    other.destroyForcibly();
+    other.kill();
     long killed = System.nanoTime();
     Timed straightAfter = new Timed(TestCall.call(survivor, QUEUE, "get"));
     Timed deadlined = new Timed(TestCall.call(survivor, QUEUE, "size"));

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Notebook;
@@ -17,10 +18,8 @@ import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,10 +35,12 @@ class WindowsFilesIT {
   private static final String[] COMPLAINTS = {"Windows cannot", "Windows has no", " ERROR "};
   private static final int PAGES = 20;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   @TempDir
   Path directory;
   private String config;
+  @Closing
   private TestHost host;
 
   @BeforeEach
@@ -47,12 +48,6 @@ class WindowsFilesIT {
     config = "--config=" + Files.writeString(directory.resolve("small.json"),
         "{\"journal\": {\"snapshotBytes\": 100000, \"spillBytes\": 1}}");
     host = onWindows(new TestHost(directory, List.of(config, ACTORS, "--bridge=127.0.0.1:0", "--python=off")), "");
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    host.close();
-    await(vertx.close());
   }
 
   @Test
@@ -139,12 +134,11 @@ class WindowsFilesIT {
   }
 
   private SharedObjects start() throws Exception {
-    return await(SharedObjects.connect(vertx, host.start().awaitReady().getString("bridge"), TestHost.KEY));
+    return host.start().connect(vertx);
   }
 
   private CommandRun command(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(HostJvm.command(WindowsRules.OPTIONS.split(" ")));
-    command.set(command.indexOf(HostJvm.CLASS_PATH), CLASS_PATH);
+    List<String> command = HostJvm.commandFrom(CLASS_PATH, WindowsRules.OPTIONS.split(" "));
     command.addAll(List.of(arguments));
     return CommandRun.program(directory, Map.of(), command);
   }

@@ -8,6 +8,7 @@ import io.holdfast.cli.NodeProgram;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -31,7 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -58,7 +58,9 @@ class BankIT {
   Path directory;
 
   private final Random random = Seeds.random(5);
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private final List<CommandRun> programs = new ArrayList<>();
   private final AtomicInteger sums = new AtomicInteger();
   private volatile boolean closed;
@@ -106,12 +108,6 @@ class BankIT {
             .onSuccess(answered -> vertx.setTimer(PAUSE_MS, over -> work()));
       }
     }
-  }
-
-  @AfterEach
-  void end() throws Exception {
-    programs.forEach(CommandRun::close);
-    await(vertx.close());
   }
 
   /** All hosts, each time with another one first. */

@@ -5,10 +5,9 @@ import static io.holdfast.kit.Await.await;
 import io.holdfast.bridge.CuttingProxy;
 import io.vertx.core.Vertx;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * A host that lives on while its clients cannot reach it. To them it looks like one that is killed and keeps
@@ -57,13 +56,7 @@ final class CutOffHost implements Victim {
 
   @Override
   public InetSocketAddress awaitUp() {
-    try {
-      return new InetSocketAddress("127.0.0.1", up.get(DEADLINE_S, TimeUnit.SECONDS));
-    } catch (TimeoutException e) {
-      throw new AssertionError("the host was not to be reached within " + DEADLINE_S + " s", e);
-    } catch (InterruptedException | ExecutionException e) {
-      throw new AssertionError(e);
-    }
+    return new InetSocketAddress("127.0.0.1", await(up, "the host", Duration.ofSeconds(DEADLINE_S)));
   }
 
   @Override

@@ -1,17 +1,16 @@
 package io.holdfast.durability;
 
+import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.Filler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Directories that are disks of their own, in memory, so that a test can fill them. Needs Linux and root. */
 public final class SmallDisks implements AutoCloseable {
   /** More than twice what a journal keeps free, since a host refuses changes before that is used up. */
   private static final int MEGABYTES = 160;
-  private static final long COMMAND_S = 20;
   private static final String REPLACE_BY_COPY = "rm -f \"$3\" && cp -a \"$1\" \"$2\"; umount -l \"$1\" "
       + "&& rmdir \"$1\" && mv \"$2\" \"$1\"";
 
@@ -25,7 +24,7 @@ public final class SmallDisks implements AutoCloseable {
   public static SmallDisks mount(List<Path> directories) throws IOException {
     for (Path directory : directories) {
       Files.createDirectories(directory);
-      if (!run("mount", "-t", "tmpfs", "-o", "size=" + MEGABYTES + "m", "none", directory.toString())) {
+      if (!CommandRun.works("mount", "-t", "tmpfs", "-o", "size=" + MEGABYTES + "m", "none", directory.toString())) {
         return new SmallDisks(List.of()); // the first one was refused
       }
     }
@@ -34,18 +33,6 @@ public final class SmallDisks implements AutoCloseable {
 
   public boolean areThere() {
     return !disks.isEmpty();
-  }
-
-  private static boolean run(String... command) {
-    try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-      return process.waitFor(COMMAND_S, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("interrupted during " + List.of(command), e);
-    }
   }
 
   /** To the last byte. Does nothing if the directory is no disk. */
@@ -65,7 +52,8 @@ public final class SmallDisks implements AutoCloseable {
   @Override
   public void close() {
     for (Path disk : disks) {
-      if (!run("sh", "-c", REPLACE_BY_COPY, "sh", disk.toString(), disk + ".copy", Filler.on(disk).toString())) {
+      if (!CommandRun.works("sh", "-c", REPLACE_BY_COPY, "sh", disk.toString(), disk + ".copy",
+          Filler.on(disk).toString())) {
         throw new IllegalStateException(disk + " is still mounted");
       }
     }

@@ -1,28 +1,27 @@
 package io.holdfast.durability;
 
-import io.holdfast.bridge.RawClient;
+import static io.holdfast.kit.Await.await;
+
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.Skips;
+import io.holdfast.kit.TestHost;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -223,13 +222,11 @@ final class ThreeHosts implements Victim {
         .toList());
     List<String> command = new ArrayList<>(network.on(host));
     command.addAll(List.of("sh", "-c", "exec \"$@\" 2>>" + log(host).getFileName(), "sh"));
-    List<String> java = HostJvm.command("-Xmx256m", "-Dholdfast.test.checkpointEntries=100",
+    String classPath = (patches.isEmpty() ? "" : patches + File.pathSeparator) + HostJvm.CLASS_PATH;
+    List<String> java = HostJvm.commandFrom(classPath, "-Xmx256m", "-Dholdfast.test.checkpointEntries=100",
         "-Dhazelcast.logging.type=slf4j",
         "-Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory",
         "-Dlogback.configurationFile=" + Path.of("conf", "logback.xml").toAbsolutePath());
-    if (!patches.isEmpty()) {
-      java.replaceAll(each -> each.equals(HostJvm.CLASS_PATH) ? patches + File.pathSeparator + each : each);
-    }
     command.addAll(java);
     command.addAll(List.of("serve", "--python", network.address(host) + ":" + PYTHON, "--http", "off",
         "--declare", "appended" + host + "=list",
@@ -238,8 +235,7 @@ final class ThreeHosts implements Victim {
         "--cluster-secret-file", "secret"));
     command.addAll(host < VOTERS ? List.of("--data", data(host).getFileName().toString()) : List.of("--in-memory"));
     command.addAll(arguments);
-    return CommandRun.program(directory,
-        Map.of("HOLDFAST_AUTHKEY", new String(RawClient.KEY, StandardCharsets.UTF_8)), command);
+    return CommandRun.program(directory, TestHost.WITH_KEY, command);
   }
 
   private Path data(int host) {
@@ -468,13 +464,7 @@ final class ThreeHosts implements Victim {
   @Override
   public InetSocketAddress awaitUp() {
     while (true) {
-      try {
-        up.get(DEADLINE_S, TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
-        throw new AssertionError("no host was ready within " + DEADLINE_S + " s", e);
-      } catch (InterruptedException | ExecutionException e) {
-        throw new AssertionError(e);
-      }
+      await(up, "a host that is ready", Duration.ofSeconds(DEADLINE_S));
       List<InetSocketAddress> now = running;
       if (!now.isEmpty()) {
         return now.get(Math.floorMod(next.getAndIncrement(), now.size()));

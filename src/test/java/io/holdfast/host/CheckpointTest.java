@@ -4,9 +4,6 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.actor.Actors;
 import io.holdfast.cluster.RoomActor;
 import io.holdfast.host.session.Session;
@@ -17,6 +14,8 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.Seeds;
@@ -42,13 +41,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 /** A host whose queues and actors are on disk starts from its checkpoint, or else from its whole journal. */
 @LongTest
@@ -59,9 +55,10 @@ class CheckpointTest {
 
   @TempDir
   private Path directory;
-  private final Logger logger = (Logger) LoggerFactory.getLogger(Checkpoints.class);
-  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+  @Closing
+  private final LogLines logged = new LogLines(Checkpoints.class).withInfo();
   private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final HostOptions options = new HostOptions();
   private long snapshotBytes = Integer.MAX_VALUE;
@@ -71,27 +68,13 @@ class CheckpointTest {
   private Host host;
   private String actors;
 
-  @BeforeEach
-  void listen() {
-    logger.setLevel(ch.qos.logback.classic.Level.INFO);
-    logged.setName(directory.toString());
-    logged.start();
-    logger.addAppender(logged);
-  }
-
-  @AfterEach
-  void end() {
-    await(vertx.close());
-    logger.detachAppender(logged);
-  }
-
   private Path path(String name) {
     return directory.resolve("journal").resolve(name);
   }
 
   /** @return what the start has said of checkpoints */
   private List<String> start() {
-    logged.list.clear();
+    logged.events().clear();
     journal = DiskJournal.open(new JournalOptions(path("")).setSpillBytes(2_000).setSnapshotBytes(snapshotBytes),
         new DiskJournal.Surroundings(System::currentTimeMillis, room::get, Runnable::run, told -> { }));
     Journal given = proxy(Journal.class, (proxy, method, arguments) -> switch (method.getName()) {
@@ -102,7 +85,7 @@ class CheckpointTest {
     host = await(Host.start(vertx, options.setJournal(given)));
     actors = await(vertx.deployVerticle(Actors.of(RoomActor.class)));
     synchronized (logged) {
-      return logged.list.stream().map(ILoggingEvent::getFormattedMessage)
+      return logged.messages().stream()
           .filter(line -> line.contains(directory.toString()) && !line.contains("unfinished")).toList();
     }
   }

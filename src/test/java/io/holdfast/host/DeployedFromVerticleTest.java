@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.WrongType;
+import io.holdfast.kit.Closing;
 import io.holdfast.object.LedgerObject;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Deployable;
@@ -22,17 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeployedFromVerticleTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
-  }
 
   @Test
   void anObjectOutlivesTheVerticleThatMadeIt() {

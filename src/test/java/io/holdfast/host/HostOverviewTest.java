@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
@@ -21,7 +22,6 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +29,7 @@ class HostOverviewTest {
   private static final int LOCKS = 15;
   private static final int WAITING = 15;
 
+  @Closing
   private Vertx vertx;
   private Host host;
 
@@ -37,11 +38,6 @@ class HostOverviewTest {
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2).setMaxEventLoopExecuteTime(60)
         .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS));
     host = await(Host.start(vertx, new HostOptions()));
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
   }
 
   private Future<Value> acquire(String lock, Session session) {

@@ -2,6 +2,7 @@ package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.failureOf;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -152,14 +152,7 @@ class HostStopTest {
     Future<Value> waiting = busy.get(Wait.forever());
     SharedCounter idle = objects.anonymous(SharedCounter.class, DictValue.of());
     await(idle.add());
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (host.size() > 2) {
-      assertThat(System.nanoTime()).as("the idle anonymous object is still there; size " + host.size())
-          .isLessThan(deadline);
-      Promise<Void> tick = Promise.promise();
-      vertx.setTimer(10, fired -> tick.complete());
-      await(tick.future());
-    }
+    until("the end of the idle anonymous object", () -> host.size() <= 2);
     assertThat(failureOf(idle.add())).isInstanceOf(ObjectGone.class);
     assertThat(waiting.isComplete()).as("a waiting caller keeps its object").isFalse();
     assertThat(await(objects.counter("named").add())).isEqualTo(1);

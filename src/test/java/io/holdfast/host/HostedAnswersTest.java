@@ -15,6 +15,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Timeout;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -27,7 +28,6 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Java client follows the answers of reading operations. */
 @LongTest
 class HostedAnswersTest {
+  @Closing
   private static KeptHost kept;
   private static SharedObjects objects;
   private static String deployment;
@@ -64,11 +65,6 @@ class HostedAnswersTest {
 
   private static void deploy() {
     deployment = await(kept.host().vertx().deployVerticle(Actors.of(Auction.AuctionActor.class)));
-  }
-
-  @AfterAll
-  static void stop() {
-    kept.close();
   }
 
   @BeforeEach

@@ -20,6 +20,7 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.StoredRecord.Turn;
 import io.holdfast.journal.format.TurnRecord;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.value.DictValue;
@@ -30,21 +31,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Nobody is told of anything before it is kept; and what is brought back is what was kept. */
 class KeptFirstTest {
   private static final Session.Attachment CLIENT = () -> Future.succeededFuture();
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private HeldJournal journal;
   private Host host;
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
-  }
 
   private void start(StoredRecord... before) {
     journal = new HeldJournal(before);

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations.OperationStats;
 import io.holdfast.host.HostOperations.Stats;
 import io.holdfast.host.monitor.TypeMeter;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
@@ -18,22 +19,17 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private SharedObjects objects;
 
   @BeforeEach
   void connect() {
     objects = await(SharedObjects.connect(vertx));
-  }
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
   }
 
   private Stats stats() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -19,18 +20,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Objects that an entrance makes on the event loop where its connections are. */
 class PlacedObjectsTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final Host host = await(Host.start(vertx, new HostOptions()));
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
-  }
 
   /** Whether the object answers on that loop. */
   private Future<Boolean> runsOn(EventLoop loop, String name) {

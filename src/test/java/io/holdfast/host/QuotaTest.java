@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Wait;
 import io.holdfast.overview.QuotaUse;
 import io.holdfast.types.SharedDict;
@@ -14,10 +15,10 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class QuotaTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private Host host;
   private SharedObjects objects;
@@ -25,11 +26,6 @@ class QuotaTest {
   private void start(Quota... quotas) {
     host = Host.start(vertx, new HostOptions().setQuotas(List.of(quotas))).await();
     objects = SharedObjects.connect(vertx).await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private static void assertRefused(Future<?> call, String why) {

@@ -7,23 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.KeepingJournal;
 import io.holdfast.journal.Replica;
+import io.holdfast.kit.Closing;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot that is being made when the host stops. */
 class SnapshotAtStopTest {
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void close() throws Exception {
-    await(vertx.close());
-  }
 
   @Test
   void objectsThatEndWithTheirHostAreNotTakenForDroppedOnes() throws Exception {

@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.Await;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -28,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,16 +40,12 @@ class TogetherTest {
   @TempDir
   Path data;
 
+  @Closing
   private KeptHost host;
 
   @BeforeEach
   void start() {
     host = KeptHost.start(data);
-  }
-
-  @AfterEach
-  void stop() {
-    host.close();
   }
 
   private void restart() {

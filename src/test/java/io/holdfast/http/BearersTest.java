@@ -4,9 +4,6 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.access.UserEntry;
@@ -18,6 +15,7 @@ import io.holdfast.access.UsersReload;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Sale;
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.LogLines;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -34,7 +32,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Bearer tokens over HTTP. */
 class BearersTest extends HttpHost {
@@ -204,19 +201,16 @@ class BearersTest extends HttpHost {
   @Test
   void wrongTokensAreAnsweredLaterAndNeverQuoted() {
     HttpEntrance entrance = entrance(options());
-    Logger log = (Logger) LoggerFactory.getLogger(HttpEntrance.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    log.addAppender(lines);
+    LogLines lines = new LogLines(HttpEntrance.class);
     long began = System.nanoTime();
     for (String wrong : List.of(WRONG, ANAS_KEY, UserToken.hash(OLD))) {
       Answer answer = with(wrong, entrance).post("/api/actors/sale/1/place", "[1]");
       assertThat(answer.toString()).startsWith("401").contains("holdfast users token").doesNotContain(wrong);
       assertThat(answer.headers().get("www-authenticate")).endsWith("error=\"invalid_token\"");
     }
-    log.detachAppender(lines);
+    lines.close();
     assertThat((System.nanoTime() - began) / 1_000_000).isGreaterThanOrEqualTo(50 + 100 + 200);
-    assertThat(lines.list).map(ILoggingEvent::getFormattedMessage).containsOnly("127.0.0.1: showed a wrong token");
+    assertThat(lines.messages()).containsOnly("127.0.0.1: showed a wrong token");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -30,7 +31,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,12 +70,8 @@ class HealthTest {
 
   @TempDir Path directory;
   private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
+  @Closing
   private Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
-
-  @AfterEach
-  void close() {
-    await(vertx.close());
-  }
 
   private Future<Host> startHost() {
     return Host.start(vertx, new HostOptions().addType(ObjectType.ofPlainClass("slow", Slow.class, Set.of()))

@@ -2,11 +2,9 @@ package io.holdfast.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.access.NamePattern;
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.LogLines;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -14,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** The metrics as Prometheus reads them, and in the registry of an application. */
 class MetricsPageTest extends HttpHost {
@@ -44,16 +41,11 @@ class MetricsPageTest extends HttpHost {
 
   @Test
   void theFirstRequestLogsNothing() {
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    Logger micrometer = (Logger) LoggerFactory.getLogger("io.micrometer");
-    micrometer.addAppender(lines);
-    try {
+    LogLines lines = new LogLines("io.micrometer");
+    try (lines) {
       assertThat(stranger(entrance(options())).get("/metrics").status()).isEqualTo(200);
-    } finally {
-      micrometer.detachAppender(lines);
     }
-    assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).isEmpty();
+    assertThat(lines.messages()).isEmpty();
   }
 
   @Test

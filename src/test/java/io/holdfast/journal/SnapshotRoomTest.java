@@ -4,29 +4,21 @@ import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.holdfast.journal.snapshot.Snapshots;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class SnapshotRoomTest extends JournalOnDisk {
   private static final long MIB = 1 << 20;
 
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
-  private final AppenderBase<ILoggingEvent> lines = new AppenderBase<>() {
-    @Override
-    protected void append(ILoggingEvent line) {
-      warnings.add(line.getFormattedMessage());
-    }
-  };
+  @Closing
+  private final LogLines warnings = new LogLines(Snapshots.class);
 
   private List<Path> snapshots(String pattern) {
     try {
@@ -43,9 +35,6 @@ class SnapshotRoomTest extends JournalOnDisk {
 
   @Test
   void aSnapshotWithoutRoomSaysWhatItNeedsAndIsMadeOnceThatIsFree() {
-    Logger logger = (Logger) LoggerFactory.getLogger(Snapshots.class);
-    lines.start();
-    logger.addAppender(lines);
     MemoryReplica replica = new MemoryReplica();
     DiskJournal journal = DiskJournal.open(options().setReserveBytes(MIB),
         new DiskJournal.Surroundings(wallClock::get, this::free, Runnable::run, progress -> { }));
@@ -54,12 +43,11 @@ class SnapshotRoomTest extends JournalOnDisk {
       fill(journal, replica, "ann", 1, 1);
       replica.say(replica.diaries.get(1L), 2, Collections.nCopies(64, "x".repeat(64 << 10))); // 4 MiB
       room.set(MIB * 3 / 4);
-      until("a warning", () -> !warnings.isEmpty());
+      until("a warning", () -> !warnings.messages().isEmpty());
       room.set(5 * MIB);
       until("a snapshot", () -> !snapshots("snapshot\\.[\\d_]+").isEmpty());
-      assertThat(warnings).singleElement().asString().contains("0.7 MiB free, about 4.5 MiB needed");
+      assertThat(warnings.messages()).singleElement().asString().contains("0.7 MiB free, about 4.5 MiB needed");
     } finally {
-      logger.detachAppender(lines);
       await(journal.close(), "the journal to close");
     }
   }

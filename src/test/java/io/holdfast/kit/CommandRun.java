@@ -1,5 +1,6 @@
 package io.holdfast.kit;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.HoldfastCommand;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -127,6 +129,21 @@ public final class CommandRun implements AutoCloseable {
     return program(directory, environment, command);
   }
 
+  /** Runs a command that must succeed, by the launcher. */
+  public static void byLauncher(Path directory, String javaOptions, String... words) throws IOException {
+    program(directory, Map.of("HOLDFAST_JAVA_OPTS", javaOptions, AuthKey.VARIABLE, TestHost.KEY),
+        Stream.concat(Stream.of(TestHost.LAUNCHER), Stream.of(words)).toList()).output(TimeUnit.MINUTES.toSeconds(10));
+  }
+
+  /** Whether a program is installed, and ends well with these arguments. */
+  public static boolean works(String... command) {
+    try {
+      return program(Path.of("."), Map.of(), List.of(command)).ended().code() == 0;
+    } catch (IOException notInstalled) {
+      return false;
+    }
+  }
+
   /** Starts a process. It also inherits the test's environment, but for a key. */
   public static CommandRun program(Path directory, Map<String, String> environment, List<String> command)
       throws IOException {
@@ -175,7 +192,7 @@ public final class CommandRun implements AutoCloseable {
 
   // ---------------------------------------------------------------- ending
 
-  Process process() {
+  public Process process() {
     return Objects.requireNonNull(process, "this needs a process: use CommandRun.fork or TestHost.asProcess");
   }
 
@@ -196,8 +213,8 @@ public final class CommandRun implements AutoCloseable {
   }
 
   /** Sends a signal, such as STOP, and returns whether the process was still there. */
-  public boolean signal(String name) throws IOException {
-    return program(Path.of("."), Map.of(), List.of("kill", "-" + name, "" + process().pid())).ended().code() == 0;
+  public boolean signal(String name) {
+    return works("kill", "-" + name, String.valueOf(process().pid()));
   }
 
   /** The processes that it has started, and theirs. */
@@ -206,7 +223,8 @@ public final class CommandRun implements AutoCloseable {
   }
 
   public boolean endsWithin(long ms) {
-    return exitCode.handle((code, failure) -> true).completeOnTimeout(false, ms, TimeUnit.MILLISECONDS).join();
+    return await(exitCode.handle((code, failure) -> true).completeOnTimeout(false, ms, TimeUnit.MILLISECONDS),
+        "a timer", Duration.ofMillis(ms).plusSeconds(DEADLINE_S));
   }
 
   public Ended ended() {

@@ -2,11 +2,8 @@ package io.holdfast.kit;
 
 import static io.holdfast.kit.Skips.assumeMachine;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A disk of a few megabytes in memory, mounted while a test runs; who may not mount one skips the test. */
 public final class SmallDisk implements AutoCloseable {
@@ -18,7 +15,7 @@ public final class SmallDisk implements AutoCloseable {
 
   public static SmallDisk mount(Path at, int megabytes) throws Exception {
     Files.createDirectories(at);
-    assumeMachine(run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", at.toString()),
+    assumeMachine(CommandRun.works("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", at.toString()),
         "nothing can be mounted here: it takes Linux and root");
     return new SmallDisk(at);
   }
@@ -28,27 +25,13 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   public void makeReadOnly() throws Exception {
-    if (!run("mount", "-o", "remount,ro", at.toString())) {
+    if (!CommandRun.works("mount", "-o", "remount,ro", at.toString())) {
       throw new AssertionError("the small disk could not be made read-only");
-    }
-  }
-
-  private static boolean run(String... command) throws InterruptedException {
-    try {
-      Process process = new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
-      process.getInputStream().readAllBytes();
-      return process.waitFor(60, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false; // there is no such command
     }
   }
 
   @Override
   public void close() {
-    try {
-      run("umount", "-l", at.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    CommandRun.works("umount", "-l", at.toString());
   }
 }

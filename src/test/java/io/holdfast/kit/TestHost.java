@@ -3,12 +3,16 @@ package io.holdfast.kit;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.server.settings.AuthKey;
+import io.holdfast.system.DurableFiles;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +45,7 @@ public final class TestHost implements AutoCloseable {
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>(WITH_KEY);
   private final List<CommandRun> runs = new CopyOnWriteArrayList<>();
+  private final List<String> ofServe;
   private List<String> arguments;
   private List<String> machine = List.of();
   private List<String> program = List.of(); // empty in the test's JVM
@@ -49,6 +54,7 @@ public final class TestHost implements AutoCloseable {
   /** Starts nothing yet. Unless the arguments say otherwise, it has free ports, and no listener for HTTP. */
   public TestHost(Path directory, List<String> ofServe) {
     this.directory = directory.toAbsolutePath();
+    this.ofServe = ofServe;
     arguments = new ArrayList<>(List.of("serve"));
     arguments.addAll(ofServe);
     addDefault(arguments, "--data", data().toString());
@@ -61,7 +67,8 @@ public final class TestHost implements AutoCloseable {
     return new TestHost(directory, List.of(arguments)).withOwnKey().start();
   }
 
-  static void avoidDefaultPorts(List<String> arguments) {
+  /** Adds options to those of {@code serve}, unless they are there. */
+  public static void avoidDefaultPorts(List<String> arguments) {
     addDefault(arguments, "--python", "127.0.0.1:0");
     addDefault(arguments, "--http", "off");
   }
@@ -78,6 +85,13 @@ public final class TestHost implements AutoCloseable {
     return this;
   }
 
+  /** Writes {@link #KEY} to that file, and uses it. */
+  public TestHost withKeyInFile() throws IOException {
+    Files.createDirectories(data());
+    DurableFiles.createPrivate(Path.of(keyFile()), KEY.getBytes(StandardCharsets.UTF_8));
+    return withOwnKey();
+  }
+
   /** A host with the same data and other arguments. Only one of the two can run at a time. */
   public TestHost with(String... others) {
     return new TestHost(directory, List.of(others)).startedBy(program);
@@ -85,7 +99,7 @@ public final class TestHost implements AutoCloseable {
 
   /** The same with further arguments. */
   public TestHost plus(String... more) {
-    return with(Stream.concat(arguments.stream().skip(1), Stream.of(more)).toArray(String[]::new));
+    return with(Stream.concat(ofServe.stream(), Stream.of(more)).toArray(String[]::new));
   }
 
   // ---------------------------------------------------------------- processes; each applies from the next start on
@@ -133,6 +147,16 @@ public final class TestHost implements AutoCloseable {
 
   // ---------------------------------------------------------------- what is done to it
 
+  /** Starts those that do not run, and waits until all serve. */
+  public static void startAll(List<TestHost> hosts) throws IOException {
+    for (TestHost host : hosts) {
+      if (!host.isAlive()) {
+        host.start();
+      }
+    }
+    hosts.forEach(TestHost::awaitReady);
+  }
+
   /** Does not wait until it is ready. */
   public TestHost start() throws IOException {
     Files.createDirectories(directory);
@@ -154,7 +178,7 @@ public final class TestHost implements AutoCloseable {
   }
 
   /** Sends a signal, such as STOP. */
-  public void signal(String name) throws IOException {
+  public void signal(String name) {
     assertThat(command().signal(name)).as(() -> "a process got SIG" + name + ": " + log()).isTrue();
   }
 
@@ -214,10 +238,14 @@ public final class TestHost implements AutoCloseable {
     return Integer.parseInt(at(listener).replaceAll(".*:", ""));
   }
 
+  public SharedObjects connect(Vertx vertx) {
+    return Await.await(SharedObjects.connect(vertx, at("bridge"), KEY), "a connection to " + this);
+  }
+
   /** Runs a command such as "cluster status" at this host, in its directory and in the test's JVM. */
   public Ended run(String command, String... more) {
     List<String> line = new ArrayList<>(List.of(command.split(" ")));
-    line.addAll(List.of("--at", bridge()));
+    line.addAll(List.of("--at", address("bridge")));
     line.addAll(List.of(more));
     return CommandRun.run(directory, environment, line.toArray(String[]::new));
   }
@@ -227,10 +255,10 @@ public final class TestHost implements AutoCloseable {
     return String.join("\n", succeeded(run("call", words)).out());
   }
 
-  /** A fixed address is known even if the host never becomes ready. */
-  private String bridge() {
-    int option = arguments.indexOf("--bridge");
-    return option < 0 || arguments.get(option + 1).endsWith(":0") ? at("bridge") : arguments.get(option + 1);
+  /** As {@link #at}, but does not wait if the arguments name a port. */
+  public String address(String listener) {
+    int option = arguments.indexOf("--" + listener);
+    return option < 0 || arguments.get(option + 1).endsWith(":0") ? at(listener) : arguments.get(option + 1);
   }
 
   // ---------------------------------------------------------------- what it says
@@ -246,11 +274,13 @@ public final class TestHost implements AutoCloseable {
     skippedLines = command().out.lines().size();
   }
 
-  /** Waits for a line of the latest start that contains this. */
-  public String await(String text) {
-    return await("'" + text + "'", line -> line.contains(text));
+  /** Waits for a line that contains this, behind the one that this method has returned last. */
+  public String awaitNext(String text) {
+    return command().out.next(line -> line.contains(text), START_S)
+        .orElseThrow(() -> new AssertionError("'" + text + "' did not come: " + log()));
   }
 
+  /** Waits for a line of the latest start. */
   public String await(String what, Predicate<String> which) {
     return await(what, skippedLines, which);
   }

@@ -3,10 +3,10 @@ package io.holdfast.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.helpers.CyclicBuffer;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.types.SharedDict;
 import io.holdfast.types.SharedList;
 import io.holdfast.types.SharedQueue;
@@ -22,9 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,15 +31,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Point;
-import org.slf4j.LoggerFactory;
 
 /** Classes that were not written for Holdfast come back from a queue as they went in, or their user is told. */
 class OrdinaryClassesTest {
-  private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.holdfast.model.binding.CopyWatch");
   private static URLClassLoader named;
   private static URLClassLoader nameless;
 
-  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+  @Closing
+  private final LogLines logged = new LogLines("io.holdfast.model.binding.CopyWatch");
 
   @BeforeAll
   static void compileWithAndWithoutParameterNames(@TempDir Path directory) throws Exception {
@@ -61,20 +58,8 @@ class OrdinaryClassesTest {
     nameless.close();
   }
 
-  @BeforeEach
-  void listen() {
-    logged.start();
-    LOG.addAppender(logged);
-  }
-
-  @AfterEach
-  void stopListening() {
-    LOG.detachAppender(logged);
-  }
-
   private List<String> warnings() {
-    return List.copyOf(logged.list).stream()
-        .filter(event -> event.getThreadName().equals(Thread.currentThread().getName()))
+    return logged.events().stream().filter(event -> event.getThreadName().equals(Thread.currentThread().getName()))
         .map(ILoggingEvent::getFormattedMessage).toList();
   }
 

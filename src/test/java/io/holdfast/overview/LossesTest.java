@@ -2,33 +2,18 @@ package io.holdfast.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class LossesTest {
   private static final String TYPE = "type_of_this_test";
 
   private final Losses losses = new Losses();
-  private final Logger logger = (Logger) LoggerFactory.getLogger(Losses.class);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-  @BeforeEach
-  void listen() {
-    log.start();
-    logger.addAppender(log);
-  }
-
-  @AfterEach
-  void stopListening() {
-    logger.detachAppender(log);
-  }
+  @Closing
+  private final LogLines log = new LogLines(Losses.class);
 
   private void drop(long nowMs, String object, String why) {
     losses.add(nowMs, new Loss(object, TYPE, Loss.Outcome.DROPPED, "jobs", 1, 0, why));
@@ -36,7 +21,7 @@ class LossesTest {
 
   private List<String> lines() {
     synchronized (log) {
-      return log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.startsWith(TYPE)).toList();
+      return log.messages().stream().filter(line -> line.startsWith(TYPE)).toList();
     }
   }
 

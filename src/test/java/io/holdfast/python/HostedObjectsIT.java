@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +46,7 @@ class HostedObjectsIT {
   @TempDir
   static Path directory;
 
+  @Closing
   private static Vertx vertx;
   private static String python;
 
@@ -54,11 +55,6 @@ class HostedObjectsIT {
     vertx = Vertx.vertx();
     List<Pythons.Python> all = Pythons.all();
     python = all.get(all.size() - 1).executable();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    await(vertx.close());
   }
 
   private static TestHost host(String name) throws Exception {

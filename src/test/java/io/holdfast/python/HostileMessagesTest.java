@@ -4,11 +4,9 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -28,7 +26,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /**
  * What strangers, and clients that are broken or mean harm, send to an entrance that serves others at the same time.
@@ -46,14 +43,7 @@ class HostileMessagesTest {
   private static final long FOUR_GIB = 1L << 32;
 
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
-  private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-    @Override
-    protected void append(ILoggingEvent event) {
-      if (event.getLevel().isGreaterOrEqual(Level.ERROR)) {
-        errors.add(event.getLoggerName() + " " + event.getFormattedMessage() + " " + event.getThrowableProxy());
-      }
-    }
-  };
+  private LogLines log;
   private Vertx vertx;
   private PythonEntrance entrance;
   private String dict;
@@ -63,8 +53,7 @@ class HostileMessagesTest {
 
   @BeforeEach
   void start() throws Exception {
-    appender.start();
-    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(appender);
+    log = LogLines.ofAll();
     vertx = Vertx.vertx();
     vertx.exceptionHandler(uncaught -> errors.add("uncaught " + uncaught));
     Host host = await(Host.start(vertx, new HostOptions()));
@@ -79,7 +68,8 @@ class HostileMessagesTest {
     honest.close();
     await(entrance.stop());
     await(vertx.close());
-    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).detachAppender(appender);
+    log.close();
+    assertThat(log.atLeast(Level.ERROR)).isEmpty();
     assertThat(errors).as("uncaught exceptions").isEmpty();
   }
 

@@ -2,6 +2,7 @@ package io.holdfast.python;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.holdfast.kit.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,13 +11,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The interpreters of this machine: {@code python3}, and those that pyenv has installed. */
 final class Pythons {
   private static final int OLDEST = 8;
-  private static final long VERSION_S = 60;
   /** Kept, because it takes seconds to try them all. */
   private static final Map<Integer, Python> FOUND = new LinkedHashMap<>();
 
@@ -67,14 +66,9 @@ final class Pythons {
 
   /** Null when it is no Python 3, or one without the tests of its own library. */
   private static Integer minor(String executable) throws Exception {
-    Process process = new ProcessBuilder(executable, "-c", "import sys, importlib.util as u; "
-        + "print(sys.version_info[1] if u.find_spec('test._test_multiprocessing') else -1)").redirectErrorStream(true)
-        .start();
-    if (!process.waitFor(VERSION_S, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      return null;
-    }
-    String said = new String(process.getInputStream().readAllBytes()).strip();
+    String said = CommandRun.program(Path.of("."), Map.of(), List.of(executable, "-c",
+        "import sys, importlib.util as u; "
+        + "print(sys.version_info[1] if u.find_spec('test._test_multiprocessing') else -1)")).ended().text();
     return said.matches("\\d+") ? Integer.valueOf(said) : null;
   }
 }

@@ -13,6 +13,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
@@ -36,7 +37,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -61,6 +61,7 @@ class CoordinationAgainstPythonTest {
   private static final int STEPS = 250;
   private static final int OLDEST_THAT_SHUTS_DOWN = 13;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private SharedObjects objects;
   private PythonScript.Interpreter python;
@@ -73,11 +74,6 @@ class CoordinationAgainstPythonTest {
     Bridge bridge = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)));
     objects = SharedObjects.over(vertx,
         await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY))));
-  }
-
-  @AfterAll
-  void close() {
-    await(vertx.close());
   }
 
   @ParameterizedTest

@@ -2,31 +2,18 @@ package io.holdfast.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class ConnectionLimiterTest {
   private final AtomicLong now = new AtomicLong(1_000_000);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @Closing
+  private final LogLines log = new LogLines(ConnectionLimiter.class);
   private final ConnectionLimiter limiter = new ConnectionLimiter(LoggerFactory.getLogger(ConnectionLimiter.class),
       "limits.bridge.connections", 3, 2, now::get);
-
-  @BeforeEach
-  void watchTheLog() {
-    log.start();
-    ((Logger) LoggerFactory.getLogger(ConnectionLimiter.class)).addAppender(log);
-  }
-
-  @AfterEach
-  void leaveTheLog() {
-    ((Logger) LoggerFactory.getLogger(ConnectionLimiter.class)).detachAppender(log);
-  }
 
   @Test
   void wrongKeysAreAnsweredLaterEachTimeAndForgivenInTime() {
@@ -47,18 +34,17 @@ class ConnectionLimiterTest {
       limiter.log("noisy", "did it again");
     }
     limiter.log("quiet", "did something");
-    assertThat(log.list).hasSize(6);
+    assertThat(log.events()).hasSize(6);
     now.addAndGet(60_000);
     limiter.log("noisy", "is still there");
-    assertThat(log.list.get(6).getFormattedMessage())
+    assertThat(log.messages().get(6))
         .isEqualTo("noisy: is still there (995 more refusals of this peer were not logged)");
   }
 
   @Test
   void whatAPeerSaidBeginsNoLineOfTheLogAndControlsNoTerminal() {
     limiter.log("liar", "asked for 'x\n2026-01-01 ERROR forged \r\u001b[31m\u009b\u2028\u202eend\u65e5'");
-    assertThat(log.list.get(0).getFormattedMessage())
-        .isEqualTo("liar: asked for 'x?2026-01-01 ERROR forged ??[31m???end\u65e5'");
+    assertThat(log.messages().get(0)).isEqualTo("liar: asked for 'x?2026-01-01 ERROR forged ??[31m???end\u65e5'");
   }
 
   @Test

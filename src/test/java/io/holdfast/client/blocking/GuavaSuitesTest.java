@@ -13,6 +13,7 @@ import com.google.common.collect.testing.testers.CollectionRemoveAllTester;
 import com.google.common.collect.testing.testers.CollectionRemoveTester;
 import com.google.common.collect.testing.testers.CollectionRetainAllTester;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.List;
@@ -21,19 +22,14 @@ import java.util.Queue;
 import java.util.stream.Stream;
 import junit.framework.TestResult;
 import junit.framework.TestSuite;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Guava's tests of the JDK's collection interfaces. They are written for JUnit 3, whose suites run themselves. */
 class GuavaSuitesTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final BlockingViews views = SharedObjects.connect(vertx).await().blocking();
   private int made;
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-  }
 
   @Test
   void theMapIsAConcurrentMap() {

@@ -9,6 +9,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.LocalCluster;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.python.PythonEntrance;
@@ -23,7 +24,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,6 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 class OtherCallersTest {
   private static final Path SCRIPTS = Path.of("src/test/resources/plain");
 
+  @Closing
   private final LocalCluster cluster = new LocalCluster();
   private Host owner;
   private Host other;
@@ -46,11 +47,6 @@ class OtherCallersTest {
     other = cluster.host(new HostOptions());
     bridge = Bridge.start(other, new BridgeOptions(WithHost.KEY).setAddress("127.0.0.1", 0)).await().port();
     owner.create("pool", "workers", DictValue.of()).await();
-  }
-
-  @AfterAll
-  void leave() {
-    cluster.close();
   }
 
   private void shareFor(String caller) {

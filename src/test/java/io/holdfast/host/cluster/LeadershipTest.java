@@ -7,25 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.host.link.ContextClock;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog.Term;
+import io.holdfast.kit.Closing;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The log ends a term at any moment, and its events may overtake each other on their way to the core. */
 class LeadershipTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final Scheduler core = new ContextClock(((VertxInternal) vertx).createEventLoopContext());
   private final Leadership leadership = new Leadership("here", 0, core);
   private final Term first = new Term(1, List.of());
   private final Term second = new Term(2, List.of());
-
-  @AfterEach
-  void close() {
-    await(vertx.close(), "the end of Vert.x");
-  }
 
   private void onCore(Runnable steps) {
     await(core.ask(() -> {

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.TestCall;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.Guard;
@@ -27,12 +28,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two links over one event bus, which loses what a test says. */
 class NodeLinkTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final AtomicBoolean losing = new AtomicBoolean();
   private final List<Call> received = new CopyOnWriteArrayList<>();
@@ -76,11 +77,6 @@ class NodeLinkTest {
       }
     }, (other, why) -> { }), "the link");
     return link;
-  }
-
-  @AfterEach
-  void close() {
-    await(vertx.close(), "the end of Vert.x");
   }
 
   private TestCall forward(String object, String operation) {

@@ -3,17 +3,15 @@ package io.holdfast.host.routing;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.access.Principal;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.FakeClock;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
@@ -27,37 +25,19 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class AuditLogTest {
   private static final String WHO = "a client with the shared key ";
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(AuditLog.LOGGER);
-  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+  @Closing
+  private final LogLines logged = new LogLines(AuditLog.LOGGER).withInfo().quiet();
   private final FakeClock clock = new FakeClock();
   private final List<String> asked = new ArrayList<>();
   private final AuditLog audit = new AuditLog(clock, id -> null, name -> {
     asked.add(name);
     return Future.succeededFuture(name.equals("go") ? "event" : "dict");
   });
-
-  @BeforeEach
-  void listen() {
-    logged.start();
-    logger.addAppender(logged);
-    logger.setAdditive(false);
-    logger.setLevel(Level.INFO);
-  }
-
-  @AfterEach
-  void stopListening() {
-    logger.setLevel(null);
-    logger.setAdditive(true);
-    logger.detachAppender(logged);
-  }
 
   private Call watched(String object, String operation, Value... arguments) {
     Call call = new PromisedCall(CallTarget.of(object), operation, Arguments.positional(arguments),
@@ -76,7 +56,7 @@ class AuditLogTest {
   }
 
   private List<String> lines() {
-    return logged.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    return logged.messages();
   }
 
   @Test

@@ -2,12 +2,8 @@ package io.holdfast.journal.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.holdfast.kit.LogLines;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class DiskRoomTest {
   private static final long LATER = 1_000_000_000;
@@ -41,21 +37,14 @@ class DiskRoomTest {
 
   @Test
   void refusingChangesAndAcceptingThemAgainAreOneLineEach() {
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    Logger logger = (Logger) LoggerFactory.getLogger(DiskRoom.class);
-    logger.addAppender(lines);
-    logger.setLevel(Level.INFO);
-    try {
+    LogLines lines = new LogLines(DiskRoom.class).withInfo();
+    try (lines) {
       for (long free : new long[] {99, 40, 99, 3, 100, 500}) {
         left = free;
         room.look();
       }
-    } finally {
-      logger.detachAppender(lines);
-      logger.setLevel(null);
     }
-    assertThat(lines.list).extracting(ILoggingEvent::getFormattedMessage).satisfiesExactly(
+    assertThat(lines.messages()).satisfiesExactly(
         refuses -> assertThat(refuses).contains("refuses changes from now on").contains("free"),
         accepts -> assertThat(accepts).contains("accepts changes again"));
   }

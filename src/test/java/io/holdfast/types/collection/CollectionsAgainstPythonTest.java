@@ -13,6 +13,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
@@ -43,7 +44,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -67,6 +67,7 @@ class CollectionsAgainstPythonTest {
   private static final Set<String> NOT_SERVED = Set.of("buffer_info", "fromfile", "tofile");
 
   private PythonScript.Interpreter python;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private SharedObjects objects;
 
@@ -81,11 +82,6 @@ class CollectionsAgainstPythonTest {
     Bridge bridge = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)));
     objects = SharedObjects.over(vertx,
         await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY))));
-  }
-
-  @AfterAll
-  void close() {
-    await(vertx.close());
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
@@ -36,7 +37,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -65,6 +65,7 @@ class LocksAgainstPythonTest {
   /** What an operation cannot serve: the predicate of wait_for is the caller's, so clients loop, as Python's does. */
   private static final Set<String> AT_THE_CLIENT = Set.of("wait_for");
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final List<SharedObjects> threads = new ArrayList<>();
   private PythonScript.Interpreter python;
@@ -87,11 +88,6 @@ class LocksAgainstPythonTest {
       threads.add(SharedObjects.over(vertx,
           await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY)))));
     }
-  }
-
-  @AfterAll
-  void close() throws Exception {
-    await(vertx.close());
   }
 
   @ParameterizedTest
