@@ -54,6 +54,7 @@ class LostClientsTest extends BridgeHost {
         () -> waiting(other, "killed").equals(1) && waiting(other, "killed-lock").equals(1));
     killed.close();
     until("the bridge noticing that it has gone", () -> bridge().connections() == 1);
+    until("the queue noticing it, too", () -> waiting(other, "killed").equals(0));
     put(other, "killed", "item");
     assertThat(size(other, "killed")).isEqualTo(1);
     other.call("killed-lock", new JsonObject().put("op", "release"));

@@ -48,8 +48,7 @@ class CommandsIT {
 
   @Test
   void aRealProcessCallsWithTheKeyOfTheDataDirectory() throws Exception {
-    Ended ended = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "--create", "queue", "jobs", "put",
-        "{\"a\": 1}").ended();
+    Ended ended = call("--create", "queue", "jobs", "put", "{\"a\": 1}");
     assertThat(ended.code()).as("%s", ended).isZero();
     assertThat(ended.out()).isEmpty();
     ended = CommandRun.fork(directory, Map.of(), "call", "--at", bridge, "jobs", "get").ended();

@@ -1,17 +1,21 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +42,8 @@ class EventLoopsIT {
 
   @TempDir
   Path directory;
+  @Closing
+  private final Vertx vertx = Vertx.vertx();
 
   @SharedType("careless")
   public interface Careless {
@@ -96,15 +102,17 @@ class EventLoopsIT {
   }
 
   /** Each operation of each type, each listener, and what an operator does. */
-  private static void use(TestHost host) throws Exception {
+  private void use(TestHost host) throws Exception {
     assertThat(NodeProgram.run("src/test/node/contract_cases.mjs", host.at("bridge"),
         HexFormat.of().formatHex(TestHost.KEY.getBytes(StandardCharsets.UTF_8)), "all", "0"))
         .singleElement().asString().startsWith("DONE");
     succeeded(ServedShop.python(host, "stock_actors.py", "python", "calls").ended());
     host.call("cart/100", "add", "tea", "1");
+    SharedObjects client = host.connect(vertx);
     for (int job = 0; job < JOBS; job++) {
-      host.call("--create", "queue", "long", "put", "x".repeat(10_000));
+      await(client.queue("long", String.class).put("x".repeat(10_000)));
     }
+    await(client.close());
     until("the queue is on disk", () -> host.call("long", "describe").contains("items_on_disk"));
     for (String page : List.of("/", "/metrics", "/health/live", "/health/ready")) {
       assertThat(HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://" + host.at("http") + page))
@@ -117,11 +125,13 @@ class EventLoopsIT {
     succeeded(host.run("journal export", "backup.jsonl"));
   }
 
-  private static void readFromDisk(TestHost host) throws Exception {
+  private void readFromDisk(TestHost host) throws Exception {
     assertThat(host.call("cart/100", "items")).contains("tea");
+    SharedObjects client = host.connect(vertx);
     for (int job = 0; job < JOBS; job++) {
-      assertThat(host.call("long", "get")).contains("xxx");
+      assertThat(await(client.queue("long", String.class).getNowait())).contains("xxx");
     }
+    await(client.close());
   }
 
   @Test

@@ -62,6 +62,8 @@ class TutorialIT {
     try (CommandRun shell = CommandRun.program(checkout, Map.of("TMPDIR", checkout.toString()), List.of("bash"))) {
       try {
         shell.type("exec 2>&1");
+        shell.type("java() { command java " + HostJvm.SHORT_LIVED + " \"$@\"; }");
+        shell.type("javac() { command javac " + HostJvm.SHORT_LIVED.replace("-XX", "-J-XX") + " \"$@\"; }");
         int compared = 0;
         String meantFor = language;
         for (MatchResult step : STEP.matcher(page).results().toList()) {

@@ -46,7 +46,7 @@ public final class WatchedLoops {
     String classPath = HostJvm.CLASS_PATH + File.pathSeparator
         + Path.of(BlockHound.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<String> command = HostJvm.javaFrom(classPath, "-XX:+AllowRedefinitionToAddDeleteMethods",
-        "-Djdk.attach.allowAttachSelf");
+        "-Djdk.attach.allowAttachSelf=true");
     command.removeIf(option -> option.startsWith("-XX:SharedArchiveFile")); // with an agent, it crashes Java 17
     command.add(WatchedLoops.class.getName());
     return command;

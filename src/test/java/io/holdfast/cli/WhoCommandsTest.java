@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
@@ -95,7 +96,7 @@ class WhoCommandsTest {
     assertThat(await(waiting)).isTrue();
     assertThatThrownBy(() -> await(held.release())).satisfiesAnyOf( // before and after it has a new session
         lost -> assertThat(lost).hasMessageContaining("its session was lost"),
-        lost -> assertThat(lost).hasMessageContaining("NotOwner"));
+        lost -> assertThat(lost).isInstanceOf(HoldfastException.NotOwner.class));
     assertThat(host.run("end", id.group(1)).onlyError()).contains("there is no client '" + id.group(1) + "'");
   }
 

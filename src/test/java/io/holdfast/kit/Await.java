@@ -68,10 +68,10 @@ public final class Await {
   /** Rests for as long as each poll takes, so that a costly one leaves processor time for what it waits for. */
   private static Void poll(Callable<Boolean> condition) throws Exception {
     long began = System.nanoTime();
-    while (!Thread.interrupted() && !condition.call()) {
+    do {
       LockSupport.parkNanos(Math.max(LEAST_PAUSE_NANOS, Math.min(System.nanoTime() - began, LONGEST_PAUSE_NANOS)));
       began = System.nanoTime();
-    }
+    } while (!Thread.interrupted() && !condition.call());
     return null;
   }
 
