@@ -52,14 +52,15 @@ class HostedTasksTest(BuyerCase):
         super().setUp()
         self.key = secrets.token_hex(4)
         self.worker = self.start_worker()
-        # A test hears a continuation before it is committed. Cut off there, it would run again in the next test.
-        self.addCleanup(lambda: self.m.actor("buyer", self.key).drop())
+
+    def tearDown(self) -> None:
+        self.m.actor("buyer", self.key).drop()  # with the tasks that a failed test has left
 
     def start_worker(self) -> worker.ActorWorker:
         started = worker.ActorWorker(partial(worker.BridgeLink, self.m._line.settings), "buyers", CLASSES)
         started.start(LATEST_S)
-        self.addCleanup(started.close)
-        self.addCleanup(started.retire, 0)
+        # A test hears a method before it is committed. Cut off there, the method would run again in the next test.
+        self.addCleanup(started.leave, LATEST_S)
         return started
 
     def do(self, *parts: Callable[[Buyer], Any]) -> None:
