@@ -64,11 +64,11 @@ class NodeClientIT {
 
   @Test
   void itsOwnTests() throws Exception {
-    List<String> arguments = new ArrayList<>(List.of("--test"));
+    List<String> arguments = new ArrayList<>(List.of("--test", "--test-concurrency=4")); // many wait for a lease
     try (Stream<Path> tests = Files.list(Path.of("clients/node/test"))) {
       tests.map(Path::toString).filter(name -> name.endsWith(".test.mjs")).forEach(arguments::add);
     }
-    assertThat(arguments).hasSizeGreaterThan(2);
+    assertThat(arguments).hasSizeGreaterThan(3);
     NodeProgram.run(arguments.toArray(String[]::new));
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.contract;
 
+import static io.holdfast.kit.Await.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -9,16 +10,16 @@ import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -32,6 +33,10 @@ import org.junit.jupiter.api.TestFactory;
 @LongTest
 @Tag("lane:clients") @Tag("actor") @Tag("clients/python")
 class ActorContractTest {
+  /** A case of this file waits 15 s for the last attempt of a reminder. The others can run meanwhile. */
+  private static final Comparator<Path> SLOWEST_FIRST =
+      Comparator.comparing((Path file) -> !file.endsWith("reads.json")).thenComparing(Comparator.naturalOrder());
+
   /** A case on a host waits most of the time, so several run at once. */
   private final ExecutorService threads = Executors.newFixedThreadPool(4);
   private final Map<Thread, PuppetProcess> pythons = new ConcurrentHashMap<>();
@@ -51,7 +56,7 @@ class ActorContractTest {
     String selected = ".*(" + System.getProperty("holdfast.cases", "") + ").*";
     List<DynamicTest> tests = new ArrayList<>();
     try (Stream<Path> files = Files.list(Path.of("clients/contract/actors"))) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".json")).sorted().toList()) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".json")).sorted(SLOWEST_FIRST).toList()) {
         for (ActorCase each : ActorCase.in(file)) {
           for (String target : ActorCase.TARGETS) {
             String title = target + ", " + file.getFileName().toString().replace(".json", ": ") + each.name();
@@ -69,17 +74,9 @@ class ActorContractTest {
     Future<?> run = threads.submit(() -> {
       try (ActorTarget opened = open(target, each.actor())) {
         new ActorCaseRun(each, opened, target.startsWith("python")).run();
-      } catch (AssertionError e) {
-        throw new AssertionError(title + ": " + e.getMessage(), e.getCause()); // Maven does not print the title
       }
     });
-    return dynamicTest(title, () -> {
-      try {
-        run.get(3, TimeUnit.MINUTES);
-      } catch (ExecutionException e) {
-        throw e.getCause();
-      }
-    });
+    return dynamicTest(title, () -> await(run, title, Duration.ofMinutes(3)));
   }
 
   private ActorTarget open(String target, String actor) {
