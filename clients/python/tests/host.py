@@ -1,6 +1,8 @@
 """The host under test. Whoever runs the tests has started it, and says where it is."""
 import os
 import unittest
+from typing import Any
+from unittest import mock
 
 PACKAGES = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))  # for programs that tests start
 PYTHONPATH = os.pathsep.join(filter(None, (PACKAGES, os.environ.get("HOLDFAST_TEST_PACKAGES"))))  # of such programs
@@ -14,7 +16,8 @@ starts_hosts = unittest.skipUnless(CI or os.environ.get("HOLDFAST_COMMAND"),
                                    "HOLDFAST_COMMAND does not say how to start a host")
 
 
-def slow(test):
-    """Skips a test or a class if PythonClientIT names it as one that it runs for a release."""
-    is_later = "%s.%s" % (test.__module__, test.__qualname__) in os.environ.get("HOLDFAST_TEST_LATER", "").split()
-    return unittest.skipIf(is_later, "it runs for a release")(test)
+def real_processes() -> Any:
+    """A decorator or context for code that kills a host, depends on its process, or runs a command other than `serve`.
+    Elsewhere, PythonClientIT lends hosts from its own JVM."""
+    real = os.environ.get("HOLDFAST_TEST_REAL_COMMAND")
+    return mock.patch.dict(os.environ, {"HOLDFAST_COMMAND": real} if real else {})

@@ -1,13 +1,14 @@
 """Tracers and loggers know which method of which actor runs."""
 import importlib
 import logging
-import os
 import unittest
 from typing import Any
 
 import holdfast
 from holdfast.actors import tasks, turns
 from holdfast.actors.worker import ActorWorker
+
+from .marks import also_with, needs, release
 
 TRACE = "0af7651916cd43dd8448eb211c80319c"
 
@@ -40,6 +41,7 @@ class ContextTest(unittest.TestCase):
         turn = {"key": "a*", "method": method, "version": 0, "state": {}, "reminders": {}, "now_ms": 0, **more}
         return turns.run(Probe, turn, [look], {}, self.fail, self.fail, worker._finish).result
 
+    @also_with("opentelemetry-api")
     def test_log_records_name_the_actor_and_the_operation(self) -> None:
         kit = holdfast.ActorKit(Probe, "a*")
         for method in "plain", "awaited":
@@ -47,7 +49,8 @@ class ContextTest(unittest.TestCase):
                              [self.in_a_worker(method, seen), getattr(kit.actor, method)(seen)])
         self.assertEqual(("", ""), seen())
 
-    @unittest.skipUnless("opentelemetry" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""), "OpenTelemetry is missing")
+    @release
+    @needs("opentelemetry-api")
     def test_the_trace_lasts_as_long_as_the_method(self) -> None:
         self.assertEqual("0", trace_id())
         for method in "plain", "awaited":

@@ -11,7 +11,8 @@ from holdfast.actors import kit as actor_kit
 from holdfast.actors.worker import ActorWorker
 from holdfast.actors.worker.links import BridgeLink
 
-from .host import FULL, starts_hosts
+from .host import starts_hosts
+from .marks import release
 
 
 class World:
@@ -253,7 +254,7 @@ class HostTest(InAWorld):
         WORLD.gate.set()
         self.assertEqual(1, self.clerk("f").work())
 
-    @unittest.skipUnless(FULL, "it starts 256 threads")
+    @release
     def test_slow_methods_of_one_type_hold_up_no_other(self) -> None:
         class Other(Clerk, type="other_clerk"):
             pass

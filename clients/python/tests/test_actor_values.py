@@ -22,6 +22,7 @@ from holdfast.actors import worker as actor_worker
 
 from .host import FULL, PACKAGES, starts_hosts
 from .ledgers import Colour, Crowd, Draw, Ledger, Line, Overdrawn, Point, Price, Service, Shell, exactly
+from .marks import release
 from .seeds import SEED
 
 LINE = Line(Price(Decimal("1.10"), Colour.RED), datetime(2020, 1, 1, tzinfo=timezone.utc), {"a"})
@@ -195,6 +196,7 @@ class OnAHostTest(Everywhere, unittest.TestCase):
         with holdfast.Manager(self.host.bridge, self.host.key, instances=True) as trusting:
             self.assertEqual((LINE, ()), trusting.actor("ledger", "echo").echo(LINE))
 
+    @release
     def test_a_caller_that_opens_instances_gets_them_without_the_class(self) -> None:
         class Standard(BaseManager):
             pass
@@ -264,11 +266,13 @@ class OnAHostTest(Everywhere, unittest.TestCase):
                     outcomes.append("wait in ask, the limit" in str(refusal))
         return outcomes
 
+    @release
     def test_more_actors_ask_than_a_worker_runs_at_a_time(self) -> None:
         count, threads = (600, actor_worker.MOST_THREADS) if FULL else (40, 8)
         with mock.patch.object(actor_worker, "MOST_THREADS", threads):
             self.assertEqual([42] * count, self.crowd(count))
 
+    @release
     def test_questions_beyond_the_limit_fail_at_once(self) -> None:
         with mock.patch("holdfast.actors.worker.crews.MOST_ASKING", 2):
             self.assertEqual({42, True}, set(self.crowd(20)))

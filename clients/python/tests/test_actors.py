@@ -15,7 +15,8 @@ from typing import Any, ClassVar, Optional
 import holdfast
 from holdfast import Actor, ActorKit, Message
 
-from .host import PACKAGES, slow, starts_hosts
+from .host import PACKAGES, starts_hosts
+from .marks import release
 
 GUIDE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "python-actors.md"
 DEPLOYED = """
@@ -232,14 +233,14 @@ class PrivateHostTest(unittest.TestCase):
         page = GUIDE.with_name("deploy.md").read_text(encoding="utf-8")
         self.assert_prints(["2 5 7"], "\n".join(re.findall(r"^```python\n(.*?)^```", page, re.M | re.S)) + DEPLOYED)
 
-    @slow
+    @release
     def test_a_class_that_is_defined_again_replaces_the_first(self) -> None:
         self.assert_prints(["1", "11"], WITH_ASYNCIO)
 
-    @slow
+    @release
     def test_calls_beyond_the_threads_of_a_worker_wait(self) -> None:
         self.assert_prints(["12 3"], BEYOND_THE_THREADS)
 
-    @slow
+    @release
     def test_a_type_beyond_the_limit_is_refused(self) -> None:
         self.assert_prints(["True 1000 1"], BEYOND_THE_TYPES)

@@ -7,6 +7,9 @@ import holdfast
 from holdfast import aio
 
 from .host import starts_hosts
+from .marks import release
+
+MARKS = [release]
 
 
 def prepare(value):

@@ -20,7 +20,8 @@ import holdfast
 from holdfast.private import command
 
 from .attached import Attached
-from .host import PACKAGES, PYTHONPATH, starts_hosts
+from .host import PACKAGES, PYTHONPATH, real_processes, starts_hosts
+from .marks import release
 from .programs import LATEST_S
 
 SHOP = '''
@@ -192,6 +193,7 @@ class BridgeWorkersTest(unittest.TestCase):
         self.until(self.notes)
         self.assertEqual([pid], self.senders())
 
+    @real_processes()
     def test_the_command_skips_a_host_that_is_down_and_finishes_its_task(self) -> None:
         down = self.stack.enter_context(socket.socket())
         down.bind(("127.0.0.1", 0))
@@ -297,6 +299,7 @@ class BridgeWorkersTest(unittest.TestCase):
         ready(self.program("shop.ctypes.PyDLL = shop.ctypes.CDLL; " + WITH_IDLE))
         self.assertGreater(self.shop.hold_gil(6), 0)  # a second run would fail
 
+    @release
     def test_after_the_first_ready_all_calls_work(self) -> None:
         for slow in "objects", "functions":
             with self.subTest(slow):
@@ -309,6 +312,7 @@ class BridgeWorkersTest(unittest.TestCase):
                 self.m.actor(slow, 1).note()
                 self.assertEqual(4, self.m.find("workers").call(slow, [2]))
 
+    @release
     def test_what_cannot_work_ends_the_command_with_its_cause(self) -> None:
         for options, cause in ((["--trust", "shop.py"], "cannot use the trusted"), (["--idle", "0"], "from 1 to"),
                                (["--certificate-key", "shop.py"], "cannot use the certificate"),

@@ -11,7 +11,8 @@ from holdfast.sync import Connection
 from holdfast.values import Opener
 
 from . import cases
-from .host import HOST, KEY, LOSSY, slow
+from .host import HOST, KEY, LOSSY
+from .marks import release
 
 
 
@@ -80,11 +81,11 @@ class ContractTest(unittest.TestCase):
         failures = cases.in_parallel(runs)
         self.assertFalse(failures, "%d of %d fail:\n%s" % (len(failures), len(runs), "\n".join(failures)))
 
-    @slow
+    @release
     def test_threads(self):
         self.check(for_threads, HOST)
 
-    @slow
+    @release
     def test_asyncio(self):
         self.check(ForAsyncio, HOST)
 

@@ -6,7 +6,9 @@ import holdfast
 
 from .attached import attached
 from .host import starts_hosts
+from .marks import release
 
+MARKS = [release]
 SHOP = '''
 import logging, os
 import holdfast

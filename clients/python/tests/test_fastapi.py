@@ -12,6 +12,7 @@ import unittest
 import holdfast
 
 from .host import PACKAGES
+from .marks import needs, release
 
 OTHERS = os.environ.get("HOLDFAST_TEST_PACKAGES", "")
 GUIDE = pathlib.Path(PACKAGES).parents[1] / "docs" / "python.md"
@@ -60,7 +61,8 @@ def test_so_does_code_for_asyncio(holdfast_manager, holdfast_address):
 """
 
 
-@unittest.skipUnless("fastapi" in OTHERS, "FastAPI is not installed for this run")
+@release
+@needs("fastapi", "uvicorn", "httpx", "pytest")
 class FastApiTest(unittest.TestCase):
     def setUp(self) -> None:
         directory = tempfile.TemporaryDirectory()

@@ -1,7 +1,7 @@
 """The client in a program whose sockets are those of gevent."""
-import os
 import unittest
 
+from .marks import needs, release
 from .programs import said_by
 from .scripted_host import KEY, ScriptedHost
 
@@ -18,7 +18,8 @@ PROGRAM = """
         print(error)""" % KEY
 
 
-@unittest.skipUnless("gevent" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""), "gevent is not installed for this run")
+@release
+@needs("gevent")
 class GeventTest(unittest.TestCase):
     def test_a_deadline_holds_though_the_host_does_not_answer(self) -> None:
         with ScriptedHost() as host:

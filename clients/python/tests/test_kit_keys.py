@@ -4,7 +4,7 @@ from typing import Any
 import holdfast
 
 from .deployments import DeployingCase
-from .host import slow, starts_hosts
+from .host import starts_hosts
 
 TILL = """
     from datetime import datetime, timedelta
@@ -60,7 +60,6 @@ class KitKeysTest(DeployingCase):
         module = self.load(TILL)
         self.assert_repeats(module, holdfast.ActorKit(module.Till, "own").other)
 
-    @slow
     @starts_hosts
     def test_a_host_agrees(self) -> None:
         module = self.load(TILL)

@@ -11,7 +11,7 @@ from holdfast.actor_names import defined
 from holdfast.errors import BadArguments, Unavailable
 
 from .attached import attached
-from .host import slow, starts_hosts
+from .host import starts_hosts
 
 NO_UPGRADE, NO_DOWNGRADE = -1, -2
 MANY = 600  # more than one step takes
@@ -187,7 +187,6 @@ class KitTest(unittest.TestCase):
 
 
 @starts_hosts
-@slow
 class WorkerTest(unittest.TestCase):
     def test_a_rollback_ends_with_its_last_worker_and_a_downgrade_can_be_checked(self) -> None:
         mended = ("from tests.test_migration import Mended\n"

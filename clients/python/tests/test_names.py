@@ -13,6 +13,7 @@ import holdfast
 from holdfast import aio
 
 from .host import HOST, KEY, starts_hosts
+from .marks import release
 from .test_restarts import Served
 
 
@@ -154,6 +155,7 @@ class NamesTest(unittest.TestCase):
         asyncio.run(use())
 
 
+@release
 @starts_hosts
 class ForgetfulHostTest(unittest.TestCase):
     """A host that keeps nothing on its disk is started again."""

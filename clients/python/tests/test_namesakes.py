@@ -8,7 +8,9 @@ import holdfast.aio
 from holdfast import aio_proxies, proxies
 
 from .host import starts_hosts
+from .marks import release
 
+MARKS = [release]
 CONSTRUCTORS = set("""Array Barrier BoundedSemaphore Condition Counter Event JoinableQueue Latch Limiter Lock Namespace
     Queue RLock RWLock Schedule Semaphore Topic Value dict list set""".split())
 OF_MANAGER = set("Pool address batch connect find host join named pipeline register shutdown start".split())

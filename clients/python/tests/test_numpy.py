@@ -1,6 +1,4 @@
 """Values of numpy are opened without being told to trust anybody."""
-import importlib.util
-import os
 import pickle
 import unittest
 from typing import Any, List
@@ -10,8 +8,9 @@ from holdfast.values import Opener
 
 from .holders import HolderCase
 from .host import HOST, KEY
+from .marks import is_installed, needs
 
-if importlib.util.find_spec("numpy"):
+if is_installed("numpy"):
     import numpy as np
 
 
@@ -39,8 +38,7 @@ def opened(value: Any, protocol: int = 4) -> Any:
     return Opener(lambda at: at, False).loads(pickle.dumps(value, protocol))
 
 
-@unittest.skipUnless(importlib.util.find_spec("numpy") or "numpy" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""),
-                     "numpy is not installed for this run")
+@needs("numpy")
 class NumpyTest(unittest.TestCase):
     def test_they_come_back_as_they_were(self) -> None:
         for value in values():
@@ -72,7 +70,7 @@ class NumpyTest(unittest.TestCase):
                 opened(value)
 
 
-@unittest.skipUnless(importlib.util.find_spec("numpy"), "numpy is not installed")
+@needs("numpy")
 class InActorsTest(HolderCase):
     def test_numbers_become_what_the_annotation_says(self) -> None:
         self.assert_kept((List[np.float32], [np.float32(0.1)]), (np.uint8, np.uint8(7)))

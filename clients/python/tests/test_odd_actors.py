@@ -44,7 +44,8 @@ class OnReleasedData(unittest.TestCase):
                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True,
                                     env=dict(os.environ, HOLDFAST_AUTHKEY=KEY))
             cls.addClassCleanup(host.communicate)
-            cls.addClassCleanup(host.kill)
+            cls.addClassCleanup(host.wait)
+            cls.addClassCleanup(host.terminate)
             ready = host.stdout.readline()
             assert ready.startswith("READY "), pathlib.Path(log.name).read_text()
         cls.address = json.loads(ready.removeprefix("READY "))["bridge"]

@@ -8,12 +8,14 @@ from holdfast import aio
 from holdfast.pages import Pages
 
 from .host import KEY
+from .marks import run_by
 
 HOST = os.environ.get("HOLDFAST_TEST_SHORT_FRAMES", "")
 ENTRIES = {"%d%s" % (number, "k" * 1_000): "%d%s" % (number, "v" * 1_000) for number in range(150)}
 KEYS = list(ENTRIES)
 
 
+@run_by("LargeObjectsIT")
 @unittest.skipUnless(HOST, "needs a host whose frames have 32 KiB")
 class PagesTest(unittest.TestCase):
     def setUp(self) -> None:

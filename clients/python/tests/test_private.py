@@ -11,7 +11,8 @@ import unittest
 import holdfast
 import holdfast.aio
 
-from .host import PACKAGES, starts_hosts
+from .host import PACKAGES, real_processes, starts_hosts
+from .marks import release
 from .programs import said_by
 
 PROGRAM = '''
@@ -152,6 +153,7 @@ class PrivateTest(unittest.TestCase):
             self.assertEqual(0, ended.returncode)
             return ended.stdout
 
+    @release
     def test_classes_of_the_program(self):
         with Office() as office:
             bob = office.Employee("bob", salary=1000)
@@ -174,6 +176,7 @@ class PrivateTest(unittest.TestCase):
                     return await visitor.set("ann", 1).name_of(), await visitor.dict(a=1).copy()
             self.assertEqual(("ann", {"a": 1}), asyncio.run(visit()))
 
+    @real_processes()
     @unittest.skipUnless(os.path.isdir("/proc/self"), "no /proc here")
     def test_the_host_ends_with_a_program_that_is_killed(self):
         program = ("import holdfast, os; m = holdfast.Manager(); print(m._host.process.pid, flush=True); "
@@ -185,6 +188,7 @@ class PrivateTest(unittest.TestCase):
             self.assertLess(time.monotonic(), until, "the host is still there")
             time.sleep(0.05)
 
+    @real_processes()
     @unittest.skipUnless(hasattr(os, "fork"), "no fork here")
     def test_it_outlasts_ctrl_c_and_atexit_and_leaves_no_thread_that_makes_a_fork_unsafe(self) -> None:
         self.assertEqual("[1] ann 1\n[1]", said_by("""
@@ -230,6 +234,8 @@ class PrivateTest(unittest.TestCase):
             multiprocessing.set_start_method("fork")
             asyncio.run(main())"""))
 
+    @release
+    @real_processes()
     def test_asyncio(self):
         async def use():
             async with holdfast.aio.Manager() as manager:
@@ -240,9 +246,12 @@ class PrivateTest(unittest.TestCase):
                 return await jobs.get()
         self.assertIsInstance(asyncio.run(use()), NoBudget)
 
+    @release
+    @real_processes()
     def test_it_prints_the_same(self):
         self.assertEqual(self.said(PROGRAM, module="multiprocessing"), self.said(PROGRAM, module="holdfast"))
 
+    @release
     def test_a_class_that_the_program_registers_when_it_runs(self):
         for method in "fork", "forkserver", "spawn":
             with self.subTest(method):

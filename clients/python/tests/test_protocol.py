@@ -13,6 +13,9 @@ from holdfast.protocol import Call, Session, Settings, addresses_of, framed, pre
 from holdfast.times import in_ms, patience_of, wait_of
 
 from . import cases
+from .marks import also_on
+
+MARKS = [also_on("oldest")]
 
 
 def session():

@@ -1,8 +1,6 @@
 """Models of pydantic in actors."""
-import importlib.util
 import pickle
 import sys
-import unittest
 import uuid
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
@@ -21,16 +19,16 @@ from holdfast.values import Opener
 from .attached import attached
 from .deployments import DeployingCase
 from .holders import HolderCase, holder
-from .host import slow, starts_hosts
+from .host import starts_hosts
+from .marks import is_installed, needs, release
 from .programs import LATEST_S
 from .seeds import SEED
 from .test_actor_arguments import PLACES, REFUSED, TYPES, ArgumentsCase, Case, cases
 from .test_actor_columns import ChanceOfModels, ColumnsCase
 from .test_guide import DOCS
 
-HAS_PYDANTIC = importlib.util.find_spec("pydantic")
 T = TypeVar("T")
-if HAS_PYDANTIC:
+if is_installed("pydantic"):
     from pydantic import BaseModel, EmailStr, Field, HttpUrl, RootModel, SecretStr, create_model
 
     class Line(BaseModel, frozen=True, strict=True):
@@ -58,7 +56,7 @@ if HAS_PYDANTIC:
     ORDER = Order(at="2026-01-01T00:00:00+01:00", shop="https://shop.example/", lines=[LINE])
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class PydanticTest(HolderCase):
     def test_models_come_back_the_same(self) -> None:
         self.assert_kept((Order, ORDER), (set[Line], {LINE}), (dict[str, Union[Order, Line]], {"a": ORDER, "b": LINE}),
@@ -216,7 +214,7 @@ class Desk(holdfast.Actor, type="desk", strict=STRICT):
 """
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class StrictVersionsTest(DeployingCase):
     def test_pickles_follow_the_rule(self) -> None:
         self.assert_pickles_follow_the_rule(MODEL)
@@ -425,7 +423,7 @@ MODEL_CASES = [
 ]
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class StrictArgumentsTest(ArgumentsCase):
     def test_each_type_takes_converts_or_refuses_its_input(self) -> None:
         self.cross(MODEL_CASES, TYPES + MODELS)
@@ -448,7 +446,7 @@ class NotStrictArgumentsTest(StrictArgumentsTest):
     strict = False
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class ColumnsOfModelsTest(ColumnsCase):
     def test_models_come_out_the_same_by_columns(self) -> None:
         self.compare(ChanceOfModels(SEED), 150)
@@ -458,7 +456,7 @@ class ColumnsOfModelsTest(ColumnsCase):
                            create_model("Tagged", tags=(list[int], ...)))
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class AgeingTest(DeployingCase):
     def assert_the_guide_cures(self, deploy: Any) -> None:
         """@param deploy: runs a class, and gives the proxy of always the same actor"""
@@ -482,7 +480,7 @@ class AgeingTest(DeployingCase):
         kit = holdfast.ActorKit(self.load("class Sensor(holdfast.Actor, type='sensor'): ...").Sensor, 1)
         self.assert_the_guide_cures(lambda kind: kit.restart(kind).actor)
 
-    @slow
+    @release
     @starts_hosts
     def test_on_a_host(self) -> None:
         with holdfast.Manager() as m:

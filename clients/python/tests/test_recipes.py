@@ -20,6 +20,7 @@ import holdfast
 from holdfast import ActorKit, Message
 
 from .host import PYTHONPATH, starts_hosts
+from .marks import also_with, is_installed
 from .seeds import SEED
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs" / "recipes.md"
@@ -116,6 +117,7 @@ class ClientsTest(unittest.TestCase):
         self.assertEqual(2_500, self.m.until(page.Account, "bob", lambda now: now.cents, 60).cents)
         self.assertEqual(7_500, self.m.state(page.Account, "ann").cents)
 
+    @also_with("duckdb")
     def test_the_revenue_of_each_month(self) -> None:
         for key, plan, day, amount in map(str.split, ("ann pro 2026-11-30 0.10", "bob pro 2026-11-01 0.20",
                                                       "ann pro 2026-12-01 19.90", "cy team 2026-12-24 99.00")):
@@ -123,7 +125,7 @@ class ClientsTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             rows = self.run_client("report", directory=pathlib.Path(directory))["report"].read_text().splitlines()
             self.assertEqual((4, '{"plan": "pro", "day": "2026-11-30", "amount": "0.10"}'), (len(rows), rows[0]))
-            if "HOLDFAST_TEST_PACKAGES" in os.environ:  # PythonClientIT installs DuckDB for a release
+            if is_installed("duckdb"):
                 query = PAGE.read_text(encoding="utf-8").split("```sql")[1].split("```")[0]
                 script = "import duckdb\nfor row in duckdb.sql(%r).fetchall(): print(*row)" % query
                 said = subprocess.check_output([sys.executable, "-c", script], cwd=directory, text=True,

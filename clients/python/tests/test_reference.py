@@ -5,9 +5,12 @@ import unittest
 import holdfast
 import reference
 
+from .marks import also_on
+
 PAGE = reference.PAGE.read_text(encoding="utf-8")
 
 
+@also_on("all")
 class ReferenceTest(unittest.TestCase):
     def test_the_page_is_fresh(self) -> None:
         self.assertTrue(reference.page() == PAGE, "docs/python-reference.md is stale; run clients/python/reference.py")

@@ -14,7 +14,8 @@ from concurrent.futures import ThreadPoolExecutor
 import holdfast
 from holdfast import aio, private
 
-from .host import FULL, starts_hosts
+from .host import FULL, real_processes, starts_hosts
+from .marks import release
 from .seeds import SEED
 from .shelves import Shelf, compare, do
 
@@ -30,6 +31,7 @@ class Served:
         self.directory, self.options, self.at = directory, options, "127.0.0.1:0"
         self.start()
 
+    @real_processes()
     def start(self):
         until = time.monotonic() + START_S
         while True:
@@ -106,6 +108,7 @@ class RestartsTest(unittest.TestCase):
             self.assertLess(time.monotonic(), until, "some clients do not go on: %s" % progress)
             time.sleep(0.01)
 
+    @release
     def test_waiting_calls_go_on_after_sigterm(self):
         async def follow(topic):
             return await topic.follow("tasks").__anext__()
@@ -209,6 +212,7 @@ class EntriesOnDiskTest(unittest.TestCase):
         do(self.shelf.run, lambda shelf: shelf.other.update({1: 10, 2: 20}))
         self.assertEqual((21, [10, 10]), (do(self.shelf.run, step), attempts))
 
+    @release
     def test_the_host_takes_the_most_that_the_kit_does(self) -> None:
         tagged = {"$é": (b"12", {1: 2 ** 60}, {"\n"}, float("inf"), 0.5, None)}
         around = len('[{"$$é":{"$tuple":[{"$bytes":"MTI="},{"$dict":[[1,{"$int":"1152921504606846976"}]]},'

@@ -17,7 +17,8 @@ import holdfast.aio
 from holdfast import Actor, ActorKit, BadArguments, search, searches
 from holdfast.actor_names import defined
 
-from .host import slow, starts_hosts
+from .host import starts_hosts
+from .marks import release
 
 CONTRACT = json.loads((pathlib.Path(__file__).resolve().parents[2] / "contract/searches/cases.json").read_bytes())
 NOON = datetime(2026, 12, 1, 12, tzinfo=timezone.utc)
@@ -172,7 +173,7 @@ class HostContractTest(KitContractTest):
         cls.source.run_actors(*KEYS)
         fill(cls.source.actor)
 
-    @slow
+    @release
     def test_the_kit_agrees_on_each_type(self) -> None:
         def answer(source: Any, kind: Any, where: Any = None, order: Any = (), total: Any = None) -> Any:
             try:
@@ -209,7 +210,7 @@ class HostContractTest(KitContractTest):
             self.assertRaisesRegex(holdfast.NoSuchOperation, "too old", search(self.source, "purchase").count)
         self.assertNotIn("actor_states", str(asked.call_args_list))
 
-    @slow
+    @release
     def test_a_host_takes_each_index_that_the_kit_takes(self) -> None:
         taken = [(path,) for path in COMPARED if not refusal([(path,)])]
         self.assertGreater(len(taken), 8)

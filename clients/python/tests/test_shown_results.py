@@ -3,7 +3,6 @@ import base64
 import contextlib
 import hmac
 import http.client
-import importlib.util
 import json
 import os
 import pathlib
@@ -20,11 +19,11 @@ from holdfast import actor_names
 from holdfast.private import command
 
 from .host import PACKAGES, PYTHONPATH, starts_hosts
+from .marks import is_installed, needs
 from .programs import LATEST_S
 
 RELEASE_0_5 = pathlib.Path(PACKAGES, "../../src/test/released/124251ae/files.tar.gz")
-HAS_PYDANTIC = importlib.util.find_spec("pydantic")
-if HAS_PYDANTIC:
+if is_installed("pydantic"):
     with mock.patch.dict(actor_names.defined):  # or later private hosts would run these
         from .profiles import ANN, CASES, SECRET, Person, Profile, Public
 
@@ -82,7 +81,7 @@ class HttpCase(unittest.TestCase):
 
 
 @starts_hosts
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class ShownTest(HttpCase):
     def over_http(self, actor: str, name: str, query: str = "") -> Any:
         answer = self.ask("actors/%s/get_%s%s" % (actor, name, query), "", name)

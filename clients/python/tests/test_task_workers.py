@@ -8,6 +8,7 @@ import holdfast
 
 from .attached import Attached, attached
 from .host import starts_hosts
+from .marks import release
 from .programs import LATEST_S
 
 SHOP = '''
@@ -140,12 +141,14 @@ class TaskWorkersTest(unittest.TestCase):
             command = self.launch()  # "begun" may come before READY
         self.assertEqual([], self.shop.seen())
 
+    @release
     def test_blocking_code_reports_and_sees_that_it_is_cancelled(self) -> None:
         command = self.start()
         self.shop.listen()
         command.until("noticed")
         self.assertEqual(list(range(40)), self.shop.seen())
 
+    @release
     def test_the_worker_logs_the_stacks_of_a_task_and_its_continuation(self) -> None:
         for options in (), ("--dev",):
             command = self.start(*options)
@@ -156,6 +159,7 @@ class TaskWorkersTest(unittest.TestCase):
             command.process.terminate()
             command.process.wait()
 
+    @release
     def test_the_overview_names_actors_that_ask_each_other(self) -> None:
         self.start()
         with ThreadPoolExecutor(2) as threads:

@@ -10,10 +10,12 @@ import holdfast
 from holdfast import aio
 
 from .host import HOST, KEY
+from .marks import run_by
 
 CERTIFICATE = os.environ.get("HOLDFAST_TEST_CERTIFICATE")
 
 
+@run_by("TlsTest")
 @unittest.skipUnless(CERTIFICATE, "this host has no certificate")
 class TlsTest(unittest.TestCase):
     def setUp(self):

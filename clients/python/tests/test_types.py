@@ -1,5 +1,4 @@
 """What type checkers say about the examples of the guides, and about people's own annotations."""
-import importlib.util
 import os
 import pathlib
 import re
@@ -9,8 +8,9 @@ import tempfile
 import unittest
 
 from .host import PACKAGES
+from .marks import needs
 
-MYPY = os.environ.get("HOLDFAST_TEST_MYPY", "")  # the folder that it is installed in, if Python does not know it
+MYPY = os.environ.get("HOLDFAST_TEST_PACKAGES", "")  # where it is installed, if Python does not know it
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 ANNOTATED = '''
 import queue
@@ -157,7 +157,7 @@ def programs_of(guide):
     return [STOCK + each if "import SyncManager" in each else each for each in examples]
 
 
-@unittest.skipUnless(MYPY or importlib.util.find_spec("mypy"), "mypy is not installed")
+@needs("mypy")
 class TypesTest(unittest.TestCase):
     def check(self, *programs, settings="", sources=()):
         with tempfile.TemporaryDirectory() as directory:

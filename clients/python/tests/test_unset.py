@@ -5,7 +5,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import unittest
 from typing import Any
 from unittest import mock
 
@@ -20,8 +19,9 @@ from holdfast.state_calls import mending
 
 from .deployments import DeployingCase
 from .host import PYTHONPATH, starts_hosts
+from .marks import needs
 from .programs import LATEST_S
-from .test_shown_results import HAS_PYDANTIC, RELEASE_0_5, HttpCase
+from .test_shown_results import RELEASE_0_5, HttpCase
 
 TERMS = """
 from pydantic import BaseModel, Field, RootModel, field_serializer, field_validator, model_validator
@@ -108,7 +108,7 @@ def read(module: Any, state: Any) -> Any:
     return deal.kept
 
 
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class UnsetTest(DeployingCase):
     def assert_agreed(self, terms: Any, fields: Any = AGREED) -> None:
         self.assertEqual((fields, {"rate"}), (terms.model_dump(), terms.model_fields_set))
@@ -216,7 +216,7 @@ class UnsetTest(DeployingCase):
 
 
 @starts_hosts
-@unittest.skipUnless(HAS_PYDANTIC, "pydantic is not installed")
+@needs("pydantic")
 class UnsetAtHostTest(HttpCase, DeployingCase):
     def test_a_migration_fills_in_the_values_and_only_the_class_sees_the_note(self) -> None:
         DeployingCase.setUp(self)

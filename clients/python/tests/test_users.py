@@ -5,6 +5,7 @@ import unittest
 import holdfast
 
 from .host import HOST, KEY
+from .marks import run_by
 
 USER = os.environ.get("HOLDFAST_TEST_USER")
 
@@ -13,6 +14,7 @@ class Own:
     """What a user sends is data for everybody else."""
 
 
+@run_by("AccessTest")
 @unittest.skipUnless(USER, "the host has no users")
 class UsersTest(unittest.TestCase):
     def test_a_user_does_what_is_permitted(self):

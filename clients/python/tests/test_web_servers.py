@@ -15,6 +15,7 @@ from typing import Any, Iterator
 import holdfast
 
 from .host import HOST, KEY, PYTHONPATH
+from .marks import needs
 from .programs import LATEST_S
 from .test_moved_blocks import KINDS, block, by_hand, is_free, leased, locks
 
@@ -41,7 +42,7 @@ uvicorn.run(fastapi.FastAPI(lifespan=lifespan), host="127.0.0.1", port=0, log_le
 """
 
 
-@unittest.skipUnless("fastapi" in os.environ.get("HOLDFAST_TEST_PACKAGES", ""), "FastAPI is not installed for this run")
+@needs("fastapi", "uvicorn", "httpx")
 class WebServersTest(unittest.TestCase):
     def setUp(self) -> None:
         self.m = holdfast.Manager(HOST, KEY)

@@ -1,9 +1,11 @@
 package io.holdfast.kit;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +20,15 @@ public record PythonPackage(PythonScript.Interpreter python, Path folder) {
   private static final int MOST_TRIED = 3;
 
   /** For the newest Python that pip has a built one for; skips the test, and says why, when there is none. */
-  public static PythonPackage install(String... names) throws IOException {
+  public static synchronized PythonPackage install(String... names) throws IOException {
+    Path lock = Files.createDirectories(FOLDERS).resolve(String.join("+", names) + ".lock");
+    try (FileChannel file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      file.lock(); // a test in another JVM may want the same
+      return installAlone(names);
+    }
+  }
+
+  private static PythonPackage installAlone(String... names) throws IOException {
     String name = String.join("+", names);
     List<String> refusals = new ArrayList<>();
     for (PythonScript.Interpreter python : PythonScript.installed().stream().limit(MOST_TRIED).toList()) {

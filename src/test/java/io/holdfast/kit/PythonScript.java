@@ -32,7 +32,7 @@ public final class PythonScript {
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)(\\..*)?");
   private static final int OLDEST = 8;
   private static final int SECONDS = 180;
-  /** What unittest prints when a test begins. */
+  private static final String CLIENT = Path.of("clients", "python").toAbsolutePath().toString();
   /** Kept, because it takes seconds to try them all. */
   private static final Map<Integer, Interpreter> BY_VERSION = new TreeMap<>(Comparator.reverseOrder());
 
@@ -152,12 +152,18 @@ public final class PythonScript {
   public static void unittest(Interpreter python, Map<String, String> environment, int seconds, String... tests)
       throws IOException {
     Map<String, String> all = new TreeMap<>(environment);
-    all.put("PYTHONPATH", Path.of("clients", "python").toAbsolutePath().toString());
+    all.put("PYTHONPATH", CLIENT);
     all.put("PYTHONFAULTHANDLER", "1");
     List<String> arguments = new ArrayList<>(List.of("-W", "error::ResourceWarning", "-m", "unittest"));
     arguments.addAll(List.of(tests));
     arguments.add("--verbose"); // so that a test that hangs is named
     run(python.program(), arguments, all, seconds);
+  }
+
+  /** What {@code tests/plan.py} selects for "ci" or "release", on these versions of Python. */
+  public static List<String> plan(String build, Collection<String> versions) throws IOException {
+    List<String> arguments = Stream.concat(Stream.of("-m", "tests.plan", build), versions.stream()).toList();
+    return run(newest().orElseThrow().program(), arguments, Map.of("PYTHONPATH", CLIENT), SECONDS);
   }
 
   private static List<String> run(Path program, List<String> arguments) throws IOException {
