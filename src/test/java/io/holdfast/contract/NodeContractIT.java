@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.LongTest;
-import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * -Dholdfast.lossy.seconds=600} runs longer.
  */
 @LongTest
-@Tag("lane:clients") @Tag("bridge") @Tag("clients/node")
+@Tag("bridge") @Tag("clients/node")
 class NodeContractIT extends ContractHost {
   private static final int SECONDS = Integer.getInteger("holdfast.lossy.seconds", TestExtent.of(0, 5));
 
@@ -39,7 +38,6 @@ class NodeContractIT extends ContractHost {
     assertHolds(bridgePort(), "all", 0);
   }
 
-  @ReleaseTest
   @Test
   void everyCaseHoldsWhenConnectionsBreakAndRequestsAreRepeated() throws Exception {
     LossyNetwork network = await(new LossyNetwork(vertx(), bridgePort(), Seeds.of(1)).open());

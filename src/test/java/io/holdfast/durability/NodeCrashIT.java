@@ -3,7 +3,7 @@ package io.holdfast.durability;
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.NodeProgram;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestExtent;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients in Node go on by themselves when their host is killed. Nothing acknowledged is lost or runs twice. */
-@ReleaseTest
-@Tag("lane:objects") @Tag("clients/node")
+@LongTest
+@Tag("clients/node")
 class NodeCrashIT {
   private static final int KILLS = Integer.getInteger("holdfast.node.kills", TestExtent.of(1, 2));
 
