@@ -37,15 +37,18 @@
     <htm.version>3.1.1</htm.version>
     <junit.version>5.13.4</junit.version>
     <!-- the launcher sets the same options, except for -Xmx -->
-    <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler}</test.jvm.options>
+    <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler} ${test.access}</test.jvm.options>
     <!-- most tests end before an optimizing compiler or several collector threads pay -->
-    <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler>
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m</test.compiler>
+    <test.access/>
     <!-- many unit tests wait for disks and timers: three at a time keep two processors busy -->
     <test.forks>3</test.forks>
     <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
     <it.forks>3</it.forks>
     <!-- the runs of one build keep their reports apart by this ending -->
     <test.lane/>
+    <!-- many tests provoke warnings; their logs are beside their reports, in NAME-output.txt -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- the tag of the tests that Surefire and Failsafe leave out -->
     <excludedGroups>long</excludedGroups>
   </properties>
@@ -580,6 +583,10 @@
                   <shadedPattern>META-INF/versions/21/io/holdfast/shaded/h2/</shadedPattern>
                 </relocation>
               </relocations>
+              <transformers>
+                <!-- keeps our manifest, and drops that of MVStore -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+              </transformers>
             </configuration>
           </execution>
           <execution>
@@ -608,6 +615,25 @@
                   <resource>logback.xml</resource>
                   <file>src/main/resources/holdfast-logback.xml</file>
                 </transformer>
+                <!-- several libraries have files of these names -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/io.netty.versions.properties</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>ratis-version.properties</resource>
+                </transformer>
               </transformers>
               <filters>
                 <filter>
@@ -617,8 +643,40 @@
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
+                  </excludes>
+                </filter>
+                <!-- These contain copies of other libraries, whose own jars bring the same files. -->
+                <filter>
+                  <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/io.netty/**</exclude>
+                    <exclude>META-INF/maven/org.jctools/**</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>org/jspecify/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>com.hazelcast:hazelcast</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/com.fasterxml.jackson.core/**</exclude>
+                    <exclude>META-INF/FastDoubleParser-LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>software.amazon.awssdk:third-party-jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/FastDoubleParser-*LICENSE</exclude>
+                    <exclude>META-INF/Schubfach-LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.netty:netty-transport-native-epoll:*:linux-aarch_64</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -671,6 +729,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- otherwise, newer JDKs warn of Netty, Hazelcast and Ratis -->
+      <id>native-access</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <test.access>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.access>
+      </properties>
+    </profile>
     <profile>
       <id>long-tests</id>
       <activation>
