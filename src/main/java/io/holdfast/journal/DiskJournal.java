@@ -163,7 +163,7 @@ public class DiskJournal implements Journal, Eraser.Provider {
       }
     } finally {
       telling.cancel(false);
-      starter.execute(this::closeRatis); // takes a second; the host already serves calls
+      starter.execute(this::closeRatis); // meanwhile, the host already serves calls
     }
     file.begin(disk.options().getDirectory());
     replica.own();

@@ -8,11 +8,13 @@ import io.holdfast.journal.files.RatisSettings;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.system.DurableFiles;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.ratis.conf.Parameters;
@@ -24,6 +26,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -98,16 +101,37 @@ public final class LogReplay extends BaseStateMachine {
     return voters.isEmpty() ? founder : voters.get(0);
   }
 
-  /** Closes Ratis. Takes a second. */
+  /** Closes Ratis. Blocks. */
   public void closeRatis() {
     try {
       if (server != null) {
         CacheEviction.stop(server);
+        if (ready.isDone() && !ready.isCompletedExceptionally()) {
+          stopIdleWriter();
+        }
         server.close();
       }
     } catch (IOException | RuntimeException e) {
       log.warn("Ratis could not be closed when it had read the journal", e);
     }
+  }
+
+  /** Ratis's thread for the disk has written all it ever will, but would notice the end only after a second. */
+  private void stopIdleWriter() {
+    try {
+      RaftLog entries = server.getDivision(GROUP).getRaftLog();
+      Object writer = field(entries, "fileLogWorker").get(entries);
+      field(writer, "running").set(writer, false);
+      ((ExecutorService) field(writer, "workerThreadExecutor").get(writer)).shutdownNow();
+    } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+      log.debug("this is another version of Ratis", e);
+    }
+  }
+
+  private static Field field(Object owner, String name) throws NoSuchFieldException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
   }
 
   /** Completes when everything has been read and this host is the owner; fails with the reason why it cannot be. */
