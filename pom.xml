@@ -36,11 +36,12 @@
     <picocli.version>4.7.7</picocli.version>
     <htm.version>3.1.1</htm.version>
     <junit.version>5.13.4</junit.version>
-    <!-- the launcher sets the same options, except for -Xmx -->
-    <test.jvm.options>-Xmx1g -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler} ${test.access}</test.jvm.options>
+    <!-- the launcher sets the same options, except for the first two. Vert.x encrypts each TLS key that it loads -->
+    <test.jvm.options>-Xmx1g -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory -Dhazelcast.logging.type=slf4j ${test.compiler} ${test.access}</test.jvm.options>
     <!-- most tests end before an optimizing compiler or several collector threads pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m</test.compiler>
     <test.access/>
+    <lint.exceptions/>
     <!-- many unit tests wait for disks and timers: three at a time keep two processors busy -->
     <test.forks>3</test.forks>
     <!-- many integration tests wait for disks, processes and timers: three at a time keep two processors busy -->
@@ -383,7 +384,7 @@
           <parameters>true</parameters>
           <compilerArgs>
             <!-- not "path": it reads what libraries say of others; not "try": a lock may be a resource only to be closed -->
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path,-try</arg>
+            <arg>-Xlint:all,-processing,-serial,-options,-classfile,-path,-try${lint.exceptions}</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -730,6 +731,16 @@
 
   <profiles>
     <profile>
+      <!-- an actor declares its entries in fields, by a method of its base class -->
+      <id>this-escape</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <lint.exceptions>,-this-escape</lint.exceptions>
+      </properties>
+    </profile>
+    <profile>
       <!-- otherwise, newer JDKs warn of Netty, Hazelcast and Ratis -->
       <id>native-access</id>
       <activation>
@@ -748,7 +759,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups/>
+        <excludedGroups>recording</excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -760,7 +771,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups/>
+        <excludedGroups>recording</excludedGroups>
       </properties>
     </profile>
     <profile>

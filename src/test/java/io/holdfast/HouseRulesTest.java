@@ -176,7 +176,8 @@ class HouseRulesTest {
   /** The classes of the product, without the demo, whose code matches. Comments do not count. */
   private static List<String> classesWith(String pattern) throws IOException {
     Predicate<String> matches = Pattern.compile(pattern).asPredicate();
-    return linesThat("src/main/(?!.*/demo/).*", line -> matches.test(line) && !line.matches(" */?[*/].*")).stream()
+    Predicate<String> isCode = line -> !line.stripLeading().startsWith("*") && !line.stripLeading().startsWith("/");
+    return linesThat("src/main/(?!.*/demo/).*", isCode.and(matches)).stream()
         .map(place -> place.replaceAll(".*/|\\..*", "")).distinct().toList();
   }
 

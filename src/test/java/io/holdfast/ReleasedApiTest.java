@@ -6,19 +6,23 @@ import io.holdfast.kit.LongTest;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
 import java.io.File;
+import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,19 +32,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedApiTest {
   private static final String INTERNAL = "org.jetbrains.annotations.ApiStatus$Internal"; // a nested class may have it
   private static final Pattern OWN_CLASS = Pattern.compile("io\\.holdfast\\.[\\w.]+");
+  private static File present;
 
   static Stream<File> released() {
     return Stream.of(new File("src/test/released").listFiles(File::isDirectory)).map(each -> new File(each, "api.jar"))
         .filter(File::exists);
   }
 
-  @ParameterizedTest
-  @MethodSource("released")
-  void nothingIsRemovedOrChanged(File released, @TempDir File directory) {
-    File present = new File(directory, "present.jar");
+  @BeforeAll
+  static void pack(@TempDir File directory) {
+    present = new File(directory, "present.jar");
     assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "--create", "--no-compress",
         "--file", present.getPath(), "-C", "target/classes", "io")).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("released")
+  void nothingIsRemovedOrChanged(File released) throws IOException {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+    try (JarFile jar = new JarFile(released)) { // analysing the other packages would take most of the time
+      Set<String> packages = jar.stream().map(entry -> entry.getName().replaceAll("/[^/]*$", "").replace('/', '.'))
+          .collect(Collectors.toSet());
+      options.getFilters().getExcludes().add((ClassFilter) type -> !packages.contains(type.getPackageName()));
+    }
     options.setAccessModifier(AccessModifier.PROTECTED);
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiClass> api = new JarArchiveComparator(options)

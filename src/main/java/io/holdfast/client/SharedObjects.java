@@ -95,6 +95,8 @@ public final class SharedObjects implements ProxiesWithOptions {
   /** The default deadline of a call in milliseconds, counted from the end of its own wait. */
   public static final long DEFAULT_TIMEOUT_MS = 30_000;
 
+  private static final TypeModel HOST_MODEL = TypeModel.of(HostOperations.class);
+
   private final Vertx vertx;
   private final CallPath path;
   private final CallMaker calls;
@@ -115,7 +117,7 @@ public final class SharedObjects implements ProxiesWithOptions {
     this.holders = holders;
     this.terms = terms;
     unnamed = new Caller(path.session(), "calls", Call.NOT_REPEATED, 0);
-    host = (HostOperations) proxy(TypeModel.of(HostOperations.class), hostReference);
+    host = (HostOperations) proxy(HOST_MODEL, hostReference);
     states = new StateClient(vertx, calls, host);
   }
 

@@ -71,6 +71,7 @@ public final class Certificates {
     command.addAll(List.of(arguments));
     command.addAll(List.of("-storetype", "PKCS12", "-keystore", store().toString(), "-storepass", PASSWORD,
         "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC")); // it ends before other compilers pay
+    List.of("keyPbe", "certPbe", "mac").forEach(use -> command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1"));
     Path log = directory.resolve("keytool.log");
     try {
       Process keytool = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class GoldenJournalTest {
   }
 
   @Test
+  @Tag("recording")
   @EnabledIfEnvironmentVariable(named = "HOLDFAST_RELEASED", matches = "\\w+", disabledReason = "writes a new version")
   void theFilesOfANewVersionAreWritten() throws Exception {
     Path version = GOLDEN.resolve(System.getenv("HOLDFAST_RELEASED"));

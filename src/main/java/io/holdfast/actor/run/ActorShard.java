@@ -251,7 +251,6 @@ public final class ActorShard {
     }
   }
 
-  /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
   /** Without its class, an actor may still have a method that the caller means. Then the call must not succeed. */
   private static boolean meansMethod(Call call, LoadedActor actor) {
     return CommonNames.isShared(call.operation()) && (actor.code() != null
@@ -260,6 +259,7 @@ public final class ActorShard {
             && actor.knownSchemas().stream().anyMatch(each -> each.operations().containsKey(call.operation())));
   }
 
+  /** Whether a client means the {@code cancel} of every object, and not an internal operation of that name. */
   private static boolean isInternal(Call call, LoadedActor actor) {
     TypeModel model = actor.runtime.type().model();
     OperationModel operation = model.internal().isEmpty() ? null : model.find(call.operation());
