@@ -228,11 +228,20 @@ class BacklogTest {
     List<JournalRecord.Progress> session = List.of(new JournalRecord.Progress("a", 1, null));
     log.forEach(record -> actors.replay(!(record instanceof StoredRecord.Turn turn) ? record : new StoredRecord.Turn(
         turn.incarnation(), turn.firstNumber(), turn.facts(), session, List.of())));
+    assertThat(packings).as("actors that have made room during the replay").hasPositiveValue();
     lead(actors);
     assertThat(packings.get()).isBetween(3L, messages / 2L);
     outage = null;
     pass(45);
     assertThat(arrived).hasSize(messages).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aFewLargeStatesAreUnloadedBeforeTheyFillTheHeap() throws IOException {
+    disk.mostLoaded = 1_000;
+    restartFromSnapshot();
+    IntStream.range(0, 50).forEach(key -> call("hoard/" + key, "pile", "state", 1, 10_000));
+    assertThat(life.table.use().stream().mapToLong(ActorUse::loaded).sum()).isBetween(1L, 10L);
   }
 
   static Stream<Object[]> shapes() {

@@ -27,6 +27,8 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StoredEntry;
+import io.holdfast.types.pool.ActorTurn;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -376,6 +378,17 @@ class EntriesRandomTest {
     life.table.file.flush();
     assertThat(JavaValues.toJava(await(page).result(), EntryPage.class).entries()).extracting(StoredEntry::key)
         .containsExactly(Value.of(7));
+  }
+
+  @Test
+  void aWorkerGetsNoEntriesForAnOperationThatRunsAtAnotherLeader() {
+    begin(slow.in(directory));
+    await(put(0, 0, 3));
+    Map<Value, Value> read = new HashMap<>(
+        ((DictValue) JavaValues.toValue(pageAfter(Optional.empty(), false))).entries());
+    read.put(Value.of(ActorTurn.TOKEN), Value.of(7));
+    assertThat(await(call(0, StateCalls.ENTRIES, new DictValue(read))).cause()).isInstanceOf(Unavailable.class)
+        .hasMessageContaining("another host leads");
   }
 
   @Test

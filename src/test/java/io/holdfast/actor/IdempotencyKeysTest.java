@@ -2,6 +2,7 @@ package io.holdfast.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.holdfast.actor.Till.TillActor;
 import io.holdfast.actor.code.ActorClasses;
@@ -10,6 +11,7 @@ import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ReplayedActors;
+import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -37,8 +39,11 @@ import io.holdfast.model.call.Author;
 import io.holdfast.model.call.IdempotencyKey;
 import io.holdfast.object.ManualLoop;
 import io.holdfast.object.QuotaAccount;
+import io.holdfast.types.pool.ActorEffects;
+import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -72,9 +77,12 @@ class IdempotencyKeysTest {
   private final List<StoredRecord> log = new ArrayList<>();
   private final Life journal = new Life(log, new AtomicLong());
   private final KitHost kit = new KitHost(() -> this.table, journal);
+  private final List<Call> atWorker = new ArrayList<>();
   private final ActorHost host = (ActorHost) Proxy.newProxyInstance(getClass().getClassLoader(),
       new Class<?>[] {ActorHost.class},
-      (proxy, method, arguments) -> method.getName().equals("quotas") ? quotas : method.invoke(kit, arguments));
+      (proxy, method, arguments) -> method.getName().equals("quotas") ? quotas
+          : method.getName().equals("deliver") && arguments[0] instanceof Call call && call.operation().equals("act")
+          ? atWorker.add(call) : method.invoke(kit, arguments));
   private ActorTable table;
 
   @BeforeEach
@@ -250,6 +258,25 @@ class IdempotencyKeysTest {
     classes.add(this, Actors.of(TillActor.class).read());
     lead(List.copyOf(log));
     assertGives(12, call("b", "pay", 7, "EUR"));
+  }
+
+  @Test
+  void aWorkerFinishesTheMethodAfterItsDeadlineAndTheRepeatGetsItsAnswer() {
+    classes.offered((DictValue) ValueJson.fromText("""
+        {"purse": {"doc": "", "methods": {"pay": {"doc": "", "reads": false}},
+          "rules": {"handles_refusals": false, "state": {"version": 1, "components": {}}}}}"""), 1, WorkerClass::new,
+        (type, why) -> fail(why));
+    kit.stub(SharedPool.WORKERS, whoRunsIt -> "a worker");
+    CallData pay = data("purse/1", "a", "pay");
+    Future<Value> first = settled(start(pay.withDeadline(loop.nowMs() + 1_000), "").answer());
+    pass(2);
+    assertThat(first.cause()).isInstanceOf(Unknown.class);
+
+    Future<Value> repeat = settled(start(pay, "").answer());
+    atWorker.get(0).succeed(DictValue.of("result", 1, "messages", List.of(), "effects",
+        JavaValues.toValue(new ActorEffects(false, 1, Optional.empty(), List.of(), List.of(), List.of()))));
+    assertGives(1, repeat);
+    assertThat(atWorker).extracting(Call::deadlineMs).containsExactly(Call.NO_DEADLINE);
   }
 
   @Test

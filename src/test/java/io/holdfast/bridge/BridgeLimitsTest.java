@@ -9,6 +9,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.TestCall;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Every limit exceeded, on a clock that the tests set. */
 class BridgeLimitsTest extends BridgeHost {
@@ -233,6 +235,23 @@ class BridgeLimitsTest extends BridgeHost {
         .isEqualTo("message");
     whileTimePasses(() -> until("the cut", () -> bridge().connections() == 0)); // the other one for its silence
     assertThat(blob.textCalls()).isLessThan(500);
+  }
+
+  @Test
+  void aLargeAnswerWaitsWhileOtherClientsAreOwedTooMuch() throws Exception {
+    OwedMemory owed = ((BridgeSetup) ReflectionSupport.tryToReadFieldValue(Bridge.class.getDeclaredField("setup"),
+        bridge()).get()).owed();
+    put("held", 90_000);
+    RawClient client = client();
+    owed.add(Integer.MAX_VALUE);
+    try {
+      client.send(RawClient.send("holdfast.object.held", "large", JsonObject.of("op", "get")));
+      until("the call to run", () -> await(TestCall.call(host(), "held", "size")).equals(Value.of(0)));
+      assertThat(client.send(JsonObject.of("type", "ping")).read().getString("type")).isEqualTo("pong");
+    } finally {
+      owed.remove(Integer.MAX_VALUE);
+    }
+    assertThat(client.read().getString("address")).isEqualTo("large");
   }
 
   @Test

@@ -142,6 +142,11 @@ class DashboardObjectsTest {
     }
   }
 
+  @Test
+  void aDraftThatMovesToANewerStateOverwritesNoOtherChange() throws Exception {
+    NodeProgram.run("src/test/node/dashboard_drafts.mjs");
+  }
+
   @ReleaseTest
   @Test
   void aPersonTurnsPagesAndMakesCalls(@TempDir Path profile) throws IOException {

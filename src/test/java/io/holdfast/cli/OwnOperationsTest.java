@@ -121,7 +121,7 @@ class OwnOperationsTest {
         "add all --key-file all --allow *", "add typed --key-file typed",
         "allow typed * own-operations reads --type purse", "add named --key-file named --call purse/*",
         "allow named purse/* add", "add taker --key-file taker", "allow taker jobs create get",
-        "add reader --key-file reader", "allow reader tally reads")) {
+        "add reader --key-file reader", "allow reader tally reads", "allow reader counter/* reads")) {
       assertThat(users(words).code()).as(words).isZero();
     }
     vertx = Vertx.vertx();
@@ -129,7 +129,7 @@ class OwnOperationsTest {
         .put("deploy", List.of("fuse=" + FuseObject.class.getName(),
             "tally=" + DescribingTally.class.getName() + ":describe+get"))
         .put("access", JsonObject.of("users", directory.resolve("conf/users.json").toString()));
-    await(vertx.deployVerticle(Actors.of(CoinPurseActor.class, TillActor.class)));
+    await(vertx.deployVerticle(Actors.of(CoinPurseActor.class, TillActor.class, ServedShop.TallyActor.class)));
     await(VerticleHost.deploy(vertx, config));
   }
 
@@ -177,6 +177,13 @@ class OwnOperationsTest {
     assertThat(await(shop.call("tally", "describe"))).isEqualTo(Value.of(1));
     assertThat(http("shop", "objects/tally/describe", "[]").body()).isEqualTo("{\"result\":2}");
     assertThat(http("shop", "objects/tally/$describe", "[]").body()).contains("may not call");
+  }
+
+  @Test
+  void aReaderMayNotChangeAnActorThroughTheNameOfABuiltInRead() throws Exception {
+    SharedObjects reader = connect("reader");
+    assertThatThrownBy(() -> await(reader.call("counter/1", "get"))).isInstanceOf(Denied.class);
+    assertThat(http("reader", "objects/counter%2F1/get", "[]").body()).contains("may not call");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.holdfast.http.Program;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Crosses each type with right, convertible and wrong input, at every listener, for a Java and a Python actor. */
-@ReleaseTest
+@LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lane:commands") @Tag("object") @Tag("cli")
 class TypedInputIT {
@@ -201,6 +202,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void theTableHasEveryTypeOfTheActors() {
     assertThat(inputs.stream().map(Input::type).distinct()).containsExactlyElementsOf(
         Arrays.stream(Samples.AllTypes.class.getRecordComponents()).map(component -> component.getName()).toList());
@@ -208,6 +210,7 @@ class TypedInputIT {
 
   /** Each command connects anew, so the further spellings are left to the edits, which have the same parser. */
   @Test
+  @ReleaseTest
   void theShellConvertsArguments() throws Exception {
     for (Input input : inputs(each -> !each.isJson && each.isFirst)) {
       expectOfPerson(input, shell("call", input.actors + "/1", input.type,
@@ -229,6 +232,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void nodeIsUnderstoodOrRefused() throws Exception {
     try (CommandRun node = NodeProgram.start(Path.of("."), "src/test/node/samples.mjs", host.at("bridge"),
         TestHost.KEY)) {
@@ -237,6 +241,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void pythonIsUnderstoodOrRefused() throws Exception {
     try (CommandRun python = ServedShop.python(host, "samples.py", "bridge", "calls")) {
       callFrom(python, type -> true);
@@ -266,6 +271,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void conditionsAreReadByTheType() {
     for (Input input : inputs(each -> !each.isJson)) {
       expectOfPerson(input, found(input.actors, input.component() + "=" + input.text));
@@ -293,6 +299,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void editsAreReadByTheType() {
     for (Input input : inputs(each -> !each.isJson)) {
       Answer answer = http.post("/api/host/mend_state", reset(input.actors)
@@ -322,6 +329,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void withTheExactFormsTheShellConvertsOnlyForAStrictClass() throws Exception {
     assertThat(callWithForms("0.4", "lenient/1", "label", "42")).containsExactly("'42'");
     assertThat(callWithForms("0.4-exact", "lenient/1", "label", "42")).containsExactly("42");
@@ -334,6 +342,7 @@ class TypedInputIT {
   }
 
   @Test
+  @ReleaseTest
   void aClassThatIsNotStrictDecidesItselfExceptForFlagsAndUnits() throws Exception {
     assertThat(shell("call", "lenient/1", "decide", "False")).isEqualTo("declined");
     assertThat(shell("call", "lenient/1", "decide", "nope")).contains("'approved' takes true or false");

@@ -9,6 +9,7 @@ import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.HostJvm;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -42,8 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Hosts from the launcher start again with the heap that they ran with, or say how much they need. */
-@ReleaseTest
+/** Hosts start again with the heap that they ran with, or say how much they need. */
+@LongTest
 @Tag("lane:heaps") @Tag("actor") @Tag("types") @Tag("journal")
 class RestartHeapIT {
   private static final String JAVA = "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Dholdfast.test.electionTimeoutMs=3000 -D"
@@ -76,7 +77,7 @@ class RestartHeapIT {
   }
 
   private SharedObjects start(TestHost host, String javaOptions) throws Exception {
-    String bridge = host.byLauncher(javaOptions).start().awaitReady().getString("bridge");
+    String bridge = host.asProcess(("-XX:-UseSerialGC " + javaOptions).split(" +")).start().at("bridge");
     return await(SharedObjects.connect(vertx, bridge, TestHost.KEY), "a connection");
   }
 
@@ -110,6 +111,7 @@ class RestartHeapIT {
   }
 
   @Test
+  @ReleaseTest
   void aBacklogWhoseJobsAllFailOutlivesAKillAndItsSpaceComesBack() throws Exception {
     TestHost host = single();
     SharedObjects client = start(host, SMALL);
@@ -122,6 +124,7 @@ class RestartHeapIT {
   /** No snapshot is due, so the log that the follower replays is larger than its heap. */
   @Test
   @StartsCluster
+  @ReleaseTest
   void soDoesThatOfAFollower() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       Path settings = Files.writeString(directory.resolve("settings.json"),
@@ -139,6 +142,7 @@ class RestartHeapIT {
   }
 
   @Test
+  @ReleaseTest
   void aDelayedJobThatSeemsLargerThanAQuarterOfTheHeapReachesAConsumerThatWaits() throws Exception {
     SharedQueue<Value> queue = start(single(), SMALL).queue("large", Value.class);
     Value job = new ListValue(Collections.nCopies(375_000, Value.none()));
@@ -190,6 +194,7 @@ class RestartHeapIT {
   /** No input fits into the heap. */
   @ParameterizedTest
   @EnumSource
+  @ReleaseTest
   void aHostStartsAgainWithTheHeapThatItRanWith(Input input) throws Exception {
     TestHost host = withActors();
     SharedObjects first = start(host, SMALL);
@@ -206,6 +211,7 @@ class RestartHeapIT {
   /** An actor in use is in the heap with its whole outbox, so a few large ones need more of it. */
   @ParameterizedTest
   @CsvSource({TEXTS + ", 1, 50000, -Xmx80m", "15, 4200, 1000, -Xmx128m"})
+  @ReleaseTest
   void tasksOutlastAnOutageOfTheMailServer(int actors, int each, int bytes, String options) throws Exception {
     TestHost host = withActors();
     String heap = JAVA + options;
@@ -219,6 +225,7 @@ class RestartHeapIT {
 
   @ParameterizedTest
   @CsvSource({"12, 2400, 128", TEXTS + "," + TEXTS + ", 80"})
+  @ReleaseTest
   void changesWaitForAFullQueueAndArriveInOrder(int baskets, int changes, int megabytes) throws Exception {
     TestHost host = withActors();
     String heap = JAVA + "-Xmx" + megabytes + "m";
@@ -237,6 +244,7 @@ class RestartHeapIT {
   }
 
   @Test
+  @ReleaseTest
   void aBacklogThatVersion04CouldNotFitIntoTheHeapIsDelivered() throws Exception {
     TestHost host = withActors();
     host.replaceClassPath(Path.of("src/test/released/49d6d624/host.jar").toAbsolutePath() + File.pathSeparator
@@ -251,6 +259,7 @@ class RestartHeapIT {
 
   @Test
   @StartsCluster
+  @ReleaseTest
   void aFollowerTakesOverMoreTasksThanItsHeapHolds() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       cluster.add(3, Stream.concat(Stream.of("--expect", "3"), Hoard.deployment().stream()).toArray(String[]::new))
@@ -289,14 +298,18 @@ class RestartHeapIT {
   }
 
   @Test
-  void aHostThatHasFilledItsHeapStartsWithItAndOneWithMoreDataSaysWhatItNeeds() throws Exception {
+  void aHostThatHasFilledItsHeapStartsWithIt() throws Exception {
     TestHost host = single();
     SharedObjects first = start(host, SMALL);
     assertThatThrownBy(() -> fillDicts(first, 5_000)).hasMessageContaining("memory is nearly full");
     host.kill();
-    start(host, SMALL);
-    host.kill();
+    assertThat(await(start(host, SMALL).dict("dict9", Integer.class, String.class).length(), "a size")).isPositive();
+  }
 
+  @Test
+  @ReleaseTest
+  void aHostWithMoreDataThanHeapSaysWhatItNeeds() throws Exception {
+    TestHost host = single();
     fillDicts(start(host, LARGE), 5_000);
     host.kill();
     SharedObjects last = start(host, failToStart(host, SMALL));
@@ -305,6 +318,7 @@ class RestartHeapIT {
 
   @Test
   @StartsCluster
+  @ReleaseTest
   void soDoesAHostWithPartitions() throws Exception {
     try (ClusterOfHosts cluster = new ClusterOfHosts(directory)) {
       TestHost host = cluster.add(1, "--expect", "1", "--partitions", "6").get(0).host().byLauncher(LARGE);

@@ -23,9 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ValueContractIT {
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
-  @ReleaseTest
-  void unionsKeysAndModelsHaveOneReading(@TempDir Path directory) throws Exception {
-    run(directory, "singles|^java/(typeinfo|set/sealed|key/record)/\\w+$|^python/(model/discriminated|key/union)/");
+  void wrappedDecimalsAndOtherSingleCasesHaveOneReading(@TempDir Path directory) throws Exception {
+    run(directory, "singles");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
@@ -11,13 +10,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host hears what the other members are before it serves, or begins a cluster of its own. */
-@ReleaseTest
 @StartsCluster
-@Tag("lane:faults") @Tag("host/cluster")
 class JoiningHostTest {
   /** More than a member without Holdfast is waited for. */
   private static final long SLOW_S = 7;

@@ -1,5 +1,6 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,7 +61,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.slf4j.LoggerFactory;
 
 /** Several voters in one JVM, without hosts around them. */
-@ReleaseTest
 @StartsCluster
 @Tag("lane:faults") @Tag("journal/raft")
 class ClusterJournalTest {
@@ -206,6 +206,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterListensAtItsPortAgainThoughItsConnectionsLinger() throws Exception {
     start(3);
     Voter away = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
@@ -218,6 +219,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterIsCurrentWhenItHasReplayedWhatItMissedThoughWritesGoOn() throws Exception {
     start(3);
     Voter slow = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
@@ -234,6 +236,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aFormerLeaderThatLeavesWhileItReadsItsLogAgainFindsNothingWrongWithIt() throws Exception {
     start(3);
     Voter former = owner();
@@ -259,6 +262,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterSaysThatItsPortIsTakenOrDoesNotExist() throws Exception {
     start(1);
     int taken = owner().journal.port();
@@ -269,6 +273,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterWhoseDiskWasFullCompletesItsCopyByItself() throws Exception {
     Voter small = new Voter(smallDisk());
     start(3);
@@ -293,6 +298,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterThatCannotStartOnAFullDiskSaysWhatToDo() throws Exception {
     Voter small = new Voter(smallDisk());
     start(1);
@@ -308,6 +314,7 @@ class ClusterJournalTest {
 
   /** A voter that catches up gets many entries in one request, and Ratis forgets those before the one that fails. */
   @Test
+  @ReleaseTest
   void aVoterWhoseDiskFailsAmidARequestGetsEntriesAgain() throws Exception {
     Voter away = new Voter(smallDisk());
     start(3);
@@ -324,6 +331,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aLogThatRatisHasClosedByItselfIsOpenedAgain() throws Exception {
     start(3);
     Voter closed = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
@@ -336,6 +344,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aVoterThatCannotReadAnEntrySaysSoAndCanBeStopped() throws Exception {
     start(3);
     say(1);
@@ -360,6 +369,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void anOwnerWhoseDiskIsFullAnswersReadsAndHandsOver() throws Exception {
     Voter small = ownerWithSmallDisk();
     Path filler = Filler.fill(small.disk);
@@ -380,6 +390,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void anOwnerHandsOverThoughItsDiskFillsUpAtThatMoment() throws Exception {
     start(3);
     Voter owner = owner();
@@ -396,6 +407,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void anOwnerWhoseDiskFailsIsReplaced() throws Exception {
     Voter small = ownerWithSmallDisk();
     small.believedRoom = Long.MAX_VALUE;
@@ -410,6 +422,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void fiveVotersHandTheLogOverToWhomTheOwnerChooses() throws Exception {
     start(5);
     for (int i = 0; i < 5; i++) {
@@ -430,6 +443,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void whatAFollowerWritesForEachFactStaysLevelAtTenTimesTheSize() throws Exception {
     snapshotBytes = 10_000;
     start(3);
@@ -440,6 +454,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aFollowerWithAFullDiskDoesNotWaitUntilItsLogIsAsLargeAsItsSnapshot() throws Exception {
     snapshotBytes = 10_000;
     start(3);
@@ -475,7 +490,25 @@ class ClusterJournalTest {
   }
 
   @Test
+  @StartsCluster(electionTimeoutMs = 1_500) // a new term would close a segment, and then Ratis evicts by itself
+  void aRestartedFollowerDoesNotKeepItsLogInTheHeap() throws Exception {
+    start(3);
+    for (int i = 0; i < 36; i++) { // fills four segments
+      append(Records.said("nobody", 2, 1, "w".repeat(1_000_000)));
+    }
+    say(1);
+    Voter away = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    awaitCopy(away);
+    voters.remove(away);
+    await(away.journal.close(), "the end of a voter");
+    Voter back = new Voter(away.disk, away.journal.port());
+    awaitCopy(back);
+    until("at most two segments in the heap", () -> RatisHeap.cachedSegments(back.journal) <= 2);
+  }
+
+  @Test
   @StartsCluster(electionTimeoutMs = 1_500)
+  @ReleaseTest
   void theNextLeaderNamesThePhasesAndHasWaitedForTheLease() throws Exception {
     start(3);
     say(1);
@@ -514,6 +547,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aHostThatNeverGotItsVoteLeavesAfterARestartAndCanGetOneLater() throws Exception {
     start(1);
     Voter stray = new Voter(Files.createDirectory(directory.resolve("new")));
@@ -534,6 +568,7 @@ class ClusterJournalTest {
 
   /** Ratis hears nothing of a voter while its snapshot is on the way. */
   @Test
+  @ReleaseTest
   void aNewVoterGetsItsVoteThoughItIsSilentForLongerThanThreeElections() throws Exception {
     ClusterJournal newcomer = newcomer().journal;
     try (Socket deaf = new Socket()) {
@@ -584,6 +619,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aSnapshotWithoutRoomIsNotTakenAndTheVoterSaysSo() throws Exception {
     Voter small = fourth();
     Files.createDirectories(new LogFiles(small.disk.resolve("journal")).directory().resolve("tmp/snapshot-broken-off"));
@@ -596,6 +632,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void aSnapshotIsNotTakenWhileTheOneBeforeIsReplayed() throws Exception {
     Voter slow = fourth();
     ClusterJournal journal = slow.journal;
@@ -650,6 +687,7 @@ class ClusterJournalTest {
   }
 
   @Test
+  @ReleaseTest
   void anEntryThatIsRefusedAmidAHandOverBeginsNoOtherTerm() throws Exception {
     start(3);
     ListAppender<ILoggingEvent> logged = new ListAppender<>();

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryReplica.Diary;
+import io.holdfast.journal.files.FileCopy;
+import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.journal.format.LogHead;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -238,12 +242,29 @@ class DiskJournalTest extends JournalOnDisk {
     room.set(0);
     until("the journal to see that the disk is full", () -> journal.refusal() != null);
     append(journal, Records.said("ann", 1, 4, "finds no room"));
-    try (JournalCopy copy = await(journal.copy(), "the backup")) {
+    assertThat(textOf(journal.copy())).contains(said("ann", 3)).doesNotContain("finds no room");
+  }
+
+  @Test
+  void aBackupLacksTheEntriesThatAreOnDiskButNotCommitted() throws IOException {
+    DiskJournal journal = start(new MemoryReplica());
+    fill(journal, new MemoryReplica(), "ann", 1, 3);
+    JournalDisk disk = new JournalDisk(options(), new LogHead(1, 0), room::get, Runnable::run);
+    List<SegmentFile> segments = disk.files().segments();
+    long committed = segments.get(segments.size() - 1).scan(entry -> { }).lastIndex();
+    await(append(journal, Records.said("ann", 1, 4, "may be replaced")), "the next entry");
+    assertThat(textOf(FileCopy.of(disk, Future.succeededFuture(), () -> committed))).contains(said("ann", 3))
+        .doesNotContain("may be replaced");
+    disk.stop();
+  }
+
+  private static String textOf(Future<JournalCopy> backup) throws IOException {
+    try (JournalCopy copy = await(backup, "the backup")) {
       StringBuilder all = new StringBuilder();
       while (all.length() < copy.parts().stream().mapToLong(JournalCopy.Part::bytes).sum()) {
         all.append(new String(await(copy.read(all.length()), "a piece"), StandardCharsets.ISO_8859_1));
       }
-      assertThat(all).contains(said("ann", 3)).doesNotContain("finds no room");
+      return all.toString();
     }
   }
 

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
+import io.holdfast.bridge.RawClient;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.host.Platform;
 import io.holdfast.host.TestCall;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Caller;
@@ -30,8 +32,10 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +51,14 @@ class PythonEntranceTest {
   private Vertx vertx;
   private Host host;
   private PythonEntrance entrance;
+  private volatile long usedHeap;
 
   @BeforeEach
   void start() throws Exception {
     vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions().setStuck(new Thresholds(1, 60_000))));
+    Platform real = Platform.of(vertx, null);
+    host = await(Host.start(vertx, new HostOptions().setStuck(new Thresholds(1, 60_000)), starting -> { },
+        new Platform(real.clock(), real.random(), () -> usedHeap, real.network())));
     open(options().setGraceMs(GRACE_MS));
   }
 
@@ -555,6 +562,30 @@ class PythonEntranceTest {
       assertThat(client.ask(neverCalled, "__len__").payload()).isEqualTo(Value.of(0));
       assertThat(client.ask(left, "pop").payload()).isEqualTo(Value.of(7));
       assertThat(client.ask(pool, "close").kind()).isEqualTo("#RETURN");
+    }
+  }
+
+  @Test
+  void theTasksOfOneRequestAreLimitedInNumberAndSize() throws Exception {
+    await(host.create("pool", "workers", DictValue.of()));
+    Value large = new BytesValue(PickleWriter.pickle(Value.tuple(Value.of("x".repeat(16_384)), Value.tuple(),
+        DictValue.of()), ProxyTable.NONE, PickleLimits.DEFAULT));
+    try (StockClient client = StockClient.lasting(port())) {
+      assertThat(client.ask("workers", "run_all", Value.list(Collections.nCopies(129, Value.none())))).asString()
+          .contains("at most 128 tasks");
+      assertThat(client.ask("workers", "run_all", Value.list(List.of(large)))).asString().contains("at most 16384");
+    }
+  }
+
+  @Test
+  void aFullHeapRefusesALargeFrameBeforeItIsReadAsOnTheBridge() throws Exception {
+    Bridge bridge = await(Bridge.start(host, new BridgeOptions(RawClient.KEY).setAddress("127.0.0.1", 0)));
+    String large = "x".repeat(2_000_000);
+    try (StockClient stock = StockClient.lasting(port()); RawClient raw = RawClient.known(bridge.port())) {
+      usedHeap = Runtime.getRuntime().maxMemory();
+      assertThat(List.of(stock.ask("jobs", "put", Value.of(large)).toString(),
+          raw.ask("holdfast.object.jobs", JsonObject.of("op", "put", "args", List.of(large))).encode()))
+          .allMatch(answer -> answer.contains("bytes was refused: the host's memory is nearly full"));
     }
   }
 

@@ -171,6 +171,19 @@ class SessionsTest {
     assertThat(List.of(inMemory.ended, loadedNow.ended)).containsOnly(List.of(session.id()));
   }
 
+  /** In the other order, an end on another thread could miss the floor of a call that runs. */
+  @Test
+  void aCallRaisesTheFloorBeforeItChecksForTheEndOfItsSession() {
+    Session session = done(sessions.open(1_000, first));
+    write = Promise.<Void>promise().future();
+    done(sessions.end(session));
+    PromisedCall late = new PromisedCall(CallTarget.of("x"), "op", Arguments.none(),
+        new Caller(session.id(), "", 7, 7));
+    durable.admit(late, () -> late.succeed(Value.none()));
+    assertThat(late.answer().cause()).isInstanceOf(Denied.class);
+    assertThat(durable.find(session.id()).floor()).isEqualTo(7);
+  }
+
   @Test
   void sessionsWhoseEndWaitsForTheDiskKeepNobodyOut() {
     List<Session> all = done(Stream.generate(() -> sessions.open(1_000, first)).limit(3).toList());

@@ -2,6 +2,8 @@ package io.holdfast.journal.raft;
 
 import io.holdfast.journal.ClusterJournal;
 import java.lang.reflect.Field;
+import org.apache.ratis.server.RaftServer;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What Ratis holds for a journal. */
 public final class RatisHeap {
@@ -9,9 +11,21 @@ public final class RatisHeap {
   }
 
   public static int unappliedEntries(ClusterJournal journal) throws ReflectiveOperationException {
+    return UnappliedEntries.transactions(division(journal)).size();
+  }
+
+  /** Counts the closed segments whose entries are in the heap. */
+  public static long cachedSegments(ClusterJournal journal) throws ReflectiveOperationException {
+    return (long) invoke(invoke(division(journal).getRaftLog(), "getRaftLogCache"), "getCachedSegmentNum");
+  }
+
+  private static Object invoke(Object owner, String method) throws NoSuchMethodException {
+    return ReflectionSupport.invokeMethod(owner.getClass().getDeclaredMethod(method), owner);
+  }
+
+  private static RaftServer.Division division(ClusterJournal journal) throws ReflectiveOperationException {
     Field server = ClusterJournal.class.getDeclaredField("server");
     server.setAccessible(true);
-    return UnappliedEntries.transactions(((VoterServer) server.get(journal)).transport().division().orElseThrow())
-        .size();
+    return ((VoterServer) server.get(journal)).transport().division().orElseThrow();
   }
 }

@@ -7,6 +7,7 @@ import io.holdfast.kit.StartsCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.Appender;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,11 @@ class VoterSettingsTest {
   @Test
   void aVoterAsksForVotesAfter500To700Ms() {
     assertThat(electionTimeoutsMs()).containsExactly(500L, 700L);
+  }
+
+  @Test
+  void aSnapshotTravelsInPartsOfWhichASmallHeapHoldsSeveralCopies() {
+    assertThat(Appender.snapshotChunkSizeMax(VoterSettings.voter(Path.of("unused"))).getSize()).isLessThan(1 << 20);
   }
 
   @Test

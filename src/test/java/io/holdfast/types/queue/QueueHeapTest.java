@@ -8,6 +8,7 @@ import io.holdfast.journal.Replica.LaterFacts;
 import io.holdfast.journal.files.ScratchDirectory;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -18,6 +19,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
+import io.holdfast.value.Weight;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +115,20 @@ class QueueHeapTest {
     KitCall take = call("get_nowait");
     kit.runWork();
     assertThat(take.result()).isEqualTo(job(0));
+  }
+
+  @Test
+  @LongTest
+  void aDelayedJobThatSeemsLargerThanAQuarterOfTheHeapIsReadWhenItIsDue() {
+    begin();
+    long parts = Runtime.getRuntime().maxMemory() / 4 / Weight.inHeap(Value.of(0));
+    Value large = Value.list(Collections.nCopies((int) parts, Value.of(0)));
+    call("put", large, 0, HOUR_MS).result();
+    kit.holdWork();
+    kit.passTime(HOUR_MS);
+    KitCall take = call("get_nowait");
+    kit.runWork();
+    assertThat(take.result().equals(large)).isTrue();
   }
 
   @Test

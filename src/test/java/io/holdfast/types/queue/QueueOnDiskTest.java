@@ -215,6 +215,18 @@ class QueueOnDiskTest {
   }
 
   @Test
+  void aCallThatADamagedFileSendsElsewhereDoesNotAlsoRunHere() throws IOException {
+    beginLong();
+    flipABitInEachFile();
+    kit.holdWork();
+    KitCall drain = call("drain");
+    drain.rescuedBy((refused, why) -> true);
+    kit.runWork();
+    assertThat(drain.rescues()).isOne();
+    assertThat(drain.isAnswered()).isFalse();
+  }
+
+  @Test
   void aDamagedFileStopsAReplayAndDoesNotBreakTheObject() throws IOException {
     beginLong();
     ObjectRuntime copy = Replay.of(kit.runtime(), kit.facts());
