@@ -59,6 +59,18 @@ class CallFuture<T> extends FutureImpl<T> {
     return complete;
   }
 
+  /** A Future with the same outcome, unless the result is overdue and {@code check} throws. */
+  static <T> Future<T> checkedIfOverdue(Future<T> source, Runnable check) {
+    CallFuture<T> call = (CallFuture<T>) following(source);
+    Interest own = new Interest(call.context, call.interest, Interest.NO_CODE);
+    return mapping(call, result -> {
+      if (own.isOverdue()) {
+        check.run();
+      }
+      return result;
+    }, own);
+  }
+
   private Interest link(int code) {
     return interest == null ? null : new Interest(context, interest, code);
   }

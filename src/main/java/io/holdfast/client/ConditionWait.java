@@ -7,6 +7,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,8 @@ final class ConditionWait implements TakingCall.Attempts {
 
   @Override
   public Future<Object> send(Object[] arguments, CallTerms terms) {
-    return (wasSignalled == null ? await.send(arguments, terms) : acquireAgain(terms)).map(result -> {
+    Supplier<Future<Object>> attempt = () -> wasSignalled == null ? await.send(arguments, terms) : acquireAgain(terms);
+    return lock.hold().await(terms.taker(), attempt).map(result -> {
       lock.hold().resumed(levels, leaseMs);
       return result;
     });

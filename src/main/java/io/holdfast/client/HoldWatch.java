@@ -1,9 +1,11 @@
 package io.holdfast.client;
 
+import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.types.Grant;
 import io.holdfast.types.HoldEnd;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,6 +16,9 @@ import java.util.function.Supplier;
  */
 final class HoldWatch {
   private final LostHolds lostHolds;
+  private final List<TakingCall> waits = new ArrayList<>(); // for a condition
+  private int acquiring; // calls under way. A release that is sent behind one takes its level in advance
+  private long releasedHolds;
   // the latest hold
   private long token;
   private String session;
@@ -78,17 +83,70 @@ final class HoldWatch {
 
   /** Makes a call of {@code acquire} or {@code lease}. */
   Future<Object> acquire(Supplier<Future<Object>> call) {
-    return call(call, true);
+    synchronized (this) {
+      acquiring++;
+    }
+    return call(call, true).onComplete(ended -> acquireEnded());
   }
 
-  /** Makes a call of {@code release}. */
+  private synchronized void acquireEnded() {
+    acquiring--;
+    levels = Math.max(levels, -acquiring);
+  }
+
+  /** Makes a call of {@code release}. If the holder has nothing to release, this ends its overdue waits. */
   Future<Object> release(Supplier<Future<Object>> call) {
-    synchronized (this) {
-      if (--levels <= 0) {
-        layDown();
-      }
+    List<TakingCall> pending = leave();
+    if (pending.isEmpty()) {
+      return call.get();
     }
-    return call.get();
+    List<TakingCall> withdrawn = pending.stream().filter(TakingCall::withdrawIfOverdue).toList();
+    Future<Object> released = call.get(); // before a handler of the failure can acquire the lock again
+    withdrawn.forEach(wait -> wait.fail(endedByRelease()));
+    return released;
+  }
+
+  /** Counts a release. Returns the waits that have laid down the hold for which it was meant. */
+  private synchronized List<TakingCall> leave() {
+    if (levels + acquiring <= 0) {
+      releasedHolds++;
+      return List.copyOf(waits);
+    } else if (--levels <= 0) {
+      releasedHolds++;
+      leaseMs = 0;
+    }
+    return List.of();
+  }
+
+  /** Makes an attempt of a wait for a condition. */
+  Future<Object> await(TakingCall wait, Supplier<Future<Object>> attempt) {
+    synchronized (this) {
+      waits.add(wait);
+    }
+    return attempt.get().onComplete(ended -> forget(wait));
+  }
+
+  private synchronized void forget(TakingCall wait) {
+    waits.remove(wait);
+  }
+
+  /** Calls the predicate of a {@code waitFor}, which must not continue in a later hold once it is overdue. */
+  Future<?> predicate(Supplier<Future<?>> predicate) {
+    long before = releasedHolds();
+    return CallFuture.checkedIfOverdue(predicate.get(), () -> {
+      if (releasedHolds() != before) {
+        throw endedByRelease();
+      }
+    });
+  }
+
+  private synchronized long releasedHolds() {
+    return releasedHolds;
+  }
+
+  private static Cancelled endedByRelease() {
+    return new Cancelled("the wait for the condition has ended without the lock, because the program gave it up and "
+        + "called release(); to keep the lock, limit the wait with its Wait argument");
   }
 
   synchronized long leaseMs() {

@@ -42,6 +42,7 @@ final class Interest {
   private volatile Thread completer; // null unless a thread is about to complete the Future
   private volatile boolean unwanted;
   private volatile boolean shared;
+  private volatile boolean overdue;
   private volatile Runnable taken; // null if the chain has taken nothing; else it warns of the loss
   private volatile Interest source; // null if the Future waits for nothing that can be withdrawn
   private boolean isOver; // only saves work, so a thread may see it late
@@ -78,6 +79,17 @@ final class Interest {
     return shared;
   }
 
+  /** Whether the program has ever given up a wait for this chain, even if the chain has to finish. */
+  boolean isOverdue() {
+    return overdue;
+  }
+
+  private void markOverdue() {
+    for (Interest link = this; link != null && !link.overdue; link = link.source) {
+      link.overdue = true;
+    }
+  }
+
   // ---------------------------------------------------------------- listeners
 
   void listenerCame() {
@@ -88,6 +100,7 @@ final class Interest {
   }
 
   void listenerLeft(int code) {
+    markOverdue();
     change(-1, code | GIVEN_UP);
   }
 
@@ -103,6 +116,7 @@ final class Interest {
 
   /** The Future is about to be completed without its source, so its listeners no longer count. */
   void expire() {
+    markOverdue();
     synchronized (this) {
       expired = true;
     }
@@ -234,6 +248,9 @@ final class Interest {
     }
     if (shared || returned.deployment != null && !returned.deployment.equals(deployment)) {
       returned.share();
+    }
+    if (overdue) {
+      returned.markOverdue();
     }
     change(0, NO_CODE);
   }

@@ -111,9 +111,9 @@ final class ObjectProxy implements InvocationHandler, StoredRecords.OfProxy {
     }
     if (method.isDefault()) {
       if (method.getDeclaringClass() == LockOperations.class && method.getName().equals("waitFor")
-          && arguments[0] instanceof Supplier<?> predicate) {
+          && arguments[0] instanceof Supplier<?> predicate && hold != null && CallFutures.EXTENSIBLE) {
         // Its chain begins with the predicate's Future, which has to notice a timeout.
-        arguments[0] = (Supplier<?>) () -> CallFutures.of((Future<?>) predicate.get());
+        arguments[0] = (Supplier<?>) () -> hold.predicate(() -> (Future<?>) predicate.get());
       }
       return InvocationHandler.invokeDefault(proxy, method, arguments);
     }

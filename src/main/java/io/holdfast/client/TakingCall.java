@@ -247,6 +247,22 @@ final class TakingCall implements Closeable {
     return ends;
   }
 
+  /** Withdraws the call for good if the program has given up its chain, which would otherwise run to its end. */
+  boolean withdrawIfOverdue() {
+    if (!interest.isOverdue() || !interest.isWanted()) {
+      return false;
+    }
+    interest.expire();
+    synchronized (this) {
+      return phase != TakingPhase.OVER;
+    }
+  }
+
+  /** Ends the Future of a call that is withdrawn for good. */
+  void fail(Cancelled why) {
+    future.settle(null, why);
+  }
+
   /** The verticle that has made the call is undeployed. */
   @Override
   public void close(Completable<Void> closed) {
@@ -280,7 +296,7 @@ final class TakingCall implements Closeable {
     }
     advance();
     if (ends) {
-      future.settle(null, new Cancelled("the wait has ended without taking anything, because its verticle was "
+      fail(new Cancelled("the wait has ended without taking anything, because its verticle was "
           + "undeployed; to keep waiting, make the call outside the verticle"));
     }
   }

@@ -246,6 +246,40 @@ abstract class GivingUpContract {
     }));
   }
 
+  @TestFactory
+  Stream<DynamicTest> aReleaseEndsAWaitWhoseChainWouldRunToItsEnd() {
+    Map<String, Function<LockOperations, Future<?>>> waits = Map.of(
+        "waitFor", own -> own.waitFor(() -> Future.succeededFuture(false), FOREVER),
+        "await and a step", own -> own.await().compose(signalled -> own.locked()));
+    return waits.entrySet().stream().map(wait -> dynamicTest(wait.getKey(), () -> {
+      LockOperations own = objects.condition(newName());
+      Future<?> chain = own.acquire().compose(held -> wait.getValue().apply(own));
+      until(() -> Value.of(1).equals(await(objects.describe(nameOf(own))).get("condition_waits")));
+      timeOut(chain);
+      await(Future.all(own.acquire(), own.release()));
+      assertThat(chain.isComplete()).as("ended by the release of another hold").isFalse();
+      await(own.release().otherwiseEmpty());
+      assertThatThrownBy(() -> await(chain)).isInstanceOf(Cancelled.class);
+      LockOperations next = objects.condition(nameOf(own));
+      await(next.acquire().compose(held -> next.signal()).compose(done -> next.await())); // both come back
+    }));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aLatePredicateLeavesTheNextHoldAlone() {
+    return Stream.of(false, true).map(result -> dynamicTest("it returns " + result, () -> {
+      LockOperations own = objects.condition(newName());
+      Promise<Boolean> slow = Promise.promise();
+      await(own.acquire());
+      Future<Boolean> call = own.waitFor(slow::future, FOREVER);
+      timeOut(call);
+      await(own.release().compose(done -> own.acquire()));
+      slow.complete(result);
+      await(own.release());
+      assertThatThrownBy(() -> await(call)).isInstanceOf(Cancelled.class);
+    }));
+  }
+
   @Test
   void aReleaseAfterTheTimeoutSwallowsNoSignal() {
     String name = newName();
