@@ -303,13 +303,16 @@ class Connection:
         call.errand, call.callback = True, told
         self._start(call)
 
-    async def release(self, prefix: str, op: str, rest: str, life: int, owned: bool) -> None:
+    async def release(self, prefix: str, op: str, rest: str, life: int, owned: bool,
+                      refused: Callable[[], None]) -> None:
         """Gives back a lock. If the host does not answer, that goes on when the task does.
 
+        @param refused: runs after a failure, before any task gets a later answer
         @raises NotOwner: when the program had lost it before"""
         session, call = self.session, Call(prefix, op, rest, None, life)
         ident, late = session.id, session.may_have_ended()
         call.wake = self.loop.create_future()
+        call.wake.add_done_callback(lambda _: None if call.error is None else refused())
         self._see_through(call)
         await asyncio.wait([call.wake], timeout=self.settings.patience)
         if call.error is not None:

@@ -3,16 +3,18 @@
 That is the task that calls the method. `shield`, `gather`, `create_task` and, before Python 3.12, `wait_for` run the
 resulting coroutine in a task of its own, which only stands in for the caller."""
 import asyncio
+import functools
 import sys
 import weakref
-from types import FrameType
-from typing import Any, Callable, Optional, TypeVar
+from types import FrameType, FunctionType, MethodType
+from typing import Any, Callable, Dict, List, Optional, Set, TypeVar, cast
 
 from .aio_proxy import Answer
 from .callers import Caller, in_task
-from .holders import Claim, Holder
+from .holders import Claim, Holder, LockId
 
 V = TypeVar("V")
+F = TypeVar("F", bound=Callable[..., Any])
 
 
 class TaskHolder(Holder):
@@ -21,6 +23,8 @@ class TaskHolder(Holder):
     def __init__(self, task: Any) -> None:
         super().__init__("a")
         self.has_ended = False
+        self.waits: Dict[Any, LockId] = {}  # by the stand-in that waits for a condition
+        self.lost_in_wait: Set[LockId] = set()  # the locks that a cancelled wait has not acquired again
         task.add_done_callback(self._free)
 
     def caller(self) -> Caller:
@@ -29,11 +33,26 @@ class TaskHolder(Holder):
     def acquired(self, claim: Claim, releasing: str, permits: int) -> None:
         """The running task has acquired something that only its holder can release."""
 
+    def begin_wait(self, lock: LockId) -> None:
+        """The running task begins to wait for a condition."""
+
+    def end_wait(self) -> None:
+        self.waits.pop(asyncio.current_task(), None)
+
+    def waits_for(self, lock: LockId) -> List[Any]:
+        """The tasks that are going to acquire the lock again for this holder."""
+        return [task for task, its_lock in self.waits.items() if its_lock == lock]
+
+    def cancel_waits(self, lock: LockId) -> None:
+        for task in self.waits_for(lock):
+            task.cancel()
+
     def _free(self, task: Any) -> None:
         self.has_ended = True
-        for line, *release in self.left_behind():
+        for line, prefix, *release in self.left_behind():
             if not line.closed:
-                line.free(*release)
+                self.cancel_waits((line, prefix))
+                line.free(prefix, *release)
 
 
 class _StandIn(TaskHolder):
@@ -41,10 +60,14 @@ class _StandIn(TaskHolder):
 
     def __init__(self, asker: TaskHolder, caller: Caller) -> None:
         self.name, self.counts = asker.name, asker.counts
+        self.waits, self.lost_in_wait = asker.waits, asker.lost_in_wait
         self._asker, self._caller = asker, caller
 
     def caller(self) -> Caller:
         return self._caller
+
+    def begin_wait(self, lock: LockId) -> None:
+        self.waits[asyncio.current_task()] = lock
 
     def acquired(self, claim: Claim, releasing: str, permits: int) -> None:
         """Releases it if nobody can learn of it: the asker has ended, or nothing refers to this task any more, as after
@@ -80,6 +103,31 @@ def for_calling_task(method: Callable[..., Answer[V]], *args: Any) -> Answer[V]:
     except RuntimeError:  # no loop runs in this thread
         asker = None
     return method(*args) if asker is None else _run_for(asker, asker.caller(), method, *args)
+
+
+def of_calling_task(method: F) -> F:
+    """Applies `for_calling_task` to an `async def` method."""
+    return cast(F, _CallersMethod(method))
+
+
+class _CallersMethod:
+    """Passes for the coroutine function that it wraps, so that `inspect` and `mock` know that its result is awaited.
+    A real one runs no code when it is called, and `inspect.markcoroutinefunction` needs Python 3.12."""
+
+    __class__ = FunctionType  # type: ignore[assignment]
+
+    def __init__(self, method: Any) -> None:
+        self._method = method
+        functools.update_wrapper(self, method)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._method, name)
+
+    def __get__(self, proxy: Any, owner: Any = None) -> Any:
+        return self if proxy is None else MethodType(self, proxy)
+
+    def __call__(self, *args: Any, **keywords: Any) -> Any:
+        return for_calling_task(functools.partial(self._method, *args, **keywords))
 
 
 async def _run_for(asker: TaskHolder, caller: Caller, method: Callable[..., Answer[V]], *args: Any) -> V:

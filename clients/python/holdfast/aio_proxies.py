@@ -10,11 +10,11 @@ from typing import Any, AsyncIterator, Callable, Dict as DictOf, Optional, Tuple
 from . import _aio_operations as operations
 from .actor_names import for_method, method_at
 from .aio_consumer import Consumer
-from .aio_holders import for_calling_task, running_holder
+from .aio_holders import for_calling_task, of_calling_task, running_holder
 from .aio_holds import Held
 from .aio_proxy import Answer, Found, Proxy
 from .arguments import entries_of, items_of
-from .errors import HoldfastError
+from .errors import HoldfastError, NotOwner
 from .holders import Claim
 from .options import if_given
 from .protocol import Call
@@ -167,21 +167,28 @@ class _Owned(Proxy):
         await self._call_as(claim, "release" + side)
 
     async def _call_as(self, claim: Claim, op: str, *args: Any) -> Any:
-        tail = self._tail + claim.field
-        if op[:7] == "release":
-            try:
-                return await self._line.release(self._prefix, op, '","args":' + encoded(args) + tail,
-                                                self._at.incarnation, self._is_owned())
-            finally:
-                self._count(claim, op, -self._permits(args))
-                claim.released()
-        asked = time.monotonic()
-        result = await Proxy._call(self._with(_tail=tail), op, *args)
+        holder, asked = running_holder(), time.monotonic()
+        try:
+            if op[:7] == "release":
+                return await self._release(claim, op, args)
+            if op == "await":
+                holder.begin_wait(claim.lock)
+            elif op in ("acquire", "lease"):
+                holder.lost_in_wait.discard(claim.lock)
+            result = await Proxy._call(self._with(_tail=self._tail + claim.field), op, *args)
+        except NotOwner as error:
+            if claim.lock in holder.lost_in_wait:
+                error.args = ("%s. A wait() of this task was cancelled, and has ended without the lock; to keep the "
+                              "lock, use wait(timeout=…)" % error,)
+            raise
+        finally:
+            if op == "await":
+                holder.end_wait()
         if result is True and op[:7] == "acquire":
             self._count(claim, "release" + op[7:], self._permits(args))
             claim.acquired()
             if self._is_owned():
-                running_holder().acquired(claim, "release" + op[7:], self._permits(args))
+                holder.acquired(claim, "release" + op[7:], self._permits(args))
         elif op == "downgrade":
             self._count(claim, "release_write", -1)
             self._count(claim, "release_read", 1)
@@ -189,6 +196,21 @@ class _Owned(Proxy):
             claim.acquired(is_hold=True)
             return Held(self, result, asked, "release" + op[5:], claim, self._permits(args))
         return result
+
+    async def _release(self, claim: Claim, op: str, args: Tuple[Any, ...]) -> None:
+        """If the holder lacks the lock because it still waits for a condition, ends that wait instead."""
+        holder = running_holder()
+        waits = holder.waits_for(claim.lock)
+        self._count(claim, op, -self._permits(args))  # now, because the holder may end before the answer comes
+        try:
+            await self._line.release(self._prefix, op, '","args":' + encoded(args) + self._tail + claim.field,
+                                     self._at.incarnation, self._is_owned(), lambda: holder.cancel_waits(claim.lock))
+        except RuntimeError:
+            if not waits:
+                raise
+            await asyncio.wait(waits)
+        finally:
+            claim.released()
 
     def _count(self, claim: Claim, op: str, change: int) -> None:
         """The caller has acquired something, which this operation releases, or has released it."""
@@ -209,11 +231,9 @@ class _Held(_Owned):
 
     __slots__ = ()
 
-    def held(self) -> Answer[Optional[Held]]:
+    @of_calling_task
+    async def held(self) -> Optional[Held]:
         """What the running task has of it now; None if it has nothing."""
-        return for_calling_task(self._held)
-
-    async def _held(self) -> Optional[Held]:
         token = await self._call("token")
         if token is None:
             return None
@@ -283,7 +303,11 @@ class Condition(_Held, operations.ConditionOperations):
 
     async def _given_up(self, call: Call, args: Tuple[Any, ...]) -> None:
         """If the cancellation of a wait comes too late, does what the host would have done."""
-        if call.op == "await" and await self._line.has_run(call):
+        if call.op != "await":
+            return
+        running_holder().end_wait()  # a second cancellation would interrupt what follows
+        running_holder().lost_in_wait.add((self._line, self._prefix))
+        if await self._line.has_run(call):
             with contextlib.suppress(HoldfastError, RuntimeError):
                 if self._line.session.value(call.body):
                     await Proxy._call(self, "signal", 1, *args[1:])
@@ -291,11 +315,9 @@ class Condition(_Held, operations.ConditionOperations):
                 while self._at.type != "lock":  # each level, until the host refuses
                     await Proxy._call(self, "release")
 
-    def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Answer[Any]:
+    @of_calling_task
+    async def wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time] = None) -> Any:
         """Waits until the predicate is true. It runs here, with the lock. Returns its last result."""
-        return for_calling_task(self._wait_for, predicate, timeout)
-
-    async def _wait_for(self, predicate: Callable[[], Any], timeout: Optional[Time]) -> Any:
         until = None if timeout is None else time.monotonic() + in_seconds(timeout)
         result = predicate()
         while not result:
