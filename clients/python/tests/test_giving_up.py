@@ -1,8 +1,10 @@
 """A wait that a task gives up takes nothing, also if the host has already answered."""
 import asyncio
+import inspect
 import itertools
 import unittest
 from typing import Any, Callable, Dict, Tuple
+from unittest import mock
 
 import holdfast
 from holdfast import aio
@@ -146,3 +148,67 @@ class WrappedCallsTest(unittest.IsolatedAsyncioTestCase):
                 with self.assertRaises(asyncio.CancelledError):
                     await tasks[0]
                 self.assertFalse(await condition.locked())
+
+    async def test_the_end_of_a_block_ends_its_pending_wait(self) -> None:
+        ways = "shield", "create_task", "gather of wait_for"
+        for way, method, cancels in itertools.product(ways, ("wait", "wait_for"), (False, True)):
+            with self.subTest(way=way, method=method, cancels=cancels):
+                condition, other = await self.make("Condition")
+                async with condition:
+                    pending = WRAPPERS[way](condition.wait() if method == "wait" else condition.wait_for(bool))
+                    await self.until_waiting(condition, 1)
+                    async with condition:
+                        pass
+                    self.assertFalse(pending.done())
+                    if cancels:
+                        pending.cancel()
+                with other:
+                    other.notify()
+                self.assertFalse(await condition.locked())
+                with self.assertRaises(asyncio.CancelledError):
+                    await pending
+
+    async def test_the_end_of_a_task_ends_its_pending_wait(self) -> None:
+        condition, _ = await self.make("Condition")
+
+        async def leave() -> Any:
+            await condition.acquire()
+            pending = asyncio.create_task(condition.wait(LATEST_S))
+            await self.until_waiting(condition, 1)
+            return pending
+
+        with self.assertRaises(asyncio.CancelledError):
+            await (await asyncio.create_task(leave()))
+
+    async def test_the_error_after_a_cancelled_wait_names_its_cause(self) -> None:
+        condition, _ = await self.make("Condition")
+        await condition.acquire()
+        pending = asyncio.create_task(condition.wait())
+        await self.until_waiting(condition, 1)
+        pending.cancel()
+        await asyncio.wait([pending])
+        for call in condition.release, condition.wait, condition.notify:
+            with self.assertRaisesRegex(holdfast.NotOwner, r"cancelled.*wait\(timeout="):
+                await call()
+
+    async def test_a_task_can_end_while_its_release_is_under_way(self) -> None:
+        async def work(lock: Any, side: str) -> Any:
+            await getattr(lock, "acquire" + side)()
+            return asyncio.create_task(getattr(lock, "release" + side)())
+
+        for kind, side in LOCKS:
+            with self.subTest(kind=kind, side=side), mock.patch("holdfast.aio_connection.tell") as warn:
+                lock, _ = await self.make(kind)
+                await (await asyncio.create_task(work(lock, side)))
+                await lock.describe()
+                warn.assert_not_called()
+
+    async def test_coroutine_functions_can_be_mocked(self) -> None:
+        condition, _ = await self.make("Condition")
+        for name, args in ("held", ()), ("wait_for", (bool,)):
+            with self.subTest(name):
+                self.assertTrue(inspect.iscoroutinefunction(getattr(condition, name)))
+                await getattr(mock.create_autospec(type(condition), instance=True), name)(*args)
+                with mock.patch.object(type(condition), name, autospec=True) as method:
+                    await getattr(condition, name)(*args)
+                method.assert_awaited_once_with(condition, *args)
