@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Decides when a random run has an {@link ActorAudit}, and compares the actors that it finds with the log. */
 final class Auditor {
+  /** One in so many other writes is audited too, because some data is wrong only while work is under way. */
+  private static final int OTHER_WRITES = 10;
+
   private final Scene scene;
   private final Set<SimulatedLog> audited = new HashSet<>(); // since the latest act of an operator
 
@@ -25,15 +28,17 @@ final class Auditor {
    * follower when it has caught up after such an act, or after its start.
    */
   void followOperators() {
-    scene.cluster.onWrite = (log, record) -> {
+    scene.cluster.onWrite = scene.cluster.onWrite.andThen((log, record) -> {
       if (record instanceof TurnRecord turn && Customer.NAMES.contains(turn.object()) && log.isLeader()) {
         if (isOfOperator(turn)) {
           audit(log, false);
           audited.clear();
+        } else if (scene.world.random.nextInt(OTHER_WRITES) == 0 && !turn.facts().isEmpty()) {
+          audit(log, false); // without facts, an actor that comes from disk gets its timer only after the turn
         }
         ActorAudit.updateIndexes(log.host.host());
       }
-    };
+    });
     scene.cluster.onCaughtUp = log -> {
       if (audited.add(log)) {
         audit(log, false);

@@ -108,7 +108,8 @@ final class Books {
     FactSheet sheet = sheets.get(record.incarnation());
     String actor = sheet == null ? null : sheet.actor;
     if (record instanceof JournalRecord.Made made && histories.containsKey(made.object())) {
-      world.require(!of(made.object()).exists(), () -> made.object() + " is made again, though it has a state");
+      world.require(factsOf(made.object(), Object.class).findAny().isEmpty(),
+          () -> made.object() + " is made again, though it has data");
       sheets.put(made.incarnation(), new FactSheet(made.object()));
     } else if (actor != null && record instanceof JournalRecord.Dropped) {
       world.require(sheet.parts.isEmpty(), () -> actor + " is dropped, though it has " + sheet.parts.keySet());

@@ -20,13 +20,20 @@ final class DeletionsWorkload extends Workload {
   Future<?> step(SimulatedClient client, String id) {
     // A customer with stored calls comes first, because a deletion has more to get wrong there.
     List<String> busy = Customer.NAMES.stream().filter(actor -> !books.isAtRest(actor)).toList();
-    Book seen = books.of(busy.isEmpty() ? anyCustomer() : world.any(busy));
+    Book seen = books.of(busy.isEmpty() || scene.target != null ? anyCustomer() : world.any(busy));
     Future<?> act = switch (seen.exists() ? world.random.nextInt(busy.isEmpty() ? 6 : 4) : -1) {
       case 0 -> close(client, id, seen);
       case 1 -> edit(client, id, seen, seen.deleted(), "mend_state", List.of(), null, null, true);
       default -> book(client, id, seen.actor());
     };
     return act.compose(done -> scene.readStatement(client, seen.actor()));
+  }
+
+  /** During the day, a deleted customer begins anew before it could go to disk. */
+  @Override
+  void beforeRest(SimulatedClient client) {
+    books.all().stream().filter(Book::exists).limit(world.any(List.of(0, 1, Customer.NAMES.size())))
+        .forEach(seen -> world.await("a deletion", close(client, "last of " + seen.actor(), seen)));
   }
 
   private Future<?> close(SimulatedClient client, String id, Book seen) {

@@ -19,7 +19,7 @@ record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads,
     int longestFaultMs, int patienceMs, boolean auditsEarly) {
   /** Each fifth seed has all workloads and begins with the next fault, so that few seeds bring all pairs together. */
   private static final int ALL_EVERY = 5;
-  /** Not left to chance, so that one seed in 35 has next to no heap and all workloads. */
+  /** Not left to chance, so that few seeds bring a small heap together with all workloads, and with partitions. */
   private static final int SMALL_HEAP_EVERY = 7;
   private static final int NO_FILES_EVERY = 4;
   private static final int UNAUDITED_EVERY = 3;
@@ -37,7 +37,8 @@ record Mix(int partitions, OptionalInt heapBytes, List<Workload.Kind> workloads,
     if (dice.random.nextInt(3) == 0) {
       faults.add(Fault.SNAPSHOT); // a wrong snapshot shows only if another fault follows
     }
-    return new Mix(dice.any(List.of(1, 1, 1, 5)),
+    int partitions = dice.any(List.of(1, 1, 1, 5));
+    return new Mix(seed % (2 * SMALL_HEAP_EVERY) == SMALL_HEAP_EVERY ? 5 : partitions,
         seed % SMALL_HEAP_EVERY == 0 ? OptionalInt.of(dice.any(List.of(0, 0, 40_000)))
             : seed % NO_FILES_EVERY == 1 ? OptionalInt.empty() : OptionalInt.of(SimulatedDisk.ROOMY),
         kinds.stream().limit(seed % ALL_EVERY == 0 ? kinds.size() : 1 + dice.random.nextInt(4)).sorted().toList(),

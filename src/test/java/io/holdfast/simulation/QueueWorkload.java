@@ -46,6 +46,13 @@ final class QueueWorkload extends Workload {
     }, tolerate(Empty.class::isInstance));
   }
 
+  /** The host dies before it can tell the queue of a confirmation. Random faults seldom hit that moment. */
+  private void loseSessionAt(SimulatedHost host) {
+    world.await("a last item", step(cluster.client(host, 1_000), "last item"));
+    scene.kill(host);
+    scene.heal();
+  }
+
   private void got(Value item) {
     world.require(!confirmed.contains(item), () -> item + " has come back, though it was confirmed");
   }
@@ -53,6 +60,7 @@ final class QueueWorkload extends Workload {
   @Override
   void check(SimulatedClient client) {
     if (promises.layout().count() > 1) { // then the queue may not have seen the call that confirmed an item
+      loseSessionAt(cluster.withoutVote());
       world.run(UNTIL_LOST_SESSIONS_END_MS);
     }
     world.await("the other items", client.call(queue, "get_many", Value.of(ITEMS), Value.of(0))

@@ -104,24 +104,29 @@ final class RandomRun {
   }
 
   private void next(SimulatedClient client, int pauseMs) {
-    world.after(pauseMs, () -> {
-      if (scene.isResting) {
-        resting.add(client);
-        return;
+    world.pause(pauseMs).compose(over -> hasNoWorkSoon() ? Future.<String>succeededFuture() : scene.ambush())
+        .onSuccess(target -> world.after(0, () -> step(client, target)));
+  }
+
+  private void step(SimulatedClient client, String target) {
+    if (scene.isResting) {
+      resting.add(client);
+      return;
+    }
+    long beganMs = world.nowMs();
+    String id = "id" + ++begunSteps;
+    Workload.Kind kind = world.any(mix.workloads());
+    scene.target = target;
+    Future<?> step = scene.expect(id + " of " + kind, workloads.get(kind).step(client, id)).onComplete(done -> {
+      endedSteps++;
+      next(client, world.nowMs() - beganMs > 1_000 && world.random.nextBoolean() ? REST_MS
+          : world.random.nextInt(world.random.nextBoolean() ? 10 : Math.max(700, mix.longestFaultMs() / 3)));
+    });
+    scene.target = null;
+    world.after(world.random.nextInt(mix.patienceMs()), () -> {
+      if (!step.isComplete() && client.hasLease()) {
+        client.connectAnywhere();
       }
-      long beganMs = world.nowMs();
-      String id = "id" + ++begunSteps;
-      Workload.Kind kind = world.any(mix.workloads());
-      Future<?> step = scene.expect(id + " of " + kind, workloads.get(kind).step(client, id)).onComplete(done -> {
-        endedSteps++;
-        next(client, world.nowMs() - beganMs > 1_000 && world.random.nextBoolean() ? REST_MS
-            : world.random.nextInt(world.random.nextBoolean() ? 10 : Math.max(700, mix.longestFaultMs() / 3)));
-      });
-      world.after(world.random.nextInt(mix.patienceMs()), () -> {
-        if (!step.isComplete() && client.hasLease()) {
-          client.connectAnywhere();
-        }
-      });
     });
   }
 
@@ -167,6 +172,8 @@ final class RandomRun {
 
   /** A fault may strike while the actors are on disk. The clients then find them there. */
   private void restOverNight() {
+    SimulatedClient last = scene.client("last client", 60_000, cluster.anyReadyHost());
+    workloads.values().forEach(workload -> workload.beforeRest(last));
     rest(Duration.ofMinutes(10));
     if (scene.books.nextWorkMs() != ActorData.NEVER && world.random.nextBoolean()) {
       for (Fault fault : List.of(Fault.SNAPSHOT, world.any(List.of(Fault.HAND_OVER, Fault.KILL, Fault.KILL_ALL)))) {
@@ -228,7 +235,7 @@ final class RandomRun {
       cluster.awaitBalance(() -> cluster.hosts().stream().filter(host -> host.log != null
           && !promises.layout().retired().contains(host.log.id())).map(host -> host.machine).toList(), FINISHING_MS);
     }
-    SimulatedClient client = cluster.client(cluster.anyReadyHost(), 60_000);
+    SimulatedClient client = scene.client("checking client", 60_000, cluster.anyReadyHost());
     workloads.values().forEach(workload -> workload.check(client));
     Customer.NAMES.forEach(actor -> world.await("the statement of " + actor, scene.readStatement(client, actor)));
     world.until("every message of an actor has arrived", Scene.HEALING_MS, () -> promises.underWay().isEmpty());

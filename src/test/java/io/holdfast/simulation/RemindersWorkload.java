@@ -21,6 +21,10 @@ import java.util.TreeMap;
  */
 final class RemindersWorkload extends Workload {
   private record Plan(String id, String actor, String name, long periodMs, int periods, long earliestMs) {
+    boolean isLate() {
+      return periodMs >= Duration.ofHours(1).toMillis();
+    }
+
     Plan notBefore(long wallMs) {
       return new Plan(id, actor, name, periodMs, periods, wallMs);
     }
@@ -28,12 +32,15 @@ final class RemindersWorkload extends Workload {
 
   private final Goal came = new Goal("a reminder comes");
   private final Goal cameLate = new Goal("a reminder comes after hours");
-  private final Goal moved = new Goal("an operator brings a reminder forward");
+  private final Goal restored = new Goal("a revert restores a reminder");
+  private final Goal restoredRepeating = new Goal("a revert restores a reminder that repeats");
   private final Goal repeated = new Goal("a reminder repeats");
   private final Goal replaced = new Goal("a reminder is replaced or cancelled");
   private final Goal deleted = new Goal("a deletion ends a reminder");
-  private final Map<String, Plan> asked = new HashMap<>(); // this and the next: by id
+  private final Map<String, Plan> asked = new HashMap<>(); // this and the next two: by id
   private final Map<String, Plan> waiting = new TreeMap<>();
+  private final Map<String, PastReminder> restorable = new TreeMap<>();
+  private final Map<PastReminder, Plan> restoring = new HashMap<>();
 
   RemindersWorkload(Scene scene) {
     super(scene);
@@ -41,9 +48,8 @@ final class RemindersWorkload extends Workload {
 
   @Override
   Future<?> step(SimulatedClient client, String id) {
-    List<Plan> late = waiting.values().stream().filter(plan -> plan.periods == 1 && plan.periodMs > 60_000).toList();
-    if (!late.isEmpty() && world.random.nextInt(4) == 0) {
-      return bringForward(client, world.any(late));
+    if (!restorable.isEmpty() && world.random.nextInt(3) == 0) {
+      return restore(client, asked.get(world.any(List.copyOf(restorable.keySet()))));
     }
     long periodMs = world.random.nextInt(3) == 0 ? Duration.ofHours(world.any(List.of(1, 5, 30))).toMillis()
         : 100 + world.random.nextInt(world.any(List.of(100, 1_000)));
@@ -53,33 +59,54 @@ final class RemindersWorkload extends Workload {
     return change(client, id, plan.actor, "plan", id, plan.name, periodMs, plan.periods);
   }
 
-  /** As {@code holdfast revert} does with a reminder that was put off. */
-  private Future<?> bringForward(SimulatedClient client, Plan plan) {
-    PastReminder set = books.factsOf(plan.actor, ReminderSet.class).filter(each -> each.name().equals(plan.name))
-        .findAny().orElseThrow().toPast();
-    long atMs = Math.min(plan.earliestMs, world.wallMs() + world.any(List.of(300L, plan.periodMs / 2)));
-    asked.put(plan.id, plan.notBefore(atMs));
-    waiting.put(plan.id, plan.notBefore(atMs));
-    List<ReminderChange> changes = List.of(new ReminderChange(plan.name, Optional.of(set),
-        Optional.of(new PastReminder(atMs, 0, set.op(), set.args()))));
+  /** Brings a reminder back with an earlier time, whatever has become of it, as {@code holdfast revert} does. */
+  private Future<?> restore(SimulatedClient client, Plan plan) {
+    PastReminder past = restorable.remove(plan.id);
+    long atMs = world.wallMs() + world.any(List.of(300L, plan.periodMs / 2));
+    PastReminder wanted = new PastReminder(atMs, past.everyMs(), past.op(), past.args());
+    restoring.put(wanted, plan.notBefore(atMs));
+    List<ReminderChange> changes = List.of(new ReminderChange(plan.name, inLog(plan), Optional.of(wanted)));
     return client.command(StoredState.class, "actor_state", plan.actor)
         .compose(read -> client.command(Long.class, "undo_actor", plan.actor, new ActorUndo(read.number(),
             Optional.empty(), false, Optional.empty(), List.of(), List.of(), changes, Map.of(), List.of())))
-        .onSuccess(number -> moved.reach(plan.actor)).recover(tolerate(StaleToken.class::isInstance));
+        .onSuccess(number -> world.require(!restoring.containsKey(wanted), () -> "a revert has not restored " + wanted))
+        .recover(tolerate(StaleToken.class::isInstance));
+  }
+
+  private Optional<PastReminder> inLog(Plan plan) {
+    return books.factsOf(plan.actor, ReminderSet.class).filter(set -> set.name().equals(plan.name)).findAny()
+        .map(ReminderSet::toPast);
+  }
+
+  /** A revert of reminders changes no book, so this looks after each record. */
+  @Override
+  void start() {
+    promises.watch(record -> Map.copyOf(restoring).forEach((wanted, plan) -> {
+      if (inLog(plan).equals(Optional.of(wanted))) {
+        set(restoring.remove(wanted));
+        (plan.periods > 1 ? restoredRepeating : restored).reach(plan.actor);
+      }
+    }));
+  }
+
+  private void set(Plan plan) {
+    if (waiting.values().removeIf(other -> other.actor.equals(plan.actor) && other.name.equals(plan.name))) {
+      replaced.reach(plan.actor);
+    }
+    if (plan.periods > 0) {
+      waiting.put(plan.id, plan);
+    }
   }
 
   @Override
   void changed(BookChange change) {
     Plan plan = asked.get(change.id());
     if (plan != null) {
-      if (waiting.values().removeIf(other -> other.actor.equals(plan.actor) && other.name.equals(plan.name))) {
-        replaced.reach(plan.actor);
-      }
-      if (plan.periods > 0) {
-        waiting.put(plan.id, plan);
-      }
+      set(plan);
+      inLog(plan).filter(any -> plan.isLate()).ifPresent(past -> restorable.put(plan.id, past));
     } else if (change.operation().equals("ring")) {
       String[] parts = change.id().split(Customer.RANG);
+      restorable.remove(parts[0]); // or it would book the same id again
       rang(change, waiting.remove(parts[0]), Long.parseLong(parts[1]));
     } else if (change.deletes() && waiting.values().removeIf(other -> other.actor.equals(change.actor()))) {
       deleted.reach(change.actor());
@@ -93,9 +120,9 @@ final class RemindersWorkload extends Workload {
     }
     world.require(change.wallMs() >= plan.earliestMs, () -> change.id() + " too early: " + plan);
     if (nextMs == 0) {
-      world.require(change.wallMs() >= asked.get(plan.id).earliestMs + (plan.periods - 1) * plan.periodMs,
-          () -> plan + " does not repeat");
-      (plan.periodMs > 60_000 && scene.isResting ? cameLate : came).reach(plan.actor);
+      long lastMs = asked.get(plan.id).earliestMs + (plan.periods - 1) * plan.periodMs;
+      world.require(plan.periods == 1 || change.wallMs() >= lastMs, () -> plan + " does not repeat");
+      (plan.isLate() && scene.isResting ? cameLate : came).reach(plan.actor);
     } else {
       world.require(plan.periods > 1 && nextMs <= change.wallMs() + plan.periodMs,
           () -> plan + " has the wrong next time " + nextMs);

@@ -1,12 +1,15 @@
 package io.holdfast.simulation;
 
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.host.Host;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.model.JavaValues;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +20,7 @@ final class Scene {
   /** After the faults, whatever waits must go on within this time. */
   static final int HEALING_MS = 20_000;
   private static final int WAIT_FOR_A_LEADER_MS = 30_000;
+  private static final int LONGEST_AMBUSH_MS = 100;
   private static final Set<String> READS = Set.of("actor_state", "actor_states", "actor_entries",
       "read_as");
 
@@ -32,12 +36,33 @@ final class Scene {
   boolean hasRecovered;
   /** A host that runs has been cut off or paused at some time. */
   boolean hasHadSilentHost;
+  /** The customer at which the step that begins now should aim; null for any. */
+  String target;
+  private final List<Promise<String>> ambushes = new ArrayList<>();
   private final List<SimulatedHost> stopping = new ArrayList<>();
 
   Scene(SimulatedCluster cluster) {
     this.cluster = cluster;
     world = cluster.world;
     books = new Books(world, cluster.promises);
+    cluster.onWrite = (log, record) -> {
+      if (record instanceof TurnRecord turn && turn.stamp() == null && turn.facts().stream().anyMatch(fact ->
+          fact instanceof ActorFact.MessageSent || fact instanceof ActorFact.MessageFailed)) {
+        ambushes.forEach(ambush -> ambush.tryComplete(turn.object()));
+        ambushes.clear();
+      }
+    };
+  }
+
+  /**
+   * Gives the next customer whose outcome or refusal a leader writes, or null if there is none for a while. The host
+   * acts on such a record a millisecond later, so a step at a random time would hardly ever come in between.
+   */
+  Future<String> ambush() {
+    Promise<String> ambush = Promise.promise();
+    ambushes.add(ambush);
+    world.after(LONGEST_AMBUSH_MS, ambush::tryComplete);
+    return ambush.future();
   }
 
   /** Returns a new client, which moves to another host whenever its host dies. */

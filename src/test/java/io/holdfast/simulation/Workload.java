@@ -92,6 +92,10 @@ abstract class Workload {
     return false;
   }
 
+  /** Runs when the clients have fallen silent, to leave something behind for the night. It may wait. */
+  void beforeRest(SimulatedClient client) {
+  }
+
   /** Runs when the cluster has recovered, and nothing is under way. No answer has expired yet. It may wait. */
   void check(SimulatedClient client) {
   }
@@ -102,8 +106,11 @@ abstract class Workload {
 
   // ---------------------------------------------------------------- for steps
 
+  /** The first choice of a step is its {@link Scene#target}, if it has one. */
   final String anyCustomer() {
-    return world.any(Customer.NAMES);
+    String target = scene.target;
+    scene.target = null;
+    return target != null ? target : world.any(Customer.NAMES);
   }
 
   /**

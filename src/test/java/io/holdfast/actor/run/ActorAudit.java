@@ -42,7 +42,8 @@ import java.util.stream.Collectors;
  *   <li>Of each actor: its summary, the count and version of its entries, and the filters and expiry of its keys.
  *   <li>On disk: the names, senders, timers and index rows, and that nothing is stored without an owner.
  *   <li>The totals by type, by version and by quota, and a follower's backlog.
- *   <li>At a leader: the timers and index rows in the heap, and the counts of loaded actors, messages and tasks.
+ *   <li>At a leader: the timers and index rows in the heap, the counts of loaded actors, messages and tasks, and the
+ *       watermarks of messages.
  * </ul>
  *
  * <p>It loads no actor. It reads the data of other threads, so it is reliable only while those change nothing.
@@ -85,6 +86,7 @@ public final class ActorAudit {
     if (audit.table != null) {
       audit.cells.stream().filter(cell -> cell.isStored).forEach(audit::auditTimer);
       audit.table.use().forEach(audit::auditCounts);
+      audit.auditWatermarks();
     }
     actorsOf(host).tables().stream().flatMap(table -> table.totals.shares().stream())
         .collect(Collectors.toMap(share -> share.account, StoreAudit::usedBy, QuotaAccount.Used::plus))
@@ -121,10 +123,28 @@ public final class ActorAudit {
     agree("the messages and tasks of " + use.type(), isAtRest ? relayed : Math.min(relayed, stored), stored);
   }
 
+  /** A target refuses each message whose number is below the watermark that it was told. */
+  private void auditWatermarks() {
+    long earliest = store.actors.values().stream().flatMap(FactSheet::messagesWithoutTasks)
+        .mapToLong(ActorFact.MessageSent::number).min().orElse(Long.MAX_VALUE);
+    synchronized (table.outboxes) {
+      Map<Integer, Long> untold = field(table.outboxes.messages, "latestDelivered");
+      Map<Integer, Long> before = Map.copyOf(untold);
+      untold.put(-1, Long.MAX_VALUE / 2); // as if some partition had got a later message
+      long highest = table.floorsOfMessages().values().stream().reduce(table.outboxes.messages.ownFloor(), Math::max);
+      untold.remove(-1);
+      untold.putAll(before); // the relay believes that the partitions were told
+      agree("the watermark of messages", Math.max(highest, earliest), earliest);
+    }
+  }
+
   private void auditIndex(String type, IndexSchema index) {
     String what = "the index " + index.paths() + " of " + type;
-    Function<FactSheet, Optional<String>> rowOf = facts -> Optional.of(facts.actor)
-        .filter(name -> ActorNames.type(name).equals(type)).map(name -> IndexRows.rowOf(index, name, facts::state));
+    long version = field(index, "version"); // no index can know what an upgrade makes of another version
+    Function<FactSheet, Optional<String>> rowOf = facts -> Optional.ofNullable(facts.state())
+        .filter(any -> ActorNames.type(facts.actor).equals(type))
+        .map(state -> state.version() == version ? index.keysOf(version, state.state()) : IndexSchema.UNDECIDED)
+        .map(keys -> keys + SortKey.ofName(facts.actor));
     Set<String> onDisk = file.indexes.read(IndexRows.idOf(type, index), ActorAudit::allOf); // null until it is built
     if (onDisk != null || isAtRest) {
       Set<String> scanned = new TreeSet<>();

@@ -110,6 +110,11 @@ public final class FactSheet {
     return parts.values().stream().filter(kind::isInstance).map(kind::cast);
   }
 
+  public Stream<ActorFact.MessageSent> messagesWithoutTasks() {
+    return all(ActorFact.MessageSent.class).filter(sent ->
+        !(parts.get("outcome " + sent.number()) instanceof ActorFact.OutcomeExpected its && its.task().isPresent()));
+  }
+
   /** Returns null if the actor has no state. */
   public StateSet state() {
     return (StateSet) parts.get("state");

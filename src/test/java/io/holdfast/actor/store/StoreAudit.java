@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,7 +95,7 @@ public final class StoreAudit {
   private void auditSpaces() {
     Set<Space> stored = new TreeSet<>();
     file.entries().unwritten().forEach(changes -> stored.add(changes.getKey()));
-    for (byte[] key : read(open -> open.entries).keySet()) {
+    for (byte[] key : this.<byte[], byte[]>read("entries").keySet()) {
       byte[] rest = Arrays.copyOfRange(key, EntryBytes.lengthOfNumber(key), key.length);
       stored.add(new Space(EntryBytes.numberIn(key), EntryBytes.numberIn(rest)));
     }
@@ -109,7 +108,7 @@ public final class StoreAudit {
     Map<String, Long> names = new HashMap<>();
     Map<String, Long> senders = new HashMap<>();
     Set<String> timers = new HashSet<>();
-    read(open -> open.actors).forEach((incarnation, bytes) -> {
+    this.<Long, byte[]>read("actors").forEach((incarnation, bytes) -> {
       FactSheet facts = FactSheet.of(IdleActor.decode(bytes).state());
       inFile.put(incarnation, facts);
       String key = facts.actor + '\0' + Long.toString(incarnation, Character.MAX_RADIX);
@@ -121,13 +120,14 @@ public final class StoreAudit {
         timers.add(HexFormat.of().toHexDigits(facts.dueMs() ^ Long.MIN_VALUE) + key);
       }
     });
-    agree("the names on disk", read(open -> open.names), names);
-    agree("the senders on disk", read(open -> open.senders), senders);
-    agree("the timers on disk", read(open -> open.reminders).keySet(), timers);
+    agree("the names on disk", read("names"), names);
+    agree("the senders on disk", read("senders"), senders);
+    agree("the timers on disk", read("reminders").keySet(), timers);
   }
 
-  private <K, V> Map<K, V> read(Function<ActorMaps, Map<K, V>> map) {
-    return file.isUsed() ? file.read(open -> new LinkedHashMap<>(map.apply(open))) : Map.of();
+  /** By name, because the class of the maps has another package in the jar. */
+  private <K, V> Map<K, V> read(String map) {
+    return file.isUsed() ? file.read(open -> new LinkedHashMap<>(StoreAudit.<Map<K, V>>field(open, map))) : Map.of();
   }
 
   private static Map<String, Object> figuresOf(ActorTotals totals) {
