@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ final class Customers {
   final List<WalletOwner> owners = new ArrayList<>();
 
   private final List<Visitor> all = new ArrayList<>();
+  private final Semaphore permits = new Semaphore(2 * OF_EACH_KIND, true); // a step takes one
   private List<SharedObjects> clients;
   private ScheduledExecutorService threads;
 
@@ -38,8 +40,22 @@ final class Customers {
       Visitor customer = all.get(i);
       SharedObjects client = clients.get(i % clients.size());
       SharedObjects other = clients.get((i + 1) % clients.size());
-      threads.scheduleWithFixedDelay(() -> customer.step(client, other), i * PACE_MS / all.size(), PACE_MS,
-          TimeUnit.MILLISECONDS);
+      threads.scheduleWithFixedDelay(() -> withPermits(1, () -> customer.step(client, other)),
+          i * PACE_MS / all.size(), PACE_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Runs the task between the customers' steps. They keep their sessions. */
+  void whileSilent(Runnable task) {
+    withPermits(all.size(), task);
+  }
+
+  private void withPermits(int count, Runnable task) {
+    permits.acquireUninterruptibly(count);
+    try {
+      task.run();
+    } finally {
+      permits.release(count);
     }
   }
 

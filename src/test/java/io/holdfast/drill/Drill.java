@@ -72,9 +72,15 @@ final class Drill {
     copies.push(new Copy(restore, hosts.version(), least, customers.steps(), List.copyOf(checks)));
   }
 
+  /** Compares what the hosts derive with their facts, as soon as nothing is under way. */
+  void auditHosts() {
+    customers.whileSilent(() -> Patience.until(hosts::audit));
+  }
+
   /** Sends the customers home, waits until nothing is under way, and compares all books. */
   void audit() throws Exception {
     customers.stop();
+    auditHosts();
     SharedObjects client = hosts.client();
     TicketBuyer.audit(client, customers.buyers, bank);
     WalletOwner.audit(client, customers.owners);

@@ -57,6 +57,7 @@ class DrillIT {
       for (Act act : acts) {
         logbook.begin(act.name());
         act.perform(drill, new SplittableRandom(SEED + act.name().hashCode())); // also if it runs alone
+        drill.auditHosts();
         drill.customers.awaitProgress();
       }
       logbook.begin("(audit)");

@@ -1,6 +1,7 @@
 package io.holdfast.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 
 import io.holdfast.bridge.Certificates;
 import io.holdfast.cli.MarkedData;
@@ -108,6 +109,19 @@ final class TicketHosts {
     }
     Patience.until(() -> assertThat(Patience.await(client.host().partitions())).allMatch(partition ->
         partition.runs() && partition.copies().stream().filter(PartitionCopy::works).count() == all().size()));
+  }
+
+  /** Runs the {@code ActorAudit} in each host, and compares their copies. Work that is under way can make it fail. */
+  void audit() {
+    List<Path> requests = all().stream().map(host -> file(host + ".json" + TicketService.AUDIT)).toList();
+    requests.forEach(request -> vertx.fileSystem().createFileBlocking(request.toString()));
+    Patience.until(() -> assertThat(requests).noneMatch(Files::exists));
+    for (Path request : requests) {
+      Path report = Path.of(request + TicketService.REPORT);
+      assertThat(linesOf(report)).as("%s", report).isNotEmpty()
+          .filteredOn(line -> line.startsWith(TicketService.WRONG)).isEmpty();
+      assertThat(report).hasSameTextualContentAs(Path.of(requests.get(0) + TicketService.REPORT));
+    }
   }
 
   List<TestHost> all() {

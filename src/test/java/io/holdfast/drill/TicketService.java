@@ -1,6 +1,7 @@
 package io.holdfast.drill;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.run.ActorAudit;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
@@ -9,10 +10,12 @@ import io.holdfast.server.HostVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -30,6 +33,10 @@ public final class TicketService {
   /** While a file of this name is beside the config, the faulty lockers are deployed. A line says so. */
   static final String FAULTY = "faulty-lockers";
   static final String CORRECTED = "corrected-lockers";
+  /** Appended to the name of the config: a file that asks for an audit. The next is appended to that for the report. */
+  static final String AUDIT = ".audit";
+  static final String REPORT = "-report";
+
   private static final long PACE_MS = 1_500;
 
   private static String faultyDeployment; // null unless there is one
@@ -48,6 +55,7 @@ public final class TicketService {
     page.scheduleWithFixedDelay(() -> look(objects, jar), 0, PACE_MS, TimeUnit.MILLISECONDS);
     Path flag = Path.of(arguments[0]).resolveSibling(FAULTY);
     page.scheduleWithFixedDelay(() -> deployLockers(vertx, Files.exists(flag)), 0, PACE_MS, TimeUnit.MILLISECONDS);
+    page.scheduleWithFixedDelay(() -> audit(vertx, Path.of(arguments[0] + AUDIT)), 0, 100, TimeUnit.MILLISECONDS);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       CompletableFuture.runAsync(page::shutdown, page).join(); // after its last look
       Patience.await(vertx.close());
@@ -59,6 +67,30 @@ public final class TicketService {
       });
     });
     System.out.println("READY {}"); // as a load balancer would find
+  }
+
+  /** Deletes the request when the report is written: a line for each part of each actor, or the difference. */
+  private static void audit(Vertx vertx, Path request) {
+    if (!Files.exists(request)) {
+      return;
+    }
+    List<String> report = new ArrayList<>();
+    try {
+      Host host = Host.of(vertx).orElseThrow();
+      Patience.await(ActorAudit.updateIndexes(host));
+      for (int partition = 0; partition < TicketHosts.PARTITIONS; partition++) {
+        ActorAudit.of(host, partition, true).values()
+            .forEach(facts -> facts.parts.forEach((name, part) -> report.add(facts.actor + " " + name + ": " + part)));
+      }
+    } catch (AssertionError | RuntimeException e) {
+      report.add(WRONG + e);
+    }
+    try {
+      Files.write(Path.of(request + REPORT), report);
+      Files.delete(request);
+    } catch (IOException e) {
+      System.out.println(WRONG + e);
+    }
   }
 
   private static void deployLockers(Vertx vertx, boolean areFaulty) {
