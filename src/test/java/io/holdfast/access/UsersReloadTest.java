@@ -1,5 +1,6 @@
 package io.holdfast.access;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +49,7 @@ class UsersReloadTest {
   @AfterEach
   void close() throws Exception {
     reload.stop();
-    vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    await(vertx.close());
   }
 
   private static Permission everything() {

@@ -15,7 +15,7 @@ class AnonymousObjectsTest extends BridgeHost {
   private static final int IDLE_MS = 50;
 
   @Override
-  Future<Host> startHost(Vertx vertx) {
+  protected Future<Host> startHost(Vertx vertx) {
     return Host.start(vertx, new HostOptions().setAnonymousIdleMs(IDLE_MS));
   }
 

@@ -95,7 +95,8 @@ class FailedDeploymentTest {
   }
 
   private static List<String> threadsBeside(Set<Thread> before) {
-    return Thread.getAllStackTraces().keySet().stream().filter(thread -> !before.contains(thread)).map(Thread::getName)
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !before.contains(thread) && thread != Thread.currentThread()).map(Thread::getName)
         .filter(name -> !name.matches(SHARED_THREADS)).toList();
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,8 +40,7 @@ class ImageIT {
   }
 
   private void require(Path where, String... command) throws Exception {
-    Ended ended = CommandRun.program(where, Map.of(), List.of(command)).ended(CommandRun.BUILD_S);
-    assertThat(ended.code()).as("%s", ended).isZero();
+    succeeded(CommandRun.program(where, Map.of(), List.of(command)).ended(CommandRun.BUILD_S));
   }
 
   @Test

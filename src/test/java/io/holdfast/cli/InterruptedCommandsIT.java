@@ -1,9 +1,9 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -85,8 +85,7 @@ class InterruptedCommandsIT {
   }
 
   private void run(String command) throws Exception {
-    Ended ended = CommandRun.run(directory, Map.of(), command.split(" "));
-    assertThat(ended.code()).as("%s", ended).isZero();
+    succeeded(CommandRun.run(directory, Map.of(), command.split(" ")));
   }
 
   private CommandRun begin(String command) throws Exception {

@@ -1,7 +1,6 @@
 package io.holdfast.cli;
 
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import java.io.File;
 import java.io.IOException;
@@ -104,10 +103,7 @@ record PastProgram(Path work, String classPath, String python, Map<String, Strin
   }
 
   private void run(List<String> command) throws Exception {
-    Ended ended = CommandRun.program(work, environment, command).ended(CommandRun.BUILD_S);
-    if (ended.code() != 0) {
-      throw new AssertionError(command.get(0) + " has failed: " + ended);
-    }
+    CommandRun.program(work, environment, command).output(CommandRun.BUILD_S);
   }
 
   private Path file(String release, String ending) {

@@ -147,9 +147,9 @@ class ReleasedIT {
       String whole = beside.keySet().stream().filter(each -> each.contains(part)).findFirst().orElseThrow();
       beside.get(whole).terminate().ended();
       return;
-    } else if (words.get(0).equals("./holdfast") && !command.endsWith(BESIDE)) {
+    } else if (words.get(0).endsWith("/holdfast") && !command.endsWith(BESIDE)) {
       words.remove(0);
-      words.addAll(1, List.of("--at", bridge));
+      words.addAll(1, words.contains("--at") ? List.of() : List.of("--at", bridge));
       ended = CommandRun.run(working, Map.of(), words.toArray(String[]::new));
     } else {
       CommandRun program = words.get(0).equals("node")

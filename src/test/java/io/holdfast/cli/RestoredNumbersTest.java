@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.host.KeptHost;
 import io.holdfast.host.session.Session;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -31,8 +31,7 @@ class RestoredNumbersTest {
   private Path directory;
 
   private void journal(String arguments) throws Exception {
-    Ended ended = CommandRun.run(directory, Map.of(), ("journal " + arguments).split(" "));
-    assertThat(ended.code()).as("%s", ended).isZero();
+    succeeded(CommandRun.run(directory, Map.of(), ("journal " + arguments).split(" ")));
   }
 
   private KeptHost start(String data) {

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -409,9 +410,7 @@ class RevertCommandTest {
     Locker.LockerActor.isBuggy = true;
     good(8, "city Zug");
     good(7, "city Bern, tell 8");
-    while (!run(0, guide.get(1)).contains("NullPointerException")) {
-      Thread.onSpinWait();
-    }
+    until("the failure", () -> run(0, guide.get(1)).contains("NullPointerException"));
     Locker.LockerActor.isBuggy = false;
     assertThat(host.run(guide.get(0)).toString()).contains("ACTORS FAILED");
     assertThat(run(0, guide.get(2))).contains("Retried 1 message.");

@@ -1,6 +1,7 @@
 package io.holdfast.cluster;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -144,8 +145,7 @@ class WindowsFilesIT {
   }
 
   private void run(String... arguments) throws Exception {
-    CommandRun.Ended ended = command(arguments).ended();
-    assertThat(ended.code()).as("%s", ended).isZero();
+    succeeded(command(arguments).ended());
   }
 
   private static String text(int page) {

@@ -15,21 +15,18 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.host.ReplayCheck;
 import io.holdfast.journal.KeepingJournal;
 import io.holdfast.kit.Await;
+import io.holdfast.kit.HostPerClass;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
 
 /** One host for the tests of a contract; each test connects through the entrance it is given. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ContractHost {
+abstract class ContractHost extends HostPerClass {
   /** The ways to an object; a contract holds for each. */
   enum Entrance {
     /** By reference, on the object's context. */
@@ -43,42 +40,34 @@ abstract class ContractHost {
   static final String KEY = "the key of this contract";
 
   private final KeepingJournal journal = new KeepingJournal();
-  private Vertx vertx;
-  private Host host;
   private Bridge bridge;
-  private final List<SharedObjects> clients = new ArrayList<>();
+
+  /** For a test that uses this class without extending it. */
+  void startHost() {
+    startSharedHost();
+    startBridge();
+  }
+
+  void stopHost() {
+    await(vertx().close());
+  }
 
   @BeforeAll
-  void startHost() {
-    vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions().setJournal(journal)));
-    bridge = await(Bridge.start(host,
+  void startBridge() {
+    bridge = await(Bridge.start(host(),
         new BridgeOptions(KEY.getBytes(StandardCharsets.US_ASCII)).setAddress("127.0.0.1", 0)));
   }
 
-  @AfterAll
-  void stopHost() {
-    await(vertx.close());
-  }
-
-  @AfterEach
-  void closeClients() {
-    clients.forEach(client -> await(client.close()));
-    clients.clear();
+  @Override
+  protected Future<Host> startHost(Vertx on) {
+    return Host.start(on, new HostOptions().setJournal(journal));
   }
 
   /** Of every object that a test of the contract has used, the journal has the state that it lives in. */
   @AfterEach
   void theJournalHasTheStateOfEveryObject() {
+    closeClients();
     new ReplayCheck(journal, List.of()).verify();
-  }
-
-  Vertx vertx() {
-    return vertx;
-  }
-
-  Host host() {
-    return host;
   }
 
   int bridgePort() {
@@ -87,23 +76,23 @@ abstract class ContractHost {
 
   /** A new client, with a session of its own, closed when the test is over. */
   SharedObjects connect(Entrance entrance) {
-    SharedObjects client = SharedObjects.over(vertx, path(entrance));
-    clients.add(client);
+    SharedObjects client = SharedObjects.over(vertx(), path(entrance));
+    closing(() -> await(client.close()));
     return client;
   }
 
   /** A new session; whoever asks for it closes it. */
   CallPath path(Entrance entrance) {
     return switch (entrance) {
-      case DIRECT -> DirectPath.to(host);
-      case EVENT_BUS -> await(BusPath.open(vertx));
+      case DIRECT -> DirectPath.to(host());
+      case EVENT_BUS -> await(BusPath.open(vertx()));
       case BRIDGE -> bridgePath(bridge.port());
     };
   }
 
   /** Runs the case through the entrance. */
   void run(ContractCase each, Entrance entrance) {
-    CaseRun.of(each, entrance.name(), () -> path(entrance), new CaseRun.Network(vertx, bridge.port(),
+    CaseRun.of(each, entrance.name(), () -> path(entrance), new CaseRun.Network(vertx(), bridge.port(),
         KEY.getBytes(StandardCharsets.US_ASCII)), entrance != Entrance.EVENT_BUS);
   }
 
@@ -115,7 +104,7 @@ abstract class ContractHost {
 
   /** A new session through what listens at the port: the bridge, or something before it. */
   CallPath bridgePath(int port) {
-    return await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", port,
+    return await(BridgePath.connect(vertx(), BridgeAddress.of("127.0.0.1", port,
         KEY.getBytes(StandardCharsets.US_ASCII))));
   }
 

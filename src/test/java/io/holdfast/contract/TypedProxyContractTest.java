@@ -1,6 +1,7 @@
 package io.holdfast.contract;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -37,7 +38,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -218,10 +218,7 @@ class TypedProxyContractTest extends ContractHost {
     await(queue.size());
     Promise<Void> signal = Promise.promise();
     Future<Long> parked = objects.cancelledBy(queue, signal.future()).get();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!await(objects.describe("cancel-" + entrance)).get("waiting").equals(Value.of(1))) { // another caller's way
-      assertThat(System.nanoTime()).as("the get is not parked yet").isLessThan(deadline);
-    }
+    until("the get is parked", () -> await(objects.describe("cancel-" + entrance)).get("waiting").equals(Value.of(1)));
     signal.complete();
     assertThat(failureOf(parked)).isInstanceOf(Cancelled.class);
     assertThat(failureOf(objects.within(queue, Duration.ofMillis(20)).get())).isInstanceOf(Timeout.class);
@@ -270,10 +267,7 @@ class TypedProxyContractTest extends ContractHost {
     SharedQueue<String> queue = objects.queue(name, String.class);
     await(queue.size());
     Future<String> waiting = queue.get();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-    while (!await(objects.describe(name)).get("waiting").equals(Value.of(1))) {
-      assertThat(System.nanoTime()).as("the get is not parked yet").isLessThan(deadline);
-    }
+    until("the get is parked", () -> await(objects.describe(name)).get("waiting").equals(Value.of(1)));
     await(objects.drop(name));
     assertThat(failureOf(waiting)).isInstanceOf(ObjectGone.class);
     Future<String> later = queue.get();

@@ -1,6 +1,7 @@
 package io.holdfast.contract;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.client.SharedObjects;
@@ -166,10 +167,8 @@ class WatchContractTest extends ContractHost {
     BlockingQueue<Object> seen = seen(objects.watch(counter, 0));
     assertThat(next(seen)).isInstanceOf(Gap.class);
     // A request that came after the drop would go on at the next object of the name.
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (((DictValue) await(objects.call("drop-" + entrance, "describe"))).get("watching").equals(Value.of(0))) {
-      assertThat(end - System.nanoTime()).as("the time for the watch to ask for more").isPositive();
-    }
+    until("the watch asks for more",
+        () -> !await(objects.describe("drop-" + entrance)).get("watching").equals(Value.of(0)));
     await(objects.drop("drop-" + entrance));
     assertThat(next(seen)).isInstanceOf(ObjectGone.class);
     assertThat(next(seen)).isEqualTo(END);

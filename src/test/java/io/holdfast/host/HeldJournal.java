@@ -1,11 +1,10 @@
 package io.holdfast.host;
 
-import io.holdfast.journal.Journal;
-import io.holdfast.journal.MemoryJournal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.kit.FakeJournal;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -13,11 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** A journal that has kept some records before, and does not keep others until it is told to. */
-final class HeldJournal implements Journal {
+final class HeldJournal extends FakeJournal {
   private record Held(JournalRecord record, Promise<Void> kept, ReplyContext context) {
   }
 
-  private final MemoryJournal numbers = new MemoryJournal();
   private final List<Held> held = new CopyOnWriteArrayList<>();
   private final List<StoredRecord> before;
   private final Promise<Void> started = Promise.promise();
@@ -64,34 +62,9 @@ final class HeldJournal implements Journal {
   }
 
   @Override
-  public Future<Void> confirmRead() {
-    return Future.succeededFuture();
-  }
-
-  @Override
-  public String refusal() {
-    return null;
-  }
-
-  @Override
-  public long newNumber() {
-    return numbers.newNumber();
-  }
-
-  @Override
-  public boolean durable() {
-    return true;
-  }
-
-  @Override
   public Future<Void> start(Replica state) {
     replica = state;
     before.forEach(state::replay);
     return started.future().onSuccess(read -> state.own());
-  }
-
-  @Override
-  public Future<Void> close() {
-    return Future.succeededFuture();
   }
 }

@@ -1,25 +1,14 @@
 package io.holdfast.http;
 
 import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Await.until;
 
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
+import io.holdfast.kit.HostPerClass;
 import io.holdfast.value.DictValue;
-import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
 
 /** A host with an HTTP entrance for the tests of a class, and programs that are closed after each test. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class HttpHost {
-  private final Vertx vertx = Vertx.vertx();
-  private final List<AutoCloseable> closing = new ArrayList<>();
-  private Host host;
+abstract class HttpHost extends HostPerClass {
   private HttpEntrance http;
 
   HttpOptions options() {
@@ -28,31 +17,17 @@ abstract class HttpHost {
 
   @BeforeAll
   void start() {
-    host = await(Host.start(vertx, new HostOptions()));
-    http = await(HttpEntrance.start(host, options()));
+    http = await(HttpEntrance.start(host(), options()));
   }
 
   @AfterAll
   void stop() {
     await(http.stop());
-    await(vertx.close());
   }
 
-  @AfterEach
-  void closePrograms() throws Exception {
-    for (AutoCloseable each : closing) {
-      each.close();
-    }
-    closing.clear();
-    until("the entrance noticing that all programs have gone", () -> http.connections() == 0);
-  }
-
-  Vertx vertx() {
-    return vertx;
-  }
-
-  Host host() {
-    return host;
+  @Override
+  protected long openConnections() {
+    return http.connections();
   }
 
   HttpEntrance http() {
@@ -60,7 +35,7 @@ abstract class HttpHost {
   }
 
   void make(String type, String name, Object... options) {
-    await(host.create(type, name, DictValue.of(options)));
+    await(host().create(type, name, DictValue.of(options)));
   }
 
   /** A program that has not signed in. */
@@ -69,9 +44,7 @@ abstract class HttpHost {
   }
 
   Program stranger(HttpEntrance entrance) {
-    Program program = new Program(vertx, entrance.port());
-    closing.add(program);
-    return program;
+    return closing(new Program(vertx(), entrance.port()));
   }
 
   Program program() {
@@ -80,8 +53,8 @@ abstract class HttpHost {
 
   /** Another entrance of the same host. */
   HttpEntrance entrance(HttpOptions options) {
-    HttpEntrance entrance = await(HttpEntrance.start(host, options));
-    closing.add(() -> await(entrance.stop()));
+    HttpEntrance entrance = await(HttpEntrance.start(host(), options));
+    closing(() -> await(entrance.stop()));
     return entrance;
   }
 }

@@ -6,6 +6,7 @@ import io.holdfast.journal.format.LogHead;
 import io.holdfast.journal.format.RecordCodec;
 import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.kit.FakeJournal;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +16,9 @@ import java.util.function.Consumer;
  * Keeps every record as the bytes that a disk would have, in entries of a few records, and gives them back through the
  * codecs. It keeps at once. A later host that starts with the same instance replays the records.
  */
-public final class KeepingJournal implements Journal {
+public final class KeepingJournal extends FakeJournal {
   private static final int RECORDS_IN_AN_ENTRY = 3;
 
-  private final MemoryJournal numbers = new MemoryJournal();
   private final List<byte[]> entries = new ArrayList<>();
   private RecordOutput filling;
   private int filled;
@@ -76,35 +76,10 @@ public final class KeepingJournal implements Journal {
   }
 
   @Override
-  public Future<Void> confirmRead() {
-    return Future.succeededFuture();
-  }
-
-  @Override
-  public String refusal() {
-    return null;
-  }
-
-  @Override
-  public long newNumber() {
-    return numbers.newNumber();
-  }
-
-  @Override
-  public boolean durable() {
-    return true;
-  }
-
-  @Override
   public Future<Void> start(Replica host) {
     replica = host;
     read(host::replay);
     host.own();
-    return Future.succeededFuture();
-  }
-
-  @Override
-  public Future<Void> close() {
     return Future.succeededFuture();
   }
 }

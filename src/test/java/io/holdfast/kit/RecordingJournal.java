@@ -2,7 +2,6 @@ package io.holdfast.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.ReplyContext;
 import io.holdfast.journal.format.FactCodec;
@@ -13,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps every turn as a disk would: what is read back has been through the type's codec. */
-public final class RecordingJournal implements Journal {
+public final class RecordingJournal extends FakeJournal {
   private final FactCodec codec;
   private final List<TurnRecord> turns = new ArrayList<>();
   private final List<Object> facts = new ArrayList<>();
@@ -39,33 +38,13 @@ public final class RecordingJournal implements Journal {
   }
 
   @Override
-  public Future<Void> confirmRead() {
-    return Future.succeededFuture();
-  }
-
-  @Override
-  public String refusal() {
-    return null;
-  }
-
-  @Override
   public long newNumber() {
     throw new IllegalStateException("the kit gives the numbers");
   }
 
   @Override
-  public boolean durable() {
-    return true;
-  }
-
-  @Override
   public Future<Void> start(Replica replica) {
     throw new IllegalStateException("the kit brings its object back itself");
-  }
-
-  @Override
-  public Future<Void> close() {
-    return Future.succeededFuture();
   }
 
   public List<TurnRecord> turns() {

@@ -1,6 +1,7 @@
 package io.holdfast.client.blocking;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,9 +68,7 @@ class BridgeViewsTest extends ViewContract {
 
     network.cut(); // the client resumes its session, and gets the answers
     assertThat(lock.tryLock(30, TimeUnit.SECONDS)).isTrue();
-    while (jobs.size() < 2) {
-      Thread.onSpinWait();
-    }
+    until("both jobs", () -> jobs.size() >= 2);
     assertThat(jobs).containsExactly("first", "second");
   }
 

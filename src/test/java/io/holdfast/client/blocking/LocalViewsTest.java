@@ -1,6 +1,7 @@
 package io.holdfast.client.blocking;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -118,9 +119,7 @@ class LocalViewsTest extends ViewContract {
     BlockingQueue<String> jobs = client.blocking().queue("closing", String.class);
     assertThat(jobs).isEmpty();
     OtherThread<String> taker = new OtherThread<>(jobs::take);
-    while (!await(client.describe("closing")).entries().get(Value.of("waiting")).truth()) {
-      Thread.onSpinWait();
-    }
+    until("a waiting call", () -> await(client.describe("closing")).entries().get(Value.of("waiting")).truth());
     await(other.close());
     assertThatThrownBy(taker::result).hasCauseInstanceOf(HoldfastException.class);
     assertThatThrownBy(jobs::poll).isInstanceOf(HoldfastException.class);

@@ -1,6 +1,7 @@
 package io.holdfast.client.plain;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -98,9 +99,7 @@ class WaitingMethodsTest extends WithHost {
   }
 
   private void awaitWaiting(String name, long calls) {
-    while (!detail(name, "waiting").equals(calls)) {
-      Thread.onSpinWait();
-    }
+    until(calls + " waiting calls", () -> detail(name, "waiting").equals(calls));
   }
 
   private void assertNextItemArrives(String name) {
