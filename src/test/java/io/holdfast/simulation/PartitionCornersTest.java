@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.store.StoreAudit;
 import io.holdfast.error.ErrorCode;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
+import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Partition;
 import io.holdfast.host.objects.ReplayedState;
+import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.ScratchDirectory;
+import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Dropped;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
+import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
@@ -29,8 +35,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +85,43 @@ class PartitionCornersTest {
       cluster.world.until("the next message arrives", 10_000, () -> target.ids.size() > 1);
       assertThat(target.ids).containsExactly("first", "second");
     });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasureRemovesTheAnswersThatAnotherPartitionHasReceived(boolean losesLeader) {
+    script(PARTITIONS, cluster -> {
+      World world = cluster.world;
+      world.until("the type is known", FOR_EVER_MS, () -> cluster.promises.layout().spreadsActor("courier/0"));
+      int own = cluster.promises.layout().partitionOf("courier/0");
+      int other = (own + 1) % PARTITIONS;
+      String name = cluster.nameIn(other, "ledger");
+      cluster.create(Ledger.TYPE.name(), name);
+      Supplier<Partition> target = () -> StoreAudit.field(cluster.consensus(other).leader(), "replica");
+      for (String id : List.of("before an erasure", "after one")) {
+        Future<?> arrived = Future.future(done -> cluster.onWrite = (log, record) -> {
+          if (record instanceof TurnRecord turn && turn.object().equals(name)) {
+            done.tryComplete();
+          }
+        });
+        cluster.leader(own).call(Caller.anonymous(), "courier/0", "bring", Value.of(name), Value.of(id), Value.of(0));
+        world.await("the message " + id, arrived);
+        assertThat(world.await("a snapshot", answersOf(name, target.get().capture()))).hasSize(1);
+        world.run(100); // the sender stores the answer
+        if (losesLeader) {
+          cluster.stop(own);
+          cluster.consensus(own).holdElections(false);
+        }
+        Scheduler core = cluster.leader(other).core.scheduler();
+        world.await("an erasure", core.ask(() -> target.get().storeWhatIsNeedless(core).mapEmpty()));
+        assertThat(world.await("a snapshot", answersOf(name, target.get().capture()))).isEmpty();
+      }
+    });
+  }
+
+  private static Future<List<Answer>> answersOf(String name, Replica.Capture snapshot) {
+    return snapshot.next().map(Optional::orElseThrow).compose(next -> next.made().object().equals(name)
+        ? Future.succeededFuture(next.answers()) : answersOf(name, snapshot));
   }
 
   @Test

@@ -359,11 +359,27 @@ public final class Partition implements Replica {
     Ledger ofTerm = ledger;
     ActorTable table = actors.tableOf(index).orElse(null);
     if (table == null) {
-      return Future.failedFuture(new Unavailable("partition " + index + " is changing its leader; try again"));
+      return Future.failedFuture(changingLeader());
     }
-    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors()).compose(known -> table.removeDeleted())
+    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors()).compose(known -> ofTerm.fetchOutboxFloors())
+        .compose(stored -> table.removeDeleted())
         .compose(removed -> services.journal().protocol() < FLOORS_SINCE_PROTOCOL ? Future.succeededFuture()
             : ofTerm.keepFloors(table.outboxes.messages.ownFloor()).mapEmpty());
+  }
+
+  /**
+   * At the leader: gives the number below which its actors will send no message again. It stores the number first, or
+   * the next leader could give a lower one to a new message, which its target would refuse.
+   */
+  public Future<Long> storeOutboxFloor() {
+    Ledger ofTerm = ledger;
+    return actors.tableOf(index).map(table -> table.outboxes.messages.ownFloor())
+        .map(floor -> ofTerm.keepFloor(Sender.OWN_OUTBOX, floor).map(floor))
+        .orElseGet(() -> Future.failedFuture(changingLeader()));
+  }
+
+  private Unavailable changingLeader() {
+    return new Unavailable("partition " + index + " is changing its leader; try again");
   }
 
   private Future<Optional<Captured>> next(Iterator<LocalObject> entries) {

@@ -6,6 +6,7 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.Partitions;
+import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.write.ReplicatedLog;
@@ -67,6 +68,8 @@ final class OwnErasures {
     this.hindrance = hindrance;
     messenger.answer(Erase.class, (from, asked) -> Future.succeededFuture(erase(asked.id)));
     messenger.answerAsLeader(Mark.class, partition -> (from, asked) -> mark(partition, asked.isFirst, clock));
+    messenger.answerAsLeader(SessionMessages.AskOutboxFloor.class,
+        partition -> (from, asked) -> partitions.find(partition).orElseThrow().storeOutboxFloor());
   }
 
   private Future<Long> mark(int partition, boolean isFirst, Scheduler clock) {

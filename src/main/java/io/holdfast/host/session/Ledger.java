@@ -2,6 +2,7 @@ package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
+import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.NodeCall;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -299,7 +301,7 @@ public final class Ledger implements SessionLedger {
     return append(new SessionEnded(id));
   }
 
-  Future<Void> keepFloor(Sender.Outbox outbox, long floor) {
+  public Future<Void> keepFloor(Sender.Outbox outbox, long floor) {
     registry.advance(outbox.session(), floor);
     return append(new SessionFloor(outbox.session(), floor));
   }
@@ -308,6 +310,19 @@ public final class Ledger implements SessionLedger {
   public Future<?> learnFloors() {
     all().forEach(this::catchUp);
     return partition == 0 ? Future.succeededFuture() : Future.join(all().map(Session::id).map(questions::add).toList());
+  }
+
+  /**
+   * Asks the other partitions which answers their actors have received, and stores that. By themselves they tell it
+   * only at their next sweep, and not at all if their leader changes first. A leader of an older version cannot say.
+   */
+  public Future<?> fetchOutboxFloors() {
+    return Future.all(IntStream.range(0, messenger.partitions()).filter(other -> other != partition)
+        .mapToObj(other -> messenger.askLeader(other, new SessionMessages.AskOutboxFloor()).compose(
+            floor -> keepFloor(new Sender.OtherOutbox(other), floor),
+            e -> e instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(new Unavailable(
+                "partition " + other + " has not said which answers it still needs: " + e.getMessage()))))
+        .toList());
   }
 
   /**

@@ -101,6 +101,11 @@ public final class SessionMessages {
   public record OutboxFloor(int partition, long floor) implements Message<Void> {
   }
 
+  /** Asks a partition for its {@link OutboxFloor}. */
+  @Topic("messages.ask-floor")
+  public record AskOutboxFloor() implements Message<Long> {
+  }
+
   // ---------------------------------------------------------------- their parts and answers
 
   /** @param connections how many the session has had */

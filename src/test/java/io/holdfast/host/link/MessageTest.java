@@ -69,6 +69,7 @@ class MessageTest {
         layout.actors(type)
         layout.begin(partitions)
         layout.exchange(layout)
+        messages.ask-floor()
         messages.floor(partition, floor)
         migration.admit(type) (name, revision, schemas[], storedVersion)
         migration.begin(type, to)
