@@ -2,6 +2,7 @@ package io.holdfast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +33,8 @@ class HouseRulesTest {
   static void readSources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (Path root : ROOTS) {
-      try (Stream<Path> files = Files.walk(root)) {
-        files.filter(Files::isRegularFile).filter(file -> LANGUAGES.contains(ending(file)))
-            .filter(file -> !file.toString().contains("node_modules")).forEach(sources::add);
-      }
+      Directories.walk(root).filter(Files::isRegularFile).filter(file -> LANGUAGES.contains(ending(file)))
+          .filter(file -> !file.toString().contains("node_modules")).forEach(sources::add);
     }
     for (Path file : sources) {
       LINES.put(file, Files.readAllLines(file));

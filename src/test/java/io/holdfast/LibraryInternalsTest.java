@@ -2,13 +2,13 @@ package io.holdfast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the table "Internals of libraries" in CONTRIBUTING.md in step with the code. */
@@ -47,9 +47,7 @@ class LibraryInternalsTest {
   }
 
   private static List<Path> sources(String root) throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of(root))) {
-      return files.filter(file -> file.toString().endsWith(".java")).toList();
-    }
+    return Directories.walk(Path.of(root)).filter(file -> file.toString().endsWith(".java")).toList();
   }
 
   private static String className(Path file) {

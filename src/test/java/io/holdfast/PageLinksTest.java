@@ -2,6 +2,7 @@ package io.holdfast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Readers of the manual find what its links promise. */
@@ -32,10 +32,9 @@ class PageLinksTest {
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("CHANGELOG.md")));
     for (Path root : ROOTS) {
-      try (Stream<Path> files = Files.walk(root)) {
-        files.filter(file -> file.toString().endsWith(".md") && !file.toString().contains("node_modules"))
-            .forEach(pages::add);
-      }
+      Directories.walk(root)
+          .filter(file -> file.toString().endsWith(".md") && !file.toString().contains("node_modules"))
+          .forEach(pages::add);
     }
     return pages;
   }
@@ -115,10 +114,8 @@ class PageLinksTest {
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String root : List.of("src/main", "clients/python/holdfast", "clients/node/lib", "conf", "examples")) {
-      try (Stream<Path> files = Files.walk(Path.of(root))) {
-        files.filter(file -> file.toString().matches(".*\\.(java|py|m?js|ya?ml|service)")
-            && !file.toString().contains("node_modules")).forEach(sources::add);
-      }
+      Directories.walk(Path.of(root)).filter(file -> file.toString().matches(".*\\.(java|py|m?js|ya?ml|service)")
+          && !file.toString().contains("node_modules")).forEach(sources::add);
     }
     return sources;
   }

@@ -4,6 +4,7 @@ import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,9 +53,7 @@ class UsersFileTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-------");
     users.without("ana").write(file());
     assertThat(UsersFile.read(file(), "users.json").users()).containsOnlyKeys("bob");
-    try (Stream<Path> left = Files.list(directory)) {
-      assertThat(left).containsExactly(file());
-    }
+    assertThat(Directories.list(directory)).containsExactly(file());
   }
 
   @ParameterizedTest

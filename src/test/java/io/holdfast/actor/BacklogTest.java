@@ -26,6 +26,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Arguments;
@@ -314,10 +315,8 @@ class BacklogTest {
   void aRebuiltFileHasTheMessagesOfActorsInTheHeapAndOnDisk() throws IOException {
     List<String> ids = sendAll(Way.MESSAGE, 2, 1);
     call("script/0", "notes");
-    try (Stream<Path> files = Files.list(directory)) {
-      Path file = files.findAny().orElseThrow();
-      Files.write(file, new byte[(int) Files.size(file)]);
-    }
+    Path file = Directories.list(directory).findAny().orElseThrow();
+    Files.write(file, new byte[(int) Files.size(file)]);
     life.table.file.verify(bytes -> { });
     assertThat(life.table.file.isLost()).isTrue();
 

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.KeptHost;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateForm;
 import io.holdfast.model.StateVersion;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the callbacks of a returned Future change is stored, even if another thread has completed it very early. */
 class CallbackOrderTest {
+  @Closing
   private static KeptHost kept;
 
   public record Total(int count) {
@@ -127,11 +128,6 @@ class CallbackOrderTest {
     kept = KeptHost.start(data);
     kept.host().vertx().deployVerticle(Actors.of(EagerActor.class, EagerActorWithEntries.class)).await();
     kept.host().deployPlain("plain", new EagerPlain()).await();
-  }
-
-  @AfterAll
-  static void stop() {
-    kept.close();
   }
 
   static List<String> objects() {

@@ -3,6 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
@@ -42,9 +43,7 @@ class OddActorsTest {
 
   @BeforeAll
   static void compile() throws IOException {
-    try (Stream<Path> files = Files.list(ODD)) {
-      javac("lenient", files.filter(file -> file.toString().endsWith(".java")));
-    }
+    javac("lenient", Directories.list(ODD).filter(file -> file.toString().endsWith(".java")));
     javac("strict", Stream.of(Files.writeString(work.resolve("OddActor.java"),
         Files.readString(ODD.resolve("OddActor.java"))
         .replace("public abstract class", "@" + Strict.class.getName() + " public abstract class"))));

@@ -20,8 +20,10 @@ import io.holdfast.journal.LogRetention;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.format.PastEntries;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Replays;
 import io.holdfast.overview.BackupStatus;
 import io.holdfast.overview.Finding;
 import io.holdfast.overview.HostErasure;
@@ -139,9 +141,7 @@ class ArchiveTest {
   }
 
   private List<Path> files() throws IOException {
-    try (Stream<Path> all = Files.walk(location)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
-    }
+    return Directories.walk(location).filter(Files::isRegularFile).sorted().toList();
   }
 
   /** Has the host write a snapshot, and delete the log that it replaces. */
@@ -655,11 +655,7 @@ class ArchiveTest {
     backUp(1);
     host.close();
     host = null;
-    try (Stream<Path> all = Files.walk(data)) {
-      for (Path file : all.toList()) {
-        Files.copy(file, directory.resolve("copy").resolve(data.relativize(file)));
-      }
-    }
+    Replays.copy(data, directory.resolve("copy"));
     startHost(data);
     LongStream.range(0, 5).forEach(each -> host.call("d", "set", "lost", each));
     backUp(2);

@@ -1,7 +1,6 @@
 package io.holdfast.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.access.NamePattern;
 import io.holdfast.access.Permission;
@@ -206,9 +205,8 @@ class AccessTest extends BridgeUsers {
 
   @Test
   void thePythonClientLogsInAsAUser() throws Exception {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(found -> found.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    PythonScript.unittest(python.get(), Map.of("HOLDFAST_TEST_HOST", "127.0.0.1:" + bridge().port(),
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
+    PythonScript.unittest(python, Map.of("HOLDFAST_TEST_HOST", "127.0.0.1:" + bridge().port(),
         "HOLDFAST_TEST_KEY", ANAS_KEY, "HOLDFAST_TEST_USER", "ana"), 60, "tests.test_users");
     assertThat(call(client(), "jobs/python", "size")).isEqualTo(1);
   }

@@ -1,5 +1,6 @@
 package io.holdfast.bridge;
 
+import static io.holdfast.kit.HeapUse.usedHeap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -187,12 +188,6 @@ class HostileFramesTest extends BridgeHost {
     assertThat(client().ask("echo", new JsonObject().put("still", "here")).getJsonObject("body"))
         .isEqualTo(new JsonObject().put("still", "here"));
     assertThat(usedHeap() - before).as("heap that " + FRAMES + " frames left in use").isLessThan(LEFT_OVER);
-  }
-
-  private static long usedHeap() {
-    System.gc();
-    Runtime runtime = Runtime.getRuntime();
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 
   /** Sends it all, then reads up to the pong that ends it. @return whether the connection is still of use */

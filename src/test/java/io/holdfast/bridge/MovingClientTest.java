@@ -17,7 +17,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The Java client leaves its host when another one advises it to, and only then. */
@@ -26,13 +25,8 @@ class MovingClientTest {
   /** So long that the client does not give up a silent host by itself. */
   private static final long LEASE_MS = 60_000;
 
-  private Vertx vertx;
+  private final Vertx vertx = Vertx.vertx();
   private SharedObjects objects;
-
-  @BeforeEach
-  void begin() {
-    vertx = Vertx.vertx();
-  }
 
   @AfterEach
   void end() {

@@ -35,13 +35,12 @@ class ReceivedResultsTest {
 
   private final Map<String, BiConsumer<JsonObject, Connection>> script = new ConcurrentHashMap<>();
   private final Map<String, Promise<JsonObject>> awaited = new ConcurrentHashMap<>();
-  private Vertx vertx;
+  private final Vertx vertx = Vertx.vertx();
   private ScriptedHost host;
   private SharedObjects objects;
 
   @BeforeEach
   void begin() {
-    vertx = Vertx.vertx();
     script.put("create", (frame, from) -> from.result(frame, ScriptedHost.made(frame, 5)));
   }
 

@@ -3,7 +3,6 @@ package io.holdfast.bridge;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.BridgePath;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,9 +46,8 @@ class TlsTest extends BridgeHost {
 
   @Test
   void thePythonClientSpeaksIt() throws IOException {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(found -> found.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    PythonScript.unittest(python.get(), Map.of("HOLDFAST_TEST_HOST", "localhost:" + bridge().port(),
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
+    PythonScript.unittest(python, Map.of("HOLDFAST_TEST_HOST", "localhost:" + bridge().port(),
         "HOLDFAST_TEST_KEY", new String(RawClient.KEY, StandardCharsets.UTF_8),
         "HOLDFAST_TEST_CERTIFICATE", certificates.certificate("host")), 60, "tests.test_tls");
   }

@@ -60,9 +60,7 @@ class ActorClientsIT {
 
   private static void allow(String user, String... permission) throws Exception {
     succeeded(CommandRun.run(directory, Map.of(), "users", "add", user, "--key-file", user + ".key"));
-    List<String> line = new ArrayList<>(List.of("users", "allow", user));
-    line.addAll(List.of(permission));
-    succeeded(CommandRun.run(directory, Map.of(), line.toArray(String[]::new)));
+    succeeded(CommandRun.run(directory, Map.of(), List.of("users", "allow", user), permission));
   }
 
   private static void runs(CommandRun program) throws Exception {

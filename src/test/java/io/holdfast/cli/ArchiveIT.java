@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
@@ -45,17 +46,14 @@ class ArchiveIT {
 
   @BeforeEach
   void unpack() throws Exception {
-    Path archive;
-    try (Stream<Path> files = Files.list(Path.of("target"))) {
-      archive = files.filter(file -> file.getFileName().toString().matches("holdfast-.*\\.tar\\.gz")).findFirst()
-          .orElseThrow().toAbsolutePath();
-    }
+    Path archive = Directories.list(Path.of("target"))
+        .filter(file -> file.getFileName().toString().matches("holdfast-.*\\.tar\\.gz"))
+        .findFirst().orElseThrow().toAbsolutePath();
     home = directory.resolve("home");
     Files.createDirectories(home.resolve(".cache/holdfast"));
     run(List.of("tar", "-xzf", archive.toString()));
-    try (Stream<Path> files = Files.list(directory)) {
-      release = files.filter(file -> file.getFileName().toString().startsWith("holdfast-")).findFirst().orElseThrow();
-    }
+    release = Directories.list(directory).filter(file -> file.getFileName().toString().startsWith("holdfast-"))
+        .findFirst().orElseThrow();
     run(List.of("chmod", "-R", "a-w", release.toString()));
     if (ROOT) {
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

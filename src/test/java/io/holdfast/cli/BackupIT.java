@@ -8,6 +8,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.KeptHost;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,10 +122,8 @@ class BackupIT {
       assertThat(run("call", "--at", at, "", "backup").out().get(0)).contains("journal.json");
     }
     assertThat(run("journal", "export", "--at", at, "fifth").onlyError()).contains("already has 4 backups");
-    try (Stream<Path> files = Files.list(directory)) {
-      assertThat(files.map(file -> file.getFileName().toString())).noneMatch(name -> name.startsWith(".")
-          || name.equals("fifth"));
-    }
+    assertThat(Directories.list(directory).map(file -> file.getFileName().toString()))
+        .noneMatch(name -> name.startsWith(".") || name.equals("fifth"));
   }
 
   private static long number(Value value) {

@@ -1,7 +1,6 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
@@ -71,7 +70,7 @@ class ClusterGuideIT {
 
   @Test
   void threeHostsAnswerAtEveryListenerAndSurviveTheLossOfOne() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "Python is not installed");
+    PythonScript.assumeNewest();
     Matcher section = SECTION.matcher(Files.readString(Path.of("docs/cluster.md")));
     assertThat(section.find()).isTrue();
     List<String> blocks = ReadmeIT.blocks("bash", atFreePorts(ports, section.group()));

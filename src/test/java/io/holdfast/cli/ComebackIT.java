@@ -8,6 +8,7 @@ import io.holdfast.actor.Shop;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,9 +103,8 @@ class ComebackIT {
     for (TestHost machine : machines) {
       until("all have their copies",
           () -> succeeded(client.run("cluster status")).text().contains("survives the loss of any one"));
-      try (Stream<Path> files = Files.list(machine.data().resolve("journal/scratch"))) {
-        assertThat(files.filter(file -> file.toFile().delete()).count()).isPositive();
-      }
+      assertThat(Directories.list(machine.data().resolve("journal/scratch"))
+          .filter(file -> file.toFile().delete()).count()).isPositive();
       int goal = taken.size() + JOBS / 4;
       until("the queue goes on", () -> {
         if (taken.size() < goal) { // it may be asked once more

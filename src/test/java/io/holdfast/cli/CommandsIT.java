@@ -37,9 +37,7 @@ class CommandsIT {
 
   /** Runs the command in process, which is much faster; the exit code and output are the same. */
   private static Ended run(Map<String, String> environment, String command, String... arguments) throws Exception {
-    List<String> line = new ArrayList<>(List.of(command, "--at", bridge));
-    line.addAll(List.of(arguments));
-    return CommandRun.run(directory, environment, line.toArray(new String[0]));
+    return CommandRun.run(directory, environment, List.of(command, "--at", bridge), arguments);
   }
 
   private static Ended call(String... arguments) throws Exception {

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -33,8 +34,7 @@ class CompletionCommandTest {
   Path directory;
 
   private Ended ask(String shell, String commands) throws Exception {
-    Ended printed = CommandRun.run(directory, Map.of(), "completion");
-    assertThat(printed.code()).as("%s", printed).isZero();
+    Ended printed = succeeded(CommandRun.run(directory, Map.of(), "completion"));
     Files.writeString(directory.resolve("script"), String.join("\n", printed.out()) + "\n");
     return CommandRun.program(directory, Map.of(), List.of(shell, "-c", commands)).ended();
   }

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.json.JsonObject;
@@ -273,9 +273,7 @@ class CurlIT {
   }
 
   private static String output(CommandRun process) throws Exception {
-    Ended ended = process.ended();
-    assertThat(ended.code()).as("%s", ended).isZero();
-    return String.join("\n", ended.out());
+    return String.join("\n", succeeded(process.ended()).out());
   }
 
   /** The launcher makes no class archive, because the directory for it does not exist. */

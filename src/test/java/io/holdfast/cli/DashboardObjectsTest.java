@@ -16,6 +16,7 @@ import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
 import io.holdfast.http.Program;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.Operation;
@@ -35,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +48,7 @@ class DashboardObjectsTest {
   private static final String KEY = "the shared key of this test";
   private static final String ANAS_KEY = "the-key-that-only-ana-has";
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private int port;
 
@@ -123,11 +124,6 @@ class DashboardObjectsTest {
 
   private static Permission permission(String object, String operation) {
     return new Permission(List.of(new NamePattern(object)), List.of(), List.of(operation, "find"));
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private String address() {

@@ -10,6 +10,7 @@ import io.holdfast.cluster.NumberedJobs;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.Filler;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.SmallDisk;
@@ -259,11 +260,8 @@ class DiskIT {
       host.terminate();
       host.ended();
     }
-    Path log;
-    try (var files = Files.walk(data)) {
-      log = files.filter(file -> file.getFileName().toString().startsWith("log_"))
-          .max(java.util.Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
-    }
+    Path log = Directories.walk(data).filter(file -> file.getFileName().toString().startsWith("log_"))
+        .max(java.util.Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
     byte[] bytes = Files.readAllBytes(log);
     bytes[600] ^= 1;
     Files.write(log, bytes);

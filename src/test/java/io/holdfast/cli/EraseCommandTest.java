@@ -57,7 +57,7 @@ class EraseCommandTest {
     addresses.delete("ann").await();
   }
 
-  private static String said(int code, Ended ended) {
+  static String said(int code, Ended ended) {
     assertThat(ended.code()).as("%s", ended).isEqualTo(code);
     return String.join("\n", ended.out()) + String.join("\n", ended.err());
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.bridge.Certificates;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.server.settings.ArgumentText;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Declaration;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -35,9 +35,7 @@ class HandwrittenInputTest {
 
   private Ended check(String configuration, String... arguments) throws Exception {
     Files.writeString(directory.resolve("h.json"), configuration);
-    List<String> command = new ArrayList<>(List.of("serve", "--check", "--config", "h.json"));
-    command.addAll(List.of(arguments));
-    return CommandRun.run(directory, Map.of(), command.toArray(String[]::new));
+    return CommandRun.run(directory, Map.of(), List.of("serve", "--check", "--config", "h.json"), arguments);
   }
 
   @Test
@@ -61,9 +59,7 @@ class HandwrittenInputTest {
         line -> assertThat(line).contains("h.json: tls.key").contains("tls.certificate"),
         line -> assertThat(line).contains("h.json: access.users").contains("nobody.json"),
         line -> assertThat(line).contains("--authkey-file"));
-    try (var files = Files.list(directory)) {
-      assertThat(files).containsExactly(directory.resolve("h.json"));
-    }
+    assertThat(Directories.list(directory)).containsExactly(directory.resolve("h.json"));
   }
 
   @Test

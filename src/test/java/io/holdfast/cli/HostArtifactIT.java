@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -101,8 +102,7 @@ class HostArtifactIT {
 
   private void build(String command) throws Exception {
     Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Shop.java"), PROGRAM);
-    Ended built = shell(MavenRepository.in(directory), command).ended(CommandRun.BUILD_S);
-    assertThat(built.code()).as("%s", built).isZero();
+    Ended built = succeeded(shell(MavenRepository.in(directory), command).ended(CommandRun.BUILD_S));
     List<String> tested = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(entry -> new File(entry).getName()).toList();
     List<String> resolved = List.of(directory.resolve("lib").toFile().list());

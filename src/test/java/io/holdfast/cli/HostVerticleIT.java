@@ -12,6 +12,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.ClusterHost;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.ReleaseTest;
@@ -40,7 +41,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,15 +52,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsCluster(electionTimeoutMs = 3_000) // so an election cannot pass for a hand-over
 @Tag("lane:guides") @Tag("host/network") @Tag("server")
 class HostVerticleIT {
+  @Closing
   private final List<Vertx> instances = new ArrayList<>();
   private final List<String> members = new ArrayList<>();
   @TempDir
   private Path directory;
-
-  @AfterEach
-  void close() {
-    instances.forEach(vertx -> await(vertx.close()));
-  }
 
   private Vertx plain() {
     Vertx vertx = Vertx.vertx();

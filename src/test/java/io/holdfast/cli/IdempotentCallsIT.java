@@ -5,12 +5,12 @@ import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.http.Program;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -29,9 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,30 +66,25 @@ class IdempotentCallsIT {
     }
   }
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private PythonScript.Interpreter python;
+  @Closing
   private TestHost host;
+  @Closing
   private CommandRun worker;
   private Program http;
   private SharedObjects objects;
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    python = PythonScript.newest().filter(newest -> newest.isAtLeast(9)).orElse(null);
-    assumeTrue(python != null, "no Python 3.9 or later is installed");
+    python = PythonScript.assumeForClient();
     host = ServedShop.host(directory, "--actors", PurseActor.class.getName(), "--http", "127.0.0.1:0").start();
     worker = CommandRun.fork(Path.of("src/test/python"), environment(), "worker", "purses", "--at",
         host.at("python"), "--processes", "1");
     http = new Program(vertx, host.port("http")).signedIn();
     objects = await(SharedObjects.connect(vertx, host.at("bridge"), TestHost.KEY));
     until("the worker has offered its class", () -> http.get("/api/objects/python_purse/1").status() == 200);
-  }
-
-  @AfterAll
-  void stop() {
-    await(vertx.close());
-    Optional.ofNullable(worker).ifPresent(CommandRun::close);
-    Optional.ofNullable(host).ifPresent(TestHost::close);
   }
 
   private Map<String, String> environment() {

@@ -1,10 +1,12 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
@@ -107,8 +109,7 @@ class JavaArtifactIT {
     assertThat(commands).hasSize(2);
 
     Map<String, String> own = MavenRepository.in(directory);
-    Ended copied = shell(own, commands.get(0)).ended(CommandRun.BUILD_S);
-    assertThat(copied.code()).as("%s", copied).isZero();
+    Ended copied = succeeded(shell(own, commands.get(0)).ended(CommandRun.BUILD_S));
     try (TestHost host = TestHost.serve(directory, "--python", "off")) {
       Ended client = shell(own, commands.get(1).replace("127.0.0.1:7870", host.at("bridge"))).ended();
       assertThat(client.out()).as("%s", client).containsExactly(commands.get(1).replaceAll(".* # ", ""));
@@ -138,12 +139,10 @@ class JavaArtifactIT {
   }
 
   private void requireFewAndFittingJars() throws IOException {
-    try (Stream<Path> files = Files.list(directory.resolve("target/dependency"))) {
-      List<File> jars = files.map(Path::toFile).toList();
-      assertThat(jars.stream().mapToLong(File::length).sum()).as("%s", jars).isLessThanOrEqualTo(MOST_BYTES);
-      assertThat(jars.stream().map(File::getName).filter(name -> name.matches("jackson-(core|databind)-.*"))
-          .map(name -> name.replaceAll(".*-", "")).distinct()).as("versions of Jackson").hasSize(1);
-    }
+    List<File> jars = Directories.list(directory.resolve("target/dependency")).map(Path::toFile).toList();
+    assertThat(jars.stream().mapToLong(File::length).sum()).as("%s", jars).isLessThanOrEqualTo(MOST_BYTES);
+    assertThat(jars.stream().map(File::getName).filter(name -> name.matches("jackson-(core|databind)-.*"))
+        .map(name -> name.replaceAll(".*-", "")).distinct()).as("versions of Jackson").hasSize(1);
   }
 
   private static String version(String library) throws IOException {

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.cli.ShopExample.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -9,7 +10,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,6 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @ReleaseTest
 @Tag("lane:commands") @Tag("client")
 class JavaPageTest {
-  private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)\n```", Pattern.DOTALL);
   /** What the text around the code speaks of. */
   private static final String SURROUNDINGS = """
       import io.holdfast.bridge.*;
@@ -58,10 +57,6 @@ class JavaPageTest {
 
   @TempDir
   Path directory;
-
-  private static List<String> blocks(String page) throws Exception {
-    return BLOCK.matcher(Files.readString(Path.of(page))).results().map(block -> block.group(1)).toList();
-  }
 
   @Test
   void theCodeCompiles() throws Exception {

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.until;
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -38,15 +38,11 @@ class JournalCommandTest {
   Path directory;
 
   private Ended journal(String... arguments) throws Exception {
-    List<String> all = new ArrayList<>(List.of("journal"));
-    all.addAll(List.of(arguments));
-    return CommandRun.run(directory, Map.of(), all.toArray(new String[0]));
+    return CommandRun.run(directory, Map.of(), List.of("journal"), arguments);
   }
 
   private Ended done(String... arguments) throws Exception {
-    Ended ended = journal(arguments);
-    assertThat(ended.code()).as("%s", ended).isZero();
-    return ended;
+    return succeeded(journal(arguments));
   }
 
   private String refused(String... arguments) throws Exception {

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +62,7 @@ class JsonLogIT {
 
   @Test
   void eachLineIsJsonAndEachActNamesItsUserWhicheverEntranceItCameThrough() throws Exception {
-    Assumptions.assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
+    PythonScript.assumeNewest();
     try (CommandRun host = serve()) {
       JsonObject ready = host.awaitReady();
       SharedObjects ana = await(SharedObjects.connect(vertx, BridgeAddress.of(ready.getString("bridge"), ANAS_KEY)

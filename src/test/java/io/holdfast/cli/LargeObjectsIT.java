@@ -3,11 +3,11 @@ package io.holdfast.cli;
 import static io.holdfast.kit.TestHost.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,9 @@ class LargeObjectsIT {
 
   @TempDir
   Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private TestHost host;
   private String bridge;
   private SharedObjects objects;
@@ -52,12 +53,6 @@ class LargeObjectsIT {
         .asProcess("-Xmx96m", "-XX:-UseSerialGC", "-XX:+UseG1GC").start();
     bridge = host.at("bridge");
     objects = SharedObjects.connect(vertx, bridge, KEY).await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
-    host.close();
   }
 
   private String top() throws Exception {
@@ -109,9 +104,8 @@ class LargeObjectsIT {
 
   @Test
   void pythonReadsInPages() throws Exception {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(one -> one.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    PythonScript.unittest(python.get(), Map.of("HOLDFAST_TEST_SHORT_FRAMES", bridge, "HOLDFAST_TEST_KEY", KEY), 200,
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
+    PythonScript.unittest(python, Map.of("HOLDFAST_TEST_SHORT_FRAMES", bridge, "HOLDFAST_TEST_KEY", KEY), 200,
         "tests.test_pages");
   }
 

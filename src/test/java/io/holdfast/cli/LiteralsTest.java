@@ -2,7 +2,6 @@ package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
@@ -12,6 +11,7 @@ import io.holdfast.cli.terminal.LiteralText;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.model.JavaValues;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +47,7 @@ class LiteralsTest {
   private static final List<Object> TIMES = List.of(LocalDateTime.parse("2027-01-31T12:00:01"),
       OffsetDateTime.parse("2027-01-31T12:00:01.000001+02:00"));
 
+  @Closing
   private static Vertx vertx;
   private static SharedObjects objects;
   private static String address;
@@ -84,11 +84,6 @@ class LiteralsTest {
         new BridgeOptions(KEY.getBytes(StandardCharsets.UTF_8)).setAddress("127.0.0.1", 0))).port();
   }
 
-  @AfterAll
-  static void stop() {
-    await(vertx.close());
-  }
-
   static Stream<Object> kinds() {
     return Stream.concat(LITERALS.stream(), TIMES.stream());
   }
@@ -99,7 +94,7 @@ class LiteralsTest {
 
   @Test
   void nodeUsesThemAsKeysAndWritesThemBackUnchanged() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     LITERALS.forEach(each -> await(objects.list("literals", Object.class).append(List.of(each, each.toString()))));
     PythonScript.run(PythonScript.newest().get(), Map.of("PYTHONPATH", "clients/python"),
         Path.of("src/test/python/literals.py"), address, KEY);

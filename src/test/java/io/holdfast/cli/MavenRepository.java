@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.TestExtent;
 import java.io.File;
@@ -53,19 +54,15 @@ final class MavenRepository {
 
   /** JUnit would warn about each of them. */
   static void deleteLinks(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
-        Files.delete(link);
-      }
+    for (Path link : Directories.walk(directory).filter(Files::isSymbolicLink).toList()) {
+      Files.delete(link);
     }
   }
 
   private static void link(Path from, Path to, String except) throws IOException {
     Files.createDirectories(to);
-    try (Stream<Path> files = Files.list(from)) {
-      for (Path file : files.filter(each -> !each.getFileName().toString().equals(except)).toList()) {
-        Files.createSymbolicLink(to.resolve(file.getFileName()), file);
-      }
+    for (Path file : Directories.list(from).filter(each -> !each.getFileName().toString().equals(except)).toList()) {
+      Files.createSymbolicLink(to.resolve(file.getFileName()), file);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.cli.EraseCommandTest.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.NamePattern;
@@ -10,7 +11,6 @@ import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.SecondSavings;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.Closing;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -38,11 +38,6 @@ class MigrateCommandTest {
 
   private Savings savings(int key) {
     return objects.actor(Savings.class, "" + key);
-  }
-
-  private static String said(int code, Ended ended) {
-    assertThat(ended.code()).as("%s", ended).isEqualTo(code);
-    return String.join("\n", ended.out()) + String.join("\n", ended.err());
   }
 
   @Test

@@ -1,10 +1,13 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
@@ -14,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class NodeClientIT {
   @TempDir
   static Path directory;
 
+  @Closing
   private static TestHost host;
   private static String bridge;
 
@@ -42,18 +44,10 @@ class NodeClientIT {
     for (String file : List.of("work.mjs", "ask.mjs", "package.json")) {
       Files.copy(EXAMPLE.resolve(file), directory.resolve(file));
     }
-    Ended packed = npm(List.of("pack", REPOSITORY.resolve("clients/node").toString()));
-    assertThat(packed.code()).as("%s", packed).isZero();
+    Ended packed = succeeded(npm(List.of("pack", REPOSITORY.resolve("clients/node").toString())));
     Ended installed = npm(List.of("install", "--offline", packed.out().get(packed.out().size() - 1)));
     assertThat(installed.code()).as("%s", installed).isZero();
     bridge = host.at("bridge");
-  }
-
-  @AfterAll
-  static void stop() {
-    if (host != null) {
-      host.close();
-    }
   }
 
   private static Ended npm(List<String> arguments) throws Exception {
@@ -65,9 +59,8 @@ class NodeClientIT {
   @Test
   void itsOwnTests() throws Exception {
     List<String> arguments = new ArrayList<>(List.of("--test", "--test-concurrency=4")); // many wait for a lease
-    try (Stream<Path> tests = Files.list(Path.of("clients/node/test"))) {
-      tests.map(Path::toString).filter(name -> name.endsWith(".test.mjs")).forEach(arguments::add);
-    }
+    Directories.list(Path.of("clients/node/test")).map(Path::toString).filter(name -> name.endsWith(".test.mjs"))
+        .forEach(arguments::add);
     assertThat(arguments).hasSizeGreaterThan(3);
     NodeProgram.run(arguments.toArray(String[]::new));
   }

@@ -3,11 +3,11 @@ package io.holdfast.cli;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +30,8 @@ final class OlderVertx {
   /** @param libraries a directory with the jars of that version, and those that it needs */
   static List<String> missingMethods(Path holdfast, Path libraries) throws IOException, ClassNotFoundException {
     List<URL> jars = new ArrayList<>();
-    try (Stream<Path> files = Files.list(libraries)) {
-      for (Path file : files.toList()) {
-        jars.add(file.toUri().toURL());
-      }
+    for (Path file : Directories.list(libraries).toList()) {
+      jars.add(file.toUri().toURL());
     }
     List<String> missing = new ArrayList<>();
     try (URLClassLoader older = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());

@@ -11,6 +11,7 @@ import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.model.Operation;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnOperationsTest {
   @TempDir
   private static Path directory;
+  @Closing
   private static Vertx vertx;
   private static JsonObject config;
 
@@ -131,11 +132,6 @@ class OwnOperationsTest {
         .put("access", JsonObject.of("users", directory.resolve("conf/users.json").toString()));
     await(vertx.deployVerticle(Actors.of(CoinPurseActor.class, TillActor.class, ServedShop.TallyActor.class)));
     await(VerticleHost.deploy(vertx, config));
-  }
-
-  @AfterAll
-  static void stop() {
-    await(vertx.close());
   }
 
   private static Ended users(String words) throws Exception {

@@ -3,7 +3,6 @@ package io.holdfast.cli;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.kit.Closing;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,15 +60,12 @@ class PageIT {
 
   @BeforeAll
   static void start() throws Exception {
-    Optional<PythonScript.Interpreter> installed = PythonScript.newest();
-    assumeTrue(installed.isPresent(), "python3 is not installed");
-    python = installed.get().program();
+    PythonScript.Interpreter installed = PythonScript.assumeNewest();
+    python = installed.program();
     Browser.assumeInstalled();
     for (String[] command : List.of(new String[] {"add", "ana", "--key-file", "ana.key"},
         new String[] {"allow", "ana", "", "reads"}, new String[] {"allow", "ana", "*", "reads"})) {
-      List<String> all = new ArrayList<>(List.of("users"));
-      all.addAll(List.of(command));
-      assertThat(CommandRun.run(directory, Map.of(), all.toArray(String[]::new)).code()).isZero();
+      assertThat(CommandRun.run(directory, Map.of(), List.of("users"), command).code()).isZero();
     }
     Files.writeString(directory.resolve("conf.json"), new JsonObject()
         .put("access", new JsonObject().put("users", "conf/users.json"))

@@ -2,7 +2,6 @@ package io.holdfast.cli;
 
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
@@ -42,8 +41,7 @@ class ProjectsIT {
 
   @Test
   void tasksWaitForAWorkerThatCanImportThem() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "no Python 3.8 or later is installed");
-    Path python = PythonScript.newest().orElseThrow().program();
+    Path python = PythonScript.assumeNewest().program();
     Path other = Files.createDirectory(directory.resolve("other"));
     Files.writeString(other.resolve("shop.py"), "");
     Files.writeString(directory.resolve("conf.json"), "{\"stuck\": {\"deadlockMs\": 100}}");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestHost;
@@ -62,10 +63,8 @@ class ReadmeIT {
 
   @Test
   void everyProgramIsAnExample() throws IOException {
-    List<String> examples;
-    try (Stream<Path> files = Files.walk(Path.of("examples"))) {
-      examples = files.filter(file -> file.toString().matches(".*\\.(java|py)")).map(ReadmeIT::text).toList();
-    }
+    List<String> examples = Directories.walk(Path.of("examples"))
+        .filter(file -> file.toString().matches(".*\\.(java|py)")).map(ReadmeIT::text).toList();
     for (String language : List.of("java", "python")) {
       assertThat(blocks(language)).isNotEmpty().allSatisfy(program -> assertThat(examples)
           .as("an example that ends with%n%s", program).anyMatch(example -> example.endsWith(program + "\n")));

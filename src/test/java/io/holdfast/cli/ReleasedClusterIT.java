@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,8 +81,7 @@ class ReleasedClusterIT {
   }
 
   private void open(String version) throws Exception {
-    PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
-    Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
+    PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
     unpack(version + "/cluster.tar.gz", directory);
     String seed = ClusterOfHosts.freeAddress();
     ClusterOptions options = new ClusterOptions(LOOPBACK, 0, content("secret")).addSeed(seed);
@@ -198,9 +196,7 @@ class ReleasedClusterIT {
   }
 
   private Ended call(String bridge, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("call", "--at", bridge));
-    command.addAll(List.of(arguments));
-    return CommandRun.run(directory, KEY, command.toArray(String[]::new));
+    return CommandRun.run(directory, KEY, List.of("call", "--at", bridge), arguments);
   }
 
   private Vertx join(ClusterOptions options) {

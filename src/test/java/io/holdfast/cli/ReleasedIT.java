@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +89,7 @@ class ReleasedIT {
   }
 
   private void works(String version) throws Exception {
-    PythonScript.Interpreter interpreter = PythonScript.newest().orElse(null);
-    Assumptions.assumeTrue(interpreter != null, "python3 is not installed");
+    PythonScript.Interpreter interpreter = PythonScript.assumeNewest();
     unpack(version);
     Path programs = RELEASED.resolve(version).resolve("programs.jar");
     if (Files.exists(programs)) {

@@ -17,6 +17,7 @@ import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.value.DictValue;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,10 +73,8 @@ class RescueTest {
 
   private List<String> files() throws IOException {
     List<String> all = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(directory.resolve("c"))) {
-      for (Path file : files.sorted().toList()) {
-        all.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
-      }
+    for (Path file : Directories.walk(directory.resolve("c")).sorted().toList()) {
+      all.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
     }
     return all;
   }

@@ -7,7 +7,6 @@ import static io.holdfast.kit.TestHost.KEY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -114,8 +113,7 @@ class RestoredSessionsTest {
   private Value call(Session session, String object, String operation, Object... arguments) {
     TestCall call = new TestCall(object, operation, new Caller(session.id(), "main", ++calls, 1), Call.NO_DEADLINE,
         arguments).confirming();
-    host.host().router().call(call);
-    return await(call.answer(), object + " " + operation);
+    return await(call.sendTo(host.host()), object + " " + operation);
   }
 
   private static long token(Value grant) {
@@ -259,7 +257,7 @@ class RestoredSessionsTest {
   @ReleaseTest
   @Test
   void clientsThatOutliveARestoreLearnOfItAndWorkersComeBack() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     start("data");
     Vertx vertx = Vertx.vertx();
     try (CommandRun node = NodeProgram.start(Path.of("."), "src/test/node/restored.mjs", address(), KEY);

@@ -14,6 +14,7 @@ import io.holdfast.client.ActorPage;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.SharedType;
@@ -28,7 +29,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SearchesPageTest {
   private static final String PAGE = "docs/searches.md";
 
+  @Closing
   private static AnasHost host;
   private static SharedObjects objects;
 
@@ -76,11 +77,6 @@ class SearchesPageTest {
     for (int key = 1; key <= 4; key++) {
       objects.actor(Order.class, "" + key).place(key == 2 ? "bob" : "ann", new BigDecimal("19.90")).await();
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    host.close();
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.holdfast.cli;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Shop;
 import io.holdfast.kit.CommandRun;
@@ -14,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** {@code holdfast serve} with the actors of {@link Shop}, and the programs that call it. */
 final class ServedShop {
@@ -64,10 +61,9 @@ final class ServedShop {
 
   /** Starts a part of a script of {@code src/test/python}, which connects to that listener. */
   static CommandRun python(TestHost host, String script, String listener, String part) throws Exception {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
     return CommandRun.program(Path.of("."), Map.of(AuthKey.VARIABLE, TestHost.KEY, "PYTHONPATH", "clients/python"),
-        List.of(python.get().program().toString(), "src/test/python/" + script, host.at(listener), part));
+        List.of(python.program().toString(), "src/test/python/" + script, host.at(listener), part));
   }
 
   static CommandRun node(TestHost host, String part) throws Exception {

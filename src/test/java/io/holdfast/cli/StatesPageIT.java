@@ -11,6 +11,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Internal;
 import io.holdfast.model.ObjectCall;
@@ -27,7 +28,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,9 @@ class StatesPageIT {
 
   @TempDir
   private static Path profile;
+  @Closing
   private static Browser browser;
+  @Closing
   private static Vertx vertx;
   private static Host host;
   private static SharedObjects objects;
@@ -125,14 +127,6 @@ class StatesPageIT {
     browser.open(address);
     browser.find("input[name=key]").sendKeys(KEY, Keys.ENTER);
     browser.awaitHeading("Nothing is stuck");
-  }
-
-  @AfterAll
-  static void stop() {
-    if (browser != null) {
-      browser.close();
-      await(vertx.close());
-    }
   }
 
   private static Bill opened(String key) {

@@ -84,7 +84,7 @@ class StockProgramNamesTest {
 
   @Test
   void holdfastsOwnClientHasThemToo() throws Exception {
-    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
+    PythonScript.assumeForClient();
     Path key = Files.writeString(directory.resolve("key"), "the key\n");
     Path script = Files.writeString(directory.resolve("page.py"), """
         import os, sys, holdfast

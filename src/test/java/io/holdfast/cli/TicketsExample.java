@@ -2,8 +2,8 @@ package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,9 +24,7 @@ public final class TicketsExample {
   }
 
   private static List<Path> sources(String directory) throws IOException {
-    try (Stream<Path> files = Files.walk(DIRECTORY.resolve(directory))) {
-      return files.filter(file -> file.toString().endsWith(".java")).toList();
-    }
+    return Directories.walk(DIRECTORY.resolve(directory)).filter(file -> file.toString().endsWith(".java")).toList();
   }
 
   /** With its unit tests. */

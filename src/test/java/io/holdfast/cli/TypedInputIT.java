@@ -1,13 +1,12 @@
 package io.holdfast.cli;
 
-import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.http.Program;
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.LongTest;
@@ -26,13 +25,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -119,10 +116,13 @@ class TypedInputIT {
     }
   }
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final List<Input> inputs = new ArrayList<>();
   private SoftAssertions softly = new SoftAssertions();
+  @Closing
   private TestHost host;
+  @Closing
   private CommandRun worker;
   private Program http;
 
@@ -140,12 +140,11 @@ class TypedInputIT {
         }
       }
     }
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
     host = ServedShop.host(directory, "--actors", Samples.SamplesActor.class.getName(), "--http", "127.0.0.1:0")
         .start();
     worker = CommandRun.fork(Path.of("src/test/python"), Map.of(AuthKey.VARIABLE, TestHost.KEY,
-        "PATH", python.get().program().getParent() + File.pathSeparator + System.getenv("PATH"),
+        "PATH", python.program().getParent() + File.pathSeparator + System.getenv("PATH"),
         "PYTHONPATH", Path.of("clients/python").toAbsolutePath().toString(), "PYTHONDONTWRITEBYTECODE", "1"),
         "worker", "samples", "--at", host.at("python"), "--processes", "1");
     http = new Program(vertx, host.port("http")).signedIn();
@@ -164,13 +163,6 @@ class TypedInputIT {
     SoftAssertions all = softly;
     softly = new SoftAssertions();
     all.assertAll();
-  }
-
-  @AfterAll
-  void stop() {
-    Stream.of(worker).filter(started -> started != null).forEach(CommandRun::close);
-    Optional.ofNullable(host).ifPresent(TestHost::close);
-    await(vertx.close());
   }
 
   private List<Input> inputs(Predicate<Input> chosen) {

@@ -1,5 +1,6 @@
 package io.holdfast.cli;
 
+import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.access.UsersFile;
@@ -8,7 +9,6 @@ import io.holdfast.kit.CommandRun.Ended;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,15 +19,11 @@ class UsersCommandTest {
   Path directory;
 
   private Ended users(String... arguments) throws Exception {
-    List<String> all = new ArrayList<>(List.of("users"));
-    all.addAll(List.of(arguments));
-    return CommandRun.run(directory, Map.of(), all.toArray(new String[0]));
+    return CommandRun.run(directory, Map.of(), List.of("users"), arguments);
   }
 
   private List<String> done(String... arguments) throws Exception {
-    Ended ended = users(arguments);
-    assertThat(ended.code()).as("%s", ended).isZero();
-    return ended.out();
+    return succeeded(users(arguments)).out();
   }
 
   private String failed(int code, String... arguments) throws Exception {

@@ -18,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,19 +79,18 @@ class WheelsIT {
   /** As after "pip install git+…": only what git keeps is there. Maven is a script here, which makes another jar. */
   @Test
   void theWheelOfSourcesThatWereNeverBuiltRunsMaven() throws Exception {
-    Optional<Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
+    Interpreter python = PythonScript.assumeForClient();
     Path sources = Files.createDirectory(directory.resolve("sources"));
     for (String file : List.of("pom.xml", "holdfast", "conf/logback.xml", "clients/python/server/pyproject.toml",
         "clients/python/server/hatch_build.py", "clients/python/server/holdfast_server/__init__.py")) {
       Files.createDirectories(sources.resolve(file).getParent());
       Files.copy(Path.of(file), sources.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
-    Path tools = toolsWithoutJava(python.get());
+    Path tools = toolsWithoutJava(python);
     for (String tool : List.of("java", "javac")) {
       tool(tools, tool, Path.of(System.getProperty("java.home"), "bin", tool).toString());
     }
-    List<String> command = List.of(python.get().program().toString(), "-m", "pip", "wheel", "--retries", "0",
+    List<String> command = List.of(python.program().toString(), "-m", "pip", "wheel", "--retries", "0",
         "--no-deps", "--wheel-dir", directory.toString(), sources.resolve("clients/python/server").toString());
     Ended refused = run(directory, tools.toString(), command);
     assumeTrue(refused.err().stream().noneMatch(line -> line.contains("No matching distribution found for hatchling")),
@@ -114,10 +112,9 @@ class WheelsIT {
 
   @Test
   void movedProgramsAlwaysGiveTheSameResultWithoutJavaOnThePath() throws Exception {
-    Optional<Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    Path tools = toolsWithoutJava(python.get());
-    Path wheels = buildWheels(python.get());
+    Interpreter python = PythonScript.assumeForClient();
+    Path tools = toolsWithoutJava(python);
+    Path wheels = buildWheels(python);
     Path home = Files.createDirectory(directory.resolve("home"));
     Ended ended = run(home, tools.toString(), List.of(SCRIPT.toString(), wheels.toString()));
     assertThat(ended.code()).as("%s", ended).isZero();

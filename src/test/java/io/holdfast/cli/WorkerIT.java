@@ -1,7 +1,6 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
@@ -31,7 +30,7 @@ class WorkerIT {
 
   @BeforeAll
   static void needsPython() {
-    assumeTrue(PythonScript.newest().isPresent(), "no Python 3.8 or later is installed");
+    PythonScript.assumeNewest();
   }
 
   private Ended run(String... arguments) throws Exception {

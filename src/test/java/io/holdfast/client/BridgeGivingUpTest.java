@@ -13,7 +13,6 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -29,11 +28,6 @@ class BridgeGivingUpTest extends GivingUpContract {
     Host host = Host.start(vertx, new HostOptions()).await();
     port = Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)).await().port();
     objects = SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1", port, KEY)).await();
-  }
-
-  @AfterAll
-  void stop() {
-    vertx.close().await();
   }
 
   @Test

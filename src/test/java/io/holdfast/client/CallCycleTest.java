@@ -5,9 +5,7 @@ import static io.holdfast.kit.Await.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
+import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.OnWorker;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -15,23 +13,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A call that comes back to an object whose operation waits for it would wait for ever, and is refused at once. */
-class CallCycleTest {
-  @Closing
-  private Vertx vertx;
-  private Host host;
-  private SharedObjects objects;
-
-  @BeforeEach
-  void start() throws Exception {
-    vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions()));
-    objects = await(SharedObjects.connect(vertx));
-  }
-
+class CallCycleTest extends HostPerTest {
   /** Its methods call the objects on a path, one after another. */
   public static class Caller {
     private final SharedObjects objects;

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.NotOwner;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Wait;
 import io.holdfast.types.LockOperations;
@@ -53,6 +54,7 @@ abstract class GivingUpContract {
   private static final Wait FOREVER = Wait.forever();
   private static final Wait LONG = Wait.of(Duration.ofHours(1));
 
+  @Closing
   Vertx vertx;
   SharedObjects objects;
   private final AtomicInteger names = new AtomicInteger();

@@ -14,14 +14,12 @@ import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
-import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations.Created;
 import io.holdfast.host.HostOperations.Listed;
 import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
-import io.holdfast.host.HostOptions;
 import io.holdfast.host.TestCall;
-import io.holdfast.kit.Closing;
+import io.holdfast.kit.HostPerTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
@@ -37,7 +35,6 @@ import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -52,19 +49,12 @@ import org.junit.jupiter.api.Test;
 
 /** Objects that live in a worker and have a name in the host. */
 @Tag("lane:clients") @Tag("host")
-class HostedObjectsTest {
+class HostedObjectsTest extends HostPerTest {
   private static final DictValue FIFTY = DictValue.of("args", List.of("bob", 50));
-
-  @Closing
-  private final Vertx vertx = Vertx.vertx();
-  private Host host;
-  private SharedObjects objects;
 
   @BeforeEach
   void start() throws Exception {
-    host = await(Host.start(vertx, new HostOptions()));
     await(host.create("pool", SharedPool.WORKERS, DictValue.of()));
-    objects = await(SharedObjects.connect(vertx));
   }
 
   private TestWorker attach(String... classes) throws Exception {
@@ -362,8 +352,7 @@ class HostedObjectsTest {
     List<Future<Value>> answers = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       TestCall call = new TestCall("bob", "raise_salary", new Caller(session, "", 1, 1), Call.NO_DEADLINE, 10);
-      host.router().call(call);
-      answers.add(call.answer());
+      answers.add(call.sendTo(host));
       if (i == 1) { // the first two wait
         worker.answer(worker.takeCall().id(), 55);
       }

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
-import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
+import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Wait;
 import io.holdfast.object.ObjectLimits;
@@ -25,21 +24,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LocalClientTest {
-  @Closing
-  private Vertx vertx;
-  private Host host;
-  private SharedObjects objects;
-
-  @BeforeEach
-  void start() throws Exception {
-    vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions().setLimits(new ObjectLimits().setParkedCalls(100)
-        .setQueuedCalls(100).setAnswersPerSession(50))));
-    objects = await(SharedObjects.connect(vertx));
+class LocalClientTest extends HostPerTest {
+  @Override
+  protected HostOptions hostOptions() {
+    return new HostOptions().setLimits(new ObjectLimits().setParkedCalls(100).setQueuedCalls(100)
+        .setAnswersPerSession(50));
   }
 
   @Test

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
@@ -24,42 +23,30 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.slf4j.LoggerFactory;
 
 /** Giving up in the host's own JVM, where calls have no request ids. */
 class LocalGivingUpTest extends GivingUpContract {
-  private final Logger logger = (Logger) LoggerFactory.getLogger(SharedObjects.class);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @Closing
+  private final LogLines log = new LogLines(SharedObjects.class);
 
   @BeforeAll
   void start() {
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    logger.addAppender(log);
     vertx = Vertx.vertx();
     await(Host.start(vertx, new HostOptions().addType(ObjectType.of(TicketsObject.class))));
     objects = SharedObjects.connect(vertx).await();
   }
 
-  @AfterAll
-  void stop() {
-    logger.detachAppender(log);
-    vertx.close().await();
-  }
-
   private List<String> warnings(String call) {
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.startsWith(call)).toList();
+    return log.messages().stream().filter(line -> line.startsWith(call)).toList();
   }
 
   @TestFactory

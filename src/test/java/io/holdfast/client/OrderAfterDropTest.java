@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -15,7 +16,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrderAfterDropTest {
   private static final long DROPPED = 1;
   private static final long NEXT = 2;
+  @Closing
   private static final Vertx VERTX = Vertx.vertx();
 
   @Parameter
@@ -60,11 +61,6 @@ class OrderAfterDropTest {
       return Future.succeededFuture();
     }
   });
-
-  @AfterAll
-  static void close() {
-    VERTX.close().await();
-  }
 
   private static Future<RefValue> object(long incarnation) {
     return Future.succeededFuture(new RefValue("jobs", "queue", incarnation));

@@ -11,9 +11,7 @@ import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.WrongType;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
+import io.holdfast.kit.HostPerTest;
 import io.holdfast.model.Wait;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
@@ -24,22 +22,9 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SharedObjectsTest {
-  @Closing
-  private Vertx vertx;
-  private Host host;
-  private SharedObjects objects;
-
-  @BeforeEach
-  void start() throws Exception {
-    vertx = Vertx.vertx();
-    host = await(Host.start(vertx, new HostOptions()));
-    objects = await(SharedObjects.connect(vertx));
-  }
-
+class SharedObjectsTest extends HostPerTest {
   @Test
   void aProxyCallsItsObject() throws Exception {
     SharedCounter hits = objects.counter("hits");

@@ -8,6 +8,7 @@ import io.holdfast.cli.ShopExample;
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.Shoppers.Stock;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,9 @@ class ActorsInClusterIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private ClusterOfHosts cluster;
   private SharedObjects objects;
   private Shoppers shoppers;
@@ -93,12 +95,6 @@ class ActorsInClusterIT {
     objects = cluster.connect(vertx, cluster.others().get(0), cluster.others().get(1), cluster.owner());
     await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
     shoppers = new Shoppers(vertx, objects);
-  }
-
-  @AfterEach
-  void end() throws Exception {
-    cluster.close();
-    await(vertx.close(), "the end of Vert.x");
   }
 
   @Test

@@ -47,7 +47,7 @@ class BacklogIT {
   @Closing
   private final List<TestHost> hosts = new ArrayList<>();
 
-  private static SharedQueue<String> queue(SharedObjects client) {
+  static SharedQueue<String> queue(SharedObjects client) {
     return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
   }
 

@@ -3,7 +3,6 @@ package io.holdfast.cluster;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.durability.SmallDisks;
@@ -111,7 +110,7 @@ class ClusterAccidentsIT {
 
   @Test
   void aCallOfAStockClientRunsOnceThoughAllHostsArePaused() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     try (StockPythonClient one = StockPythonClient.start(cluster.placeOf(others.get(0)).python(), "first").get();
         StockPythonClient two = StockPythonClient.start(cluster.placeOf(others.get(1)).python(), "second").get()) {
       for (int round = 0; round < ROUNDS; round++) {
@@ -192,8 +191,7 @@ class ClusterAccidentsIT {
 
   @Test
   void workersAndClientsLoseNothingWithTheOwner() throws Exception {
-    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
-    String python = PythonScript.newest().get().program().toString();
+    String python = PythonScript.assumeForClient().program().toString();
     ClusterOfHosts.Place first = cluster.placeOf(owner);
     ClusterOfHosts.Place next = cluster.placeOf(others.get(0));
     SharedObjects objects = cluster.connect(vertx, owner, others.get(1));

@@ -104,21 +104,12 @@ class FirewallIT {
     return hosts.stream().max(Comparator.comparing(host -> host.latest(OWNS))).orElseThrow();
   }
 
-  private void startAll() throws Exception {
-    for (TestHost host : hosts) {
-      host.start();
-    }
-    for (TestHost host : hosts) {
-      host.awaitReady();
-    }
-  }
-
   @Test
   void withoutHazelcastAClusterBeginsComesBackAndGrows() throws Exception {
     for (int i = 0; i <= HOSTS; i++) {
       network.filter(i, "insert rule inet holdfast input tcp dport { 7880, 8210 } drop\n");
     }
-    startAll();
+    TestHost.startAll(hosts);
     SharedObjects objects = await(SharedObjects.connect(vertx, BridgeAddress.of(String.join(",",
         IntStream.range(0, HOSTS).mapToObj(i -> network.address(i) + ":" + BRIDGE).toList()), TestHost.KEY)),
         "a connection");
@@ -127,7 +118,7 @@ class FirewallIT {
     for (TestHost host : hosts) {
       host.kill();
     }
-    startAll();
+    TestHost.startAll(hosts);
     shoppers.awaitCalls(50);
 
     TestHost fourth = all.get(HOSTS);
@@ -146,7 +137,7 @@ class FirewallIT {
 
   @Test
   void hostsNeedOnlyTheDocumentedPortsAndGoOnWithoutHazelcast() throws Exception {
-    startAll();
+    TestHost.startAll(hosts);
     TestHost restarted = leader();
     restarted.kill();
     assertThat(restarted.start().awaitReady().getJsonObject("cluster").getInteger("voters")).isEqualTo(HOSTS);

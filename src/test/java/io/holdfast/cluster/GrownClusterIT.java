@@ -9,19 +9,18 @@ import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
+import io.holdfast.kit.Replays;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,34 +38,21 @@ class GrownClusterIT {
   private Path directory;
 
   @Closing
-  private Vertx vertx;
+  private final Vertx vertx = Vertx.vertx();
   @Closing
   private ClusterOfHosts cluster;
 
   @BeforeEach
   void begin() throws Exception {
-    vertx = Vertx.vertx();
     cluster = new ClusterOfHosts(directory);
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path each : (Iterable<Path>) all::iterator) {
-        Path target = to.resolve(from.relativize(each).toString());
-        if (Files.isDirectory(each)) {
-          Files.createDirectories(target);
-        } else {
-          Files.copy(each, target);
-        }
-      }
-    }
   }
 
   /** The journal is one that the first version of its format wrote. */
   @Test
   void aHostThatWasAloneIsTheFirstOfThreeAndTheLastIsAloneAgain() throws Exception {
     Place founder = cluster.add(3, "--expect", "3").get(0);
-    copy(GOLDEN, founder.host().data());
+    Files.createDirectories(founder.host().data().getParent());
+    Replays.copy(GOLDEN, founder.host().data());
     TestHost alone = founder.host().with("--bridge", founder.bridge(), "--python", founder.python()).start();
     alone.awaitReady();
     SharedObjects objects = cluster.connect(vertx, founder.host());

@@ -3,7 +3,6 @@ package io.holdfast.cluster;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
@@ -121,7 +120,7 @@ class KeyChangeIT {
 
   @Test
   void theKeyAndTheSecretChangeHostByHostAndNoCallFails() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
+    PythonScript.assumeNewest();
     begin();
     assertWorks(OLD);
     CountingClient before = new CountingClient(connect(OLD), "with-the-old-key");

@@ -67,13 +67,13 @@ class PartitionedShopIT {
   void stockAndCartsAgreeWhileTheClusterGrowsLosesAHostAndShrinks() throws Exception {
     List<TestHost> first = cluster.hosts().subList(0, 3);
     List<TestHost> later = cluster.hosts().subList(3, 6);
-    start(first);
+    TestHost.startAll(first);
     objects = cluster.connect(vertx, cluster.hosts().toArray(TestHost[]::new));
     await(objects.actor(Stock.class, "untouched").reserve(7), "the first call of a new cluster");
     shoppers = new Shoppers(vertx, objects, PAUSE_MS);
     shopOn(3);
 
-    start(later);
+    TestHost.startAll(later);
     shopOn(6);
 
     TestHost lost = cluster.leaderOfFirstPartition(objects); // it has the sessions, and places the partitions
@@ -91,15 +91,6 @@ class PartitionedShopIT {
     assertThat(await(objects.actor(Stock.class, "untouched").reserved(), "a read")).isEqualTo(7);
     assertThat(OF_MACHINE.matcher(cluster.logs()).replaceAll("").lines().filter(TROUBLE.asPredicate()))
         .isEmpty();
-  }
-
-  private static void start(List<TestHost> hosts) throws Exception {
-    for (TestHost host : hosts) {
-      host.start();
-    }
-    for (TestHost host : hosts) {
-      host.awaitReady();
-    }
   }
 
   /** Waits until so many hosts share the partitions evenly, and serve. */

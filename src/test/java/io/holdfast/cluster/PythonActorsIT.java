@@ -3,13 +3,11 @@ package io.holdfast.cluster;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cli.SourceCode;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts.Place;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -97,8 +95,7 @@ class PythonActorsIT {
 
   @BeforeEach
   void prepare() throws Exception {
-    assumeTrue(PythonScript.newest().filter(found -> found.minor() >= 9).isPresent(), "no Python 3.9 is installed");
-    python = PythonScript.newest().orElseThrow().program();
+    python = PythonScript.assumeForClient().program();
     key = Files.writeString(directory.resolve("key"), TestHost.KEY);
     SourceCode.compile(directory.resolve("classes"), "post.Courier", COURIER);
     Path settings = Files.writeString(directory.resolve("settings.json"), "{\"stuck\": {\"deadlockMs\": 100}}");
@@ -278,8 +275,6 @@ class PythonActorsIT {
   }
 
   private static String output(CommandRun process) throws Exception {
-    Ended ended = process.ended();
-    assertThat(ended.code()).as("%s", ended).isZero();
-    return String.join("\n", ended.out());
+    return String.join("\n", succeeded(process.ended()).out());
   }
 }

@@ -5,7 +5,6 @@ import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.SharedObjects;
@@ -302,7 +301,7 @@ class ReleasedUpgradeIT {
   }
 
   private void startCluster(Path jar, String... more) throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     List<String> arguments = new ArrayList<>(List.of("--expect", "3"));
     arguments.addAll(List.of(more));
     Files.readAllLines(RELEASED.resolve("declared.txt")).forEach(line -> arguments.addAll(List.of("--declare", line)));

@@ -1,5 +1,6 @@
 package io.holdfast.cluster;
 
+import static io.holdfast.cluster.BacklogIT.queue;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
@@ -25,7 +27,6 @@ import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,7 +36,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,15 +61,10 @@ class RestartHeapIT {
 
   @TempDir
   private Path directory;
+  @Closing
   private final Vertx vertx = Vertx.vertx();
+  @Closing
   private final List<TestHost> hosts = new ArrayList<>();
-
-  @AfterEach
-  void end() throws Exception {
-    hosts.forEach(TestHost::close);
-    hosts.forEach(TestHost::awaitEnd);
-    await(vertx.close(), "the end of the clients");
-  }
 
   private TestHost single() {
     hosts.add(new TestHost(directory, List.of("--bridge", "127.0.0.1:0", "--python", "off")));
@@ -79,10 +74,6 @@ class RestartHeapIT {
   private SharedObjects start(TestHost host, String javaOptions) throws Exception {
     String bridge = host.asProcess(("-XX:-UseSerialGC " + javaOptions).split(" +")).start().at("bridge");
     return await(SharedObjects.connect(vertx, bridge, TestHost.KEY), "a connection");
-  }
-
-  private static SharedQueue<String> queue(SharedObjects client) {
-    return client.within(client.queue("jobs", String.class), Duration.ofMinutes(2));
   }
 
   /** Each job has an error of its own, and they become due in another order than they came. */

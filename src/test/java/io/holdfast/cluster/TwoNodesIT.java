@@ -169,8 +169,7 @@ class TwoNodesIT {
 
   private Future<Value> acquire(Session session, String lock, Object... arguments) {
     TestCall call = new TestCall(lock, "acquire", new Caller(session.id(), "", 0, 0), Call.NO_DEADLINE, arguments);
-    survivor.router().call(call);
-    return call.answer();
+    return call.sendTo(survivor);
   }
 
   private static long slowest(List<Timed> calls, long sinceNanos) {

@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.kit.Closing;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,13 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
   private static final ConnectionOptions OPTIONS = new ConnectionOptions(new byte[] {1, 2, 3});
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private Listener listener;
 
@@ -38,11 +39,6 @@ class ConnectionTest {
   @BeforeEach
   void listen() throws Throwable {
     listener = get(Listener.listen(vertx, "127.0.0.1", 0, OPTIONS));
-  }
-
-  @AfterEach
-  void close() throws Throwable {
-    get(vertx.close());
   }
 
   private static <T> T get(Future<T> future) throws Throwable {

@@ -1,26 +1,23 @@
 package io.holdfast.contract;
 
 import static io.holdfast.kit.Await.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -55,14 +52,13 @@ class ActorContractTest {
   private List<DynamicTest> begin(boolean large) throws IOException {
     String selected = ".*(" + System.getProperty("holdfast.cases", "") + ").*";
     List<DynamicTest> tests = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Path.of("clients/contract/actors"))) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".json")).sorted(SLOWEST_FIRST).toList()) {
-        for (ActorCase each : ActorCase.in(file)) {
-          for (String target : ActorCase.TARGETS) {
-            String title = target + ", " + file.getFileName().toString().replace(".json", ": ") + each.name();
-            if (file.endsWith("large.json") == large && each.runsOn(target) && title.matches(selected)) {
-              tests.add(begin(title, each, target));
-            }
+    for (Path file : Directories.list(Path.of("clients/contract/actors"))
+        .filter(each -> each.toString().endsWith(".json")).sorted(SLOWEST_FIRST).toList()) {
+      for (ActorCase each : ActorCase.in(file)) {
+        for (String target : ActorCase.TARGETS) {
+          String title = target + ", " + file.getFileName().toString().replace(".json", ": ") + each.name();
+          if (file.endsWith("large.json") == large && each.runsOn(target) && title.matches(selected)) {
+            tests.add(begin(title, each, target));
           }
         }
       }
@@ -89,9 +85,8 @@ class ActorContractTest {
   }
 
   private PuppetProcess python() {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    return pythons.computeIfAbsent(Thread.currentThread(), thread -> new PuppetProcess(python.get()));
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
+    return pythons.computeIfAbsent(Thread.currentThread(), thread -> new PuppetProcess(python));
   }
 
   @AfterEach

@@ -3,6 +3,7 @@ package io.holdfast.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.HostOperations;
+import io.holdfast.kit.Directories;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.ParameterModel;
 import io.holdfast.model.SharedType;
@@ -119,12 +120,10 @@ class CoverageTest {
     for (ObjectType type : BuiltInTypes.all()) {
       String implementation = type.model().declaration().getSimpleName().replaceFirst("^Shared", "") + "Object";
       StringBuilder tests = new StringBuilder();
-      try (Stream<Path> files = Files.walk(KIT_TESTS)) {
-        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-          String source = Files.readString(file);
-          if (source.contains(implementation + ".class")) {
-            tests.append(source);
-          }
+      for (Path file : Directories.walk(KIT_TESTS).filter(Files::isRegularFile).sorted().toList()) {
+        String source = Files.readString(file);
+        if (source.contains(implementation + ".class")) {
+          tests.append(source);
         }
       }
       for (OperationModel operation : type.model().operations()) {

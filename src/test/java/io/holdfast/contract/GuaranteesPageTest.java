@@ -2,6 +2,7 @@ package io.holdfast.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,19 +59,16 @@ class GuaranteesPageTest extends ContractHost {
   @Test
   void theTestsThatItNamesExist() throws IOException {
     List<String> named = TEST.matcher(page()).results().map(found -> found.group(1) + ".java").toList();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-      assertThat(named).isNotEmpty().isSubsetOf(files.map(file -> file.getFileName().toString()).toList());
-    }
+    assertThat(named).isNotEmpty().isSubsetOf(Directories.walk(Path.of("src/test/java"))
+        .map(file -> file.getFileName().toString()).toList());
   }
 
   @Test
   void theContinuousBuildChecksEachPromise() throws IOException {
     List<String> run = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (!Files.readString(file).contains("\n@ReleaseTest\n")) {
-          run.add(file.getFileName().toString().replace(".java", ""));
-        }
+    for (Path file : Directories.walk(Path.of("src/test/java")).filter(Files::isRegularFile).toList()) {
+      if (!Files.readString(file).contains("\n@ReleaseTest\n")) {
+        run.add(file.getFileName().toString().replace(".java", ""));
       }
     }
     assertThat(page().lines().filter(line -> line.startsWith("| **"))).isNotEmpty().allSatisfy(promise ->

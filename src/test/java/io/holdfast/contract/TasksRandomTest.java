@@ -2,7 +2,6 @@ package io.holdfast.contract;
 
 import static io.holdfast.contract.PuppetActor.list;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.contract.TaskModel.Job;
 import io.holdfast.contract.TaskModel.Stage;
@@ -16,7 +15,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -52,9 +50,8 @@ class TasksRandomTest {
   @ReleaseTest
   @Test
   void thePythonKitFollowsTheModel() {
-    Optional<PythonScript.Interpreter> python = PythonScript.newest().filter(newest -> newest.isAtLeast(9));
-    assumeTrue(python.isPresent(), "no Python 3.9 or later is installed");
-    PuppetProcess process = new PuppetProcess(python.get());
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
+    PuppetProcess process = new PuppetProcess(python);
     try {
       play(() -> new PythonKitTarget(ACTOR, process));
     } finally {

@@ -1,7 +1,6 @@
 package io.holdfast.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.RawClient;
 import io.holdfast.cli.NodeProgram;
@@ -133,7 +132,7 @@ class BankIT {
 
   @Test
   void theSumIsRightInEveryStateThatAReaderSees() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     HostNetwork.assumePossible();
     try (ThreeHosts hosts = new ThreeHosts(directory, List.of(), Seeds.random(5), System.out::println,
         Set.of(ThreeHosts.Fault.KILLED, ThreeHosts.Fault.ISOLATED), "")) {

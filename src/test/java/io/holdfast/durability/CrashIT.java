@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.durability.CrashRun.Kind;
 import io.holdfast.durability.CrashRun.Plan;
 import io.holdfast.durability.CrashRun.Report;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.Seeds;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -67,10 +67,8 @@ class CrashIT {
     List<String> serve = new ArrayList<>(List.of("--config", config.toString()));
     serve.addAll(SERVE);
     killAgainAndAgain(SECONDS / 2, serve);
-    try (Stream<Path> files = Files.walk(directory)) {
-      assertThat(files.map(file -> file.getFileName().toString())).as("what the host wrote")
-          .anyMatch(name -> name.matches("snapshot\\.\\d+_\\d+")).anyMatch(name -> name.startsWith("checkpoint"));
-    }
+    assertThat(Directories.walk(directory).map(file -> file.getFileName().toString())).as("what the host wrote")
+        .anyMatch(name -> name.matches("snapshot\\.\\d+_\\d+")).anyMatch(name -> name.startsWith("checkpoint"));
   }
 
   private void killAgainAndAgain(long seconds, List<String> serve) throws Exception {

@@ -6,6 +6,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Entries;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.vertx.core.Future;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +28,7 @@ class BusyLedgerTest {
   private static final int SENDERS = 2_000;
   private static final int IN_FLIGHT = 200;
 
+  @Closing
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final AtomicInteger booked = new AtomicInteger();
   private final AtomicInteger called = new AtomicInteger();
@@ -107,11 +108,6 @@ class BusyLedgerTest {
     public Future<Long> rate() {
       return Future.succeededFuture(1L);
     }
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private Future<Void> payInTurn(LedgerWait wait) {

@@ -15,6 +15,7 @@ import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.kit.Closing;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LogLines;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Replays;
@@ -193,8 +194,7 @@ class CheckpointTest {
     Supplier<Value> call = () -> {
       TestCall same = new TestCall("room/mine", "post", new Caller(session.id(), "h", 1, 1), Call.NO_DEADLINE,
           Map.of("author", "ana", "text", "once"));
-      host.router().call(same);
-      return await(same.answer());
+      return await(same.sendTo(host));
     };
     assertThat(call.get()).isEqualTo(Value.of(0));
     IntStream.range(0, 300).forEach(key -> await(post(key, "of others")));
@@ -218,9 +218,8 @@ class CheckpointTest {
   }
 
   private static Path page(Path checkpoint) throws IOException {
-    try (Stream<Path> files = Files.list(checkpoint)) {
-      return files.filter(file -> file.getFileName().toString().startsWith("facts")).findAny().orElseThrow();
-    }
+    return Directories.list(checkpoint).filter(file -> file.getFileName().toString().startsWith("facts"))
+        .findAny().orElseThrow();
   }
 
   @Test

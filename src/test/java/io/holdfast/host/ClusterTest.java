@@ -24,6 +24,7 @@ import io.holdfast.host.link.Outbox;
 import io.holdfast.host.link.RemoteNode;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Arguments;
@@ -49,7 +50,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +57,7 @@ import org.junit.jupiter.api.Test;
 @LongTest
 @StartsCluster
 class ClusterTest {
+  @Closing
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final Session.Attachment ATTACHED = Future::succeededFuture;
   private static Host first;
@@ -72,11 +73,6 @@ class ClusterTest {
     stranger = CLUSTER.vertx();
     until("all nodes see each other", () -> first.otherHosts().size() == 1
         && second.otherHosts().size() == 1 && caller.otherHosts().size() == 2);
-  }
-
-  @AfterAll
-  static void stop() {
-    CLUSTER.close();
   }
 
   @Test
@@ -448,9 +444,7 @@ class ClusterTest {
   }
 
   private static Future<Value> lock(Host host, String name, Session session) {
-    TestCall call = new TestCall(name, "acquire", new Caller(session.id(), "holder", 0, 0), Call.NO_DEADLINE);
-    host.router().call(call);
-    return call.answer();
+    return new TestCall(name, "acquire", new Caller(session.id(), "holder", 0, 0), Call.NO_DEADLINE).sendTo(host);
   }
 
   @Test
@@ -498,8 +492,7 @@ class ClusterTest {
     Session session = second.sessions().open(10_000, ATTACHED);
     for (int i = 0; i < 3; i++) {
       TestCall call = new TestCall("repeated", "add", new Caller(session.id(), "", 1, 0), Call.NO_DEADLINE, 1);
-      second.router().call(call);
-      assertThat(await(call.answer(), "a call")).isEqualTo(Value.of(1));
+      assertThat(await(call.sendTo(second), "a call")).isEqualTo(Value.of(1));
     }
     second.sessions().end(session);
   }

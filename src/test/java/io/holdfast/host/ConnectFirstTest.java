@@ -78,7 +78,7 @@ class ConnectFirstTest {
     return vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config));
   }
 
-  private static Future<?> share(Vertx vertx, String name) {
+  static Future<String> share(Vertx vertx, String name) {
     return vertx.deployVerticle(SharedVerticle.ofPlain(name, new DeployedFromVerticleTest.Visits()));
   }
 

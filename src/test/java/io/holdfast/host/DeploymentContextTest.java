@@ -11,6 +11,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -30,7 +31,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 class DeploymentContextTest {
   private static final ClassLoader LOADER = new ClassLoader(DeploymentContextTest.class.getClassLoader()) { };
 
+  @Closing
   private final Vertx vertx = Vertx.vertx();
   private final SharedObjects objects = await(SharedObjects.connect(vertx));
   private final Queue<Long> timers = new ConcurrentLinkedQueue<>();
@@ -110,11 +111,6 @@ class DeploymentContextTest {
     public Future<String> look() {
       return step.apply(this);
     }
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   /** Sets a timer, too. */

@@ -100,8 +100,7 @@ class ExportedHistoryTest {
     private void take(List<String> types, String object, String operation, Object... arguments) {
       TestCall taking = new TestCall(object, operation, new Caller(session.id(), "main", ++call, floor),
           Call.NO_DEADLINE, arguments).confirming();
-      host.host().router().call(taking);
-      await(taking.answer());
+      await(taking.sendTo(host.host()));
       types.forEach(type -> {
         unconfirmed.add(new Taken(call, type));
         sizes.merge(type, -1L, Long::sum);
@@ -139,7 +138,7 @@ class ExportedHistoryTest {
     }
   }
 
-  private String export(String data, Collection<ObjectType> types, boolean sessions) throws IOException {
+  static String export(Path directory, String data, Collection<ObjectType> types, boolean sessions) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoppedJournal journal = StoppedJournal.open(directory.resolve(data).resolve("journal"))) {
       new JournalExport(journal, types, new ExportWriter(out), sessions, Set.of()).run(read -> { }, directory);
@@ -184,18 +183,18 @@ class ExportedHistoryTest {
   @Test
   void whatWasNotConfirmedComesBackAndNothingElse() throws IOException {
     writeHistory();
-    String export = export("original", BuiltInTypes.all(), true);
+    String export = export(directory, "original", BuiltInTypes.all(), true);
     assertThat(export).contains("\"removed\":[[");
     importInto("divided", export, 3);
-    assertThat(export("divided", BuiltInTypes.all(), true)).isEqualTo(export);
+    assertThat(export(directory, "divided", BuiltInTypes.all(), true)).isEqualTo(export);
     importInto("imported", export, 1);
-    importInto("without sessions", export("original", BuiltInTypes.all(), false), 1);
+    importInto("without sessions", export(directory, "original", BuiltInTypes.all(), false), 1);
 
     Map<String, List<String>> restarted = itemsAtLast("original", true);
     assertThat(itemsAtLast("imported", true)).isEqualTo(restarted);
     itemsAtLast("without sessions", false).forEach((type, items) -> // its sessions end in any order
         assertThat(items).containsExactlyInAnyOrderElementsOf(restarted.get(type)));
-    assertThat(export("imported", List.of(), true)).as("without the classes, nothing goes back twice")
+    assertThat(export(directory, "imported", List.of(), true)).as("without the classes, nothing goes back twice")
         .doesNotContain("\"removed\":[[");
   }
 }

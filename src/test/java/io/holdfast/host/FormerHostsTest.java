@@ -4,12 +4,10 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.config.Config;
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.ObjectGone;
-import io.holdfast.host.hazelcast.ClusterConfig;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
@@ -17,10 +15,8 @@ import io.holdfast.types.SharedCounter;
 import io.holdfast.types.SharedLock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +57,7 @@ class FormerHostsTest {
 
   /** As a program that knows nothing but the file. */
   private Vertx plainVertx() {
-    Config config = ClusterConfig.of(options);
-    config.getMemberAttributeConfig().getAttributes().clear();
-    VertxOptions plain = new VertxOptions();
-    plain.getEventBusOptions().setHost(LOOPBACK);
-    Vertx vertx = await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
-        .buildClustered(), "a plain Vert.x instance");
+    Vertx vertx = PlainNodes.join(options);
     started.add(vertx);
     return vertx;
   }

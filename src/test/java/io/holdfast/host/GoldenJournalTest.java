@@ -3,26 +3,23 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.host.backup.JournalExport;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.tools.ExportReader;
-import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.JournalCheck;
 import io.holdfast.journal.tools.JournalInspection;
 import io.holdfast.journal.tools.StoppedJournal;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -55,24 +52,18 @@ class GoldenJournalTest {
 
   /** Without locks, which name the process that had them. */
   private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path one : (Iterable<Path>) all::iterator) {
-        Path target = to.resolve(from.relativize(one).toString());
-        if (Files.isDirectory(one)) {
-          Files.createDirectories(target);
-        } else if (!one.getFileName().toString().endsWith("lock")) {
-          Files.copy(one, target);
-        }
+    for (Path one : Directories.walk(from).toList()) {
+      Path target = to.resolve(from.relativize(one).toString());
+      if (Files.isDirectory(one)) {
+        Files.createDirectories(target);
+      } else if (!one.getFileName().toString().endsWith("lock")) {
+        Files.copy(one, target);
       }
     }
   }
 
   private static String export(Path data) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (StoppedJournal journal = StoppedJournal.open(data.resolve("journal"))) {
-      new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(out), true, Set.of()).run(read -> { });
-    }
-    return out.toString(StandardCharsets.UTF_8);
+    return JournalExportTest.export(data, true);
   }
 
   /** The lines of an export, without the header and the types, which depend on the version, and without dates. */
@@ -163,10 +154,8 @@ class GoldenJournalTest {
       host.call("long", "append", "x".repeat(LONG));
     }
     Files.createDirectories(version);
-    try (Stream<Path> all = Files.walk(made)) {
-      for (Path one : all.filter(Files::isRegularFile).toList()) {
-        trim(one);
-      }
+    for (Path one : Directories.walk(made).filter(Files::isRegularFile).toList()) {
+      trim(one);
     }
     copy(made, version.resolve("host"));
     Files.writeString(version.resolve("export.jsonl"), export(made));

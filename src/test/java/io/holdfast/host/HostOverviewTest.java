@@ -42,8 +42,7 @@ class HostOverviewTest {
 
   private Future<Value> acquire(String lock, Session session) {
     TestCall call = new TestCall(lock, "acquire", new Caller(session.id(), "", Call.NOT_REPEATED, 0), Call.NO_DEADLINE);
-    host.router().call(call);
-    return call.answer();
+    return call.sendTo(host);
   }
 
   @Test

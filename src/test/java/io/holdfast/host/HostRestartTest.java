@@ -17,6 +17,7 @@ import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
@@ -44,7 +45,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,17 +57,13 @@ class HostRestartTest {
   @TempDir
   Path directory;
 
+  @Closing
   private Vertx vertx;
   private Host host;
 
   @BeforeEach
   void start() {
     start(new HostOptions());
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private void start(HostOptions options) {
@@ -98,10 +94,8 @@ class HostRestartTest {
   }
 
   private Future<Value> callAs(Session session, long callId, String object, String operation, Object... arguments) {
-    TestCall call = new TestCall(object, operation, new Caller(session.id(), "h", callId, 1), Call.NO_DEADLINE,
-        arguments);
-    host.router().call(call);
-    return call.answer();
+    return new TestCall(object, operation, new Caller(session.id(), "h", callId, 1), Call.NO_DEADLINE,
+        arguments).sendTo(host);
   }
 
   private Session resume(Session before) {
@@ -170,8 +164,7 @@ class HostRestartTest {
 
   private Future<List<Value>> listed() {
     TestCall call = new TestCall("", "list", Caller.anonymous(), Call.NO_DEADLINE, "c-", "", "", 1000);
-    host.router().call(call);
-    return call.answer().map(page -> ((ListValue) ((DictValue) page).get("objects")).items());
+    return call.sendTo(host).map(page -> ((ListValue) ((DictValue) page).get("objects")).items());
   }
 
   @Test
@@ -202,8 +195,7 @@ class HostRestartTest {
 
   private Future<String> anonymous() {
     TestCall call = new TestCall("", "create", Caller.anonymous(), Call.NO_DEADLINE, "counter");
-    host.router().call(call);
-    return call.answer().map(made -> ((StringValue) ((DictValue) made).get("name")).value());
+    return call.sendTo(host).map(made -> ((StringValue) ((DictValue) made).get("name")).value());
   }
 
   @Test
@@ -237,8 +229,7 @@ class HostRestartTest {
     Session session = open(60_000);
     await(callAs(session, 1, "hits", "add", 5));
     TestCall later = new TestCall("hits", "add", new Caller(session.id(), "h", 2, 2), Call.NO_DEADLINE, 1);
-    host.router().call(later);
-    await(later.answer());
+    await(later.sendTo(host));
     restart();
     resume(session);
     assertThatThrownBy(() -> await(callAs(session, 1, "hits", "add", 5))).isInstanceOf(BadArguments.class)
@@ -365,8 +356,7 @@ class HostRestartTest {
   void anObjectRemembersTheTokensThatItWasShown() {
     create("dict", "room");
     TestCall shown = new TestCall("room", "clear", Caller.anonymous(), new Guard("door", 50));
-    host.router().call(shown);
-    await(shown.answer());
+    await(shown.sendTo(host));
     restart();
     TestCall stale = new TestCall("room", "clear", Caller.anonymous(), new Guard("door", 49));
     host.router().call(stale);

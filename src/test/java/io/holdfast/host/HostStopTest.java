@@ -12,6 +12,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.MemoryJournal;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.Wait;
@@ -30,17 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The end of a host and of its objects, and how many it takes. */
 class HostStopTest {
+  @Closing
   private final Vertx vertx = Vertx.vertx();
-
-  @AfterEach
-  void stop() throws Exception {
-    await(vertx.close());
-  }
 
   /** Answers when it is told to. */
   public static final class Slow {

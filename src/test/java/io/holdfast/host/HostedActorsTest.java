@@ -22,6 +22,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.session.Session;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
@@ -123,10 +124,8 @@ class HostedActorsTest {
     assertThat(host.size()).isZero();
     await(cart("somebody").add("tea", 1));
     StringBuilder journal = new StringBuilder();
-    try (Stream<Path> files = Files.walk(data)) {
-      for (Path file : files.filter(one -> one.getFileName().toString().startsWith("log_")).toList()) {
-        journal.append(Files.readString(file, StandardCharsets.ISO_8859_1));
-      }
+    for (Path file : Directories.walk(data).filter(one -> one.getFileName().toString().startsWith("log_")).toList()) {
+      journal.append(Files.readString(file, StandardCharsets.ISO_8859_1));
     }
     assertThat(journal.indexOf("cart/somebody")).isPositive();
     assertThat(journal.indexOf("nobody")).isNegative();

@@ -13,6 +13,7 @@ import io.holdfast.journal.tools.BadExport;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.journal.tools.StoppedJournal;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
@@ -45,7 +46,7 @@ class JournalExportTest {
     return directory.resolve(name);
   }
 
-  private static String export(Path data, boolean sessions, String... without) throws IOException {
+  static String export(Path data, boolean sessions, String... without) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoppedJournal journal = StoppedJournal.open(data.resolve("journal"))) {
       new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(out), sessions, Set.of(without)).run(read -> { });
@@ -53,7 +54,7 @@ class JournalExportTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  private static void importInto(Path data, String export) throws IOException {
+  static void importInto(Path data, String export) throws IOException {
     Files.createDirectories(data);
     new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(
         export.getBytes(StandardCharsets.UTF_8)), 100_000)).run(data.resolve("journal"));
@@ -170,9 +171,7 @@ class JournalExportTest {
   private void refused(String export, int line, String... words) throws Exception {
     assertThatThrownBy(() -> importInto(data("r"), export)).isInstanceOf(BadExport.class)
         .hasMessageStartingWith("line " + line + ": ").hasMessageContainingAll(words);
-    try (var left = Files.list(data("r"))) {
-      assertThat(left).isEmpty();
-    }
+    assertThat(Directories.list(data("r"))).isEmpty();
   }
 
   @Test

@@ -53,10 +53,8 @@ class KeptFirstTest {
   }
 
   private Future<Value> callAs(Session session, long callId, String object, String operation, Object... arguments) {
-    TestCall call = new TestCall(object, operation, new Caller(session.id(), "h", callId, 1), Call.NO_DEADLINE,
-        arguments);
-    host.router().call(call);
-    return call.answer();
+    return new TestCall(object, operation, new Caller(session.id(), "h", callId, 1), Call.NO_DEADLINE,
+        arguments).sendTo(host);
   }
 
   /** As every entrance does it: no client has a session with a lease before that is durable. */

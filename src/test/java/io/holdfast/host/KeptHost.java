@@ -79,10 +79,8 @@ public final class KeptHost implements AutoCloseable {
 
   /** As above; it may wait. */
   public Future<Value> start(Session session, long callId, String object, String operation, Object... arguments) {
-    TestCall call = new TestCall(object, operation, new Caller(session.id(), "main", callId, 1),
-        Call.NO_DEADLINE, arguments);
-    host.router().call(call);
-    return call.answer();
+    return new TestCall(object, operation, new Caller(session.id(), "main", callId, 1),
+        Call.NO_DEADLINE, arguments).sendTo(host);
   }
 
   private static Session.Attachment attachment() {

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Objects of plain classes over restarts of their host, with a journal on the disk. */
 @LongTest
 class KeptPlainClassTest {
-
   /** The class as it was first written. */
   @StateVersion(1)
   public static class Employee implements StateForm<Employee.State> {
@@ -252,8 +251,7 @@ class KeptPlainClassTest {
 
   private Value raiseByNothing(Session session) throws Exception {
     TestCall call = new TestCall("bob", "raise", new Caller(session.id(), "main", 1, 1), Call.NO_DEADLINE, 0);
-    host.router().call(call);
-    return await(call.answer());
+    return await(call.sendTo(host));
   }
 
   @Test

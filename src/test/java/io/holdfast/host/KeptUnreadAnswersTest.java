@@ -43,8 +43,7 @@ class KeptUnreadAnswersTest {
       Object... arguments) {
     TestCall call = new TestCall(object, operation, new Caller(session.id(), "", callId, 0), Call.NO_DEADLINE,
         arguments).confirming();
-    host.host().router().call(call);
-    return await(call.answer());
+    return await(call.sendTo(host.host()));
   }
 
   @ParameterizedTest

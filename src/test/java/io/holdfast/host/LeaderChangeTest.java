@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.LocalObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Call;
@@ -18,7 +19,6 @@ import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("lane:faults") @Tag("host/cluster")
 class LeaderChangeTest {
+  @Closing
   private static final LocalCluster CLUSTER = new LocalCluster();
   private static final AtomicLong ROOM_OF_SECOND = new AtomicLong(1L << 40);
   private static Host first;
@@ -40,11 +41,6 @@ class LeaderChangeTest {
   static void start() {
     first = CLUSTER.voter(new HostOptions().setExpectedVoters(1));
     second = CLUSTER.voter(new HostOptions(), ROOM_OF_SECOND::get);
-  }
-
-  @AfterAll
-  static void stop() {
-    CLUSTER.close();
   }
 
   @Order(1)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.error.ErrorCode;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
@@ -18,23 +19,17 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a verticle that knows nothing of Holdfast's classes can do with plain event-bus messages. */
 class ObjectsAddressTest {
-  private Vertx vertx;
+  @Closing
+  private final Vertx vertx = Vertx.vertx();
 
   @BeforeEach
   void start() {
-    vertx = Vertx.vertx();
     await(Host.start(vertx, new HostOptions()));
-  }
-
-  @AfterEach
-  void stop() {
-    await(vertx.close());
   }
 
   private Object request(String address, String object, JsonObject body) {

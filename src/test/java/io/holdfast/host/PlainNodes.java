@@ -21,16 +21,20 @@ final class PlainNodes implements AutoCloseable {
   private final List<Vertx> started = new ArrayList<>();
 
   Vertx add() {
-    Config config = ClusterConfig.of(options);
-    config.getMemberAttributeConfig().getAttributes().clear();
-    VertxOptions plain = new VertxOptions();
-    plain.getEventBusOptions().setHost(LOOPBACK);
-    Vertx vertx = await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
-        .buildClustered(), "a plain Vert.x instance");
+    Vertx vertx = join(options);
     started.add(vertx);
     options.addSeed(LOOPBACK + ":"
         + Cluster.memberOf(vertx).orElseThrow().getCluster().getLocalMember().getAddress().getPort());
     return vertx;
+  }
+
+  static Vertx join(ClusterOptions options) {
+    Config config = ClusterConfig.of(options);
+    config.getMemberAttributeConfig().getAttributes().clear();
+    VertxOptions plain = new VertxOptions();
+    plain.getEventBusOptions().setHost(LOOPBACK);
+    return await(Vertx.builder().with(plain).withClusterManager(new HazelcastClusterManager(config))
+        .buildClustered(), "a plain Vert.x instance");
   }
 
   @Override

@@ -1,18 +1,19 @@
 package io.holdfast.host;
 
+import static io.holdfast.host.ConnectFirstTest.share;
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.holdfast.actor.Actors;
 import io.holdfast.actor.Shop;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.journal.ClusterJournal;
 import io.holdfast.journal.DiskJournal;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.kit.Closing;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
@@ -23,30 +24,17 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Hosts that verticles start on clustered Vert.x instances which know nothing of Holdfast. */
 @ReleaseTest
 @StartsCluster
 @Tag("lane:faults") @Tag("host/network")
 class PlainVertxClusterTest {
+  @Closing
   private final PlainNodes nodes = new PlainNodes();
-
-  @AfterEach
-  void stop() {
-    nodes.close();
-  }
-
-  private static Future<String> share(Vertx vertx, String name) {
-    return vertx.deployVerticle(SharedVerticle.ofPlain(name, new DeployedFromVerticleTest.Visits()));
-  }
 
   private static Object request(Vertx vertx, String object, String operation, Object... arguments) {
     return await(vertx.eventBus().<JsonObject>request("holdfast.object." + object, new JsonObject().put("op", operation)
@@ -79,21 +67,12 @@ class PlainVertxClusterTest {
   }
 
   @Test
-  void aNodeSaysWhatItWaitsForAndALateHostLeavesTheLeaderAlone() throws InterruptedException {
-    BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
-    AppenderBase<ILoggingEvent> listener = new AppenderBase<>() {
-      @Override
-      protected void append(ILoggingEvent event) {
-        warnings.add(event.getFormattedMessage());
-      }
-    };
-    Logger log = (Logger) LoggerFactory.getLogger(Host.class);
-    listener.start();
-    log.addAppender(listener);
-    try {
+  void aNodeSaysWhatItWaitsForAndALateHostLeavesTheLeaderAlone() {
+    try (LogLines log = new LogLines(Host.class)) {
       Vertx oldest = nodes.add();
       Future<SharedObjects> client = SharedObjects.connect(oldest);
-      assertThat(warnings.poll(60, TimeUnit.SECONDS)).contains("waits for a host that leads", "call Host.start");
+      until("a warning", () -> !log.events().isEmpty());
+      assertThat(log.messages().get(0)).contains("waits for a host that leads", "call Host.start");
 
       Vertx leader = nodes.add();
       await(leader.deployVerticle(Actors.of(Shop.StockActor.class)).compose(id -> share(leader, "bob")), "a host");
@@ -105,8 +84,6 @@ class PlainVertxClusterTest {
       await(Host.of(oldest).orElseThrow().stop(), "the end of the host that only calls");
       await(share(oldest, "ann"), "a host on the oldest node");
       assertThat(request(oldest, "stock/tea", "reserved")).isEqualTo(2);
-    } finally {
-      log.detachAppender(listener);
     }
   }
 
@@ -133,6 +110,6 @@ class PlainVertxClusterTest {
     assertThat(request(voter, "bob", "count")).isEqualTo(1);
     await(await(SharedObjects.connect(program), "a client").counter("hits").add(1), "a call");
     assertThat(withLog.has("hits")).isTrue();
-    stop();
+    nodes.close();
   }
 }

@@ -12,6 +12,7 @@ import io.holdfast.actor.Strict;
 import io.holdfast.client.ActorSearch;
 import io.holdfast.client.ActorState;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Default;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadersVersionsTest {
   private static final long NO_UPGRADE = -1;
 
+  @Closing
   private KeptHost kept;
   private SharedObjects objects;
 
@@ -127,11 +128,6 @@ class ReadersVersionsTest {
     kept = KeptHost.start(data);
     deploy(InPercent.class);
     Map.of("old", 15, "full", 90, "empty", 1).forEach((key, percent) -> await(old(key).report(percent)));
-  }
-
-  @AfterEach
-  void stop() {
-    kept.close();
   }
 
   /** A new client, because one that has read knows the schemas for a second. */

@@ -2,7 +2,6 @@ package io.holdfast.host;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
@@ -39,7 +38,7 @@ class ReleasedFactsTest {
 
   @BeforeAll
   static void watchThePresentHost(@TempDir Path directory) throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     Path key = Files.writeString(directory.resolve("authkey"), "the key");
     try (KeptHost host = KeptHost.start(directory)) {
       Bridge bridge = await(Bridge.start(host.host(),

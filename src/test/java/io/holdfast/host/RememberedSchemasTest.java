@@ -9,23 +9,14 @@ import io.holdfast.actor.Actors;
 import io.holdfast.actor.Savings.FirstSavings;
 import io.holdfast.actor.Savings.NotedSavings;
 import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.host.backup.JournalExport;
-import io.holdfast.host.backup.JournalImport;
-import io.holdfast.journal.tools.ExportReader;
-import io.holdfast.journal.tools.ExportWriter;
-import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.kit.LongTest;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,17 +37,11 @@ class RememberedSchemasTest {
   }
 
   private String export() throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    try (StoppedJournal journal = StoppedJournal.open(directory.resolve("first/journal"))) {
-      new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(out), true, Set.of()).run(read -> { }, directory);
-    }
-    return out.toString(StandardCharsets.UTF_8);
+    return ExportedHistoryTest.export(directory, "first", BuiltInTypes.all(), true);
   }
 
   private void importAsSecond(String export) throws IOException {
-    new JournalImport(BuiltInTypes.all(),
-        new ExportReader(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8))))
-        .run(directory.resolve("second/journal"));
+    JournalExportTest.importInto(directory.resolve("second"), export);
   }
 
   @Test

@@ -34,9 +34,12 @@ public final class TestCall extends Call {
   }
 
   static Future<Value> call(Host host, CallTarget object, String operation, Object... arguments) {
-    TestCall call = new TestCall(object, operation, Caller.anonymous(), NO_DEADLINE, arguments);
-    host.router().call(call);
-    return call.answer();
+    return new TestCall(object, operation, Caller.anonymous(), NO_DEADLINE, arguments).sendTo(host);
+  }
+
+  public Future<Value> sendTo(Host host) {
+    host.router().call(this);
+    return answer();
   }
 
   /** Its client says when it has received what the call removed. */

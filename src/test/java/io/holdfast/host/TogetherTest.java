@@ -140,8 +140,7 @@ class TogetherTest {
   private Value unread(Session session, long callId, Object... calls) {
     TestCall batch = new TestCall("", "batch", new Caller(session.id(), "", callId, 1), Call.NO_DEADLINE,
         List.of(calls)).confirming();
-    host.host().router().call(batch);
-    Value results = await(batch.answer());
+    Value results = await(batch.sendTo(host.host()));
     assertThat(batch.isToConfirm()).isTrue();
     return results;
   }
@@ -161,8 +160,7 @@ class TogetherTest {
     for (String object : List.of("jobs", "more")) {
       TestCall received = new TestCall(object, ObjectRuntime.RECEIVED, new Caller(session.id(), "", 0, 0),
           Call.NO_DEADLINE, 1);
-      host.host().router().call(received);
-      await(received.answer());
+      await(received.sendTo(host.host()));
     }
     if (afterARestart) {
       restart();

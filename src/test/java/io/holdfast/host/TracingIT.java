@@ -15,6 +15,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.model.ObjectCall;
@@ -57,7 +58,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +74,7 @@ class TracingIT {
   private final OpenTelemetrySdk sdk = OpenTelemetrySdk.builder()
       .setTracerProvider(SdkTracerProvider.builder().addSpanProcessor(SimpleSpanProcessor.create(exporter)).build())
       .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance())).build();
+  @Closing
   private final Vertx vertx = Vertx.builder().withTracer(new OpenTelemetryTracingFactory(sdk)).build();
   private Host host;
   private String bridge;
@@ -86,11 +87,6 @@ class TracingIT {
         .setAddress("127.0.0.1", 0)).await().port();
     jobs = SharedObjects.connect(vertx, bridge, KEY).await().queue("jobs", String.class);
     jobs.size().await();
-  }
-
-  @AfterEach
-  void stop() {
-    vertx.close().await();
   }
 
   private SpanData span(String name) {
@@ -125,8 +121,7 @@ class TracingIT {
 
   /** Runs a script of src/test/python with OpenTelemetry, which it installs there. @return what it prints */
   private List<String> runPython(String script, Path packages) throws Exception {
-    assumeTrue(PythonScript.newest().filter(python -> python.isAtLeast(9)).isPresent(), "no Python 3.9 or later");
-    PythonScript.Interpreter python = PythonScript.newest().get();
+    PythonScript.Interpreter python = PythonScript.assumeForClient();
     assumeTrue(new ProcessBuilder(python.program().toString(), "-m", "pip", "install", "--quiet", "--target",
         packages.toString(), "opentelemetry-sdk").start().waitFor() == 0, "pip cannot install OpenTelemetry");
     return PythonScript.run(python, Map.of("PYTHONPATH", Path.of("clients/python").toAbsolutePath()

@@ -4,13 +4,13 @@ import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.http.Program.Answer;
+import io.holdfast.kit.Directories;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,10 +21,8 @@ class PageFilesTest extends HttpHost {
   @Test
   void everyFileOfThePageIsServed() throws IOException {
     Program browser = stranger();
-    try (Stream<Path> files = Files.list(Path.of("src/main/resources/io/holdfast/http/page"))) {
-      for (Path file : files.toList()) {
-        assertThat(browser.get("/" + file.getFileName()).body().toString()).isEqualTo(Files.readString(file));
-      }
+    for (Path file : Directories.list(Path.of("src/main/resources/io/holdfast/http/page")).toList()) {
+      assertThat(browser.get("/" + file.getFileName()).body().toString()).isEqualTo(Files.readString(file));
     }
     assertThat(browser.get("/").headers().get("content-type")).startsWith("text/html");
     assertThat(browser.get(LIBRARY).headers().get("content-type")).startsWith("text/javascript");

@@ -1,5 +1,6 @@
 package io.holdfast.journal;
 
+import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import ch.qos.logback.core.read.ListAppender;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.MemoryReplica.Diary;
@@ -25,6 +25,7 @@ import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
 import io.holdfast.kit.BitFlips;
 import io.holdfast.kit.Filler;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
@@ -45,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
@@ -65,7 +65,6 @@ import org.slf4j.LoggerFactory;
 @Tag("lane:faults") @Tag("journal/raft")
 class ClusterJournalTest {
   private static final long DEADLINE_S = 60;
-  private static final long LOOK_EVERY_MS = 10;
   private static final int DISK_BYTES = 8 << 20;
   private static final int MANY = 400; // texts of 1,000 bytes: more than Ratis has room for in advance
   private static final String LARGE = "w".repeat(600_000); // several parts of a snapshot
@@ -128,7 +127,7 @@ class ClusterJournalTest {
     Future.all(voters.stream().map(voter -> voter.journal.begin("the cluster", ids)).toList());
     append(new Made("ann", 1, "diary", Records.made("ann", 1).options()));
     // Ratis takes an empty log for a lost one, and does not count its vote.
-    await("an entry in each log", () -> voters.stream().allMatch(Voter::hasDiary));
+    until("an entry in each log", () -> voters.stream().allMatch(Voter::hasDiary));
   }
 
   /** A disk of its own, which a test can fill. */
@@ -156,27 +155,8 @@ class ClusterJournalTest {
     watching.shutdownNow();
   }
 
-  private static <T> T await(Future<T> future, String what) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(DEADLINE_S, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError("waited in vain for " + what, e);
-    }
-  }
-
-  private void await(String what, BooleanSupplier condition) {
-    CompletableFuture<Void> come = new CompletableFuture<>();
-    var looks = watching.scheduleWithFixedDelay(() -> {
-      if (condition.getAsBoolean()) {
-        come.complete(null);
-      }
-    }, 0, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
-    await(Future.fromCompletionStage(come), what);
-    looks.cancel(false);
-  }
-
   private Voter owner() {
-    await("an owner", () -> voters.stream().anyMatch(Voter::owns));
+    until("an owner", () -> voters.stream().anyMatch(Voter::owns));
     return voters.stream().filter(Voter::owns).findFirst().orElseThrow();
   }
 
@@ -200,7 +180,7 @@ class ClusterJournalTest {
   }
 
   private void awaitCopy(Voter voter) {
-    await("a complete copy", () -> !voter.owns() && voter.diary().size() == said);
+    until("a complete copy", () -> !voter.owns() && voter.diary().size() == said);
     assertThat(voter.diary()).isEqualTo(IntStream.rangeClosed(1, (int) said).mapToObj(i -> "w".repeat(1_000) + i)
         .toList());
   }
@@ -246,7 +226,7 @@ class ClusterJournalTest {
       await(former.journal.handOver(next.journal.id()), "the hand-over");
       sayUntilCommittedAt(former);
       left = former.journal.leave();
-      await("the closing of its log", () -> !former.journal.isVoter());
+      until("the closing of its log", () -> !former.journal.isVoter());
     }
     await(left, "the end of its vote");
     assertThat(former.journal.problem()).isEmpty();
@@ -258,7 +238,7 @@ class ClusterJournalTest {
   private void sayUntilCommittedAt(Voter follower) {
     say(3);
     long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();
-    await("the commit", () -> follower.journal.voters().stream().allMatch(voter -> voter.index() >= last));
+    until("the commit", () -> follower.journal.voters().stream().allMatch(voter -> voter.index() >= last));
   }
 
   @Test
@@ -266,7 +246,7 @@ class ClusterJournalTest {
   void aVoterSaysThatItsPortIsTakenOrDoesNotExist() throws Exception {
     start(1);
     int taken = owner().journal.port();
-    assertThatThrownBy(() -> new Voter(directory.resolve("second"), taken)).cause().cause()
+    assertThatThrownBy(() -> new Voter(directory.resolve("second"), taken))
         .isInstanceOf(BadJournal.class).hasMessageContaining("127.0.0.1:" + taken)
         .hasMessageContaining("stop the program that uses the port");
     assertThatThrownBy(() -> new Voter(directory.resolve("third"), 65_536)).hasMessageContaining("use 1 to 65535");
@@ -285,10 +265,10 @@ class ClusterJournalTest {
     awaitCopy(small);
     Path filler = Filler.fill(small.disk);
     say(MANY);
-    await("the problem", () -> small.journal.problem().filter(why -> why.contains("failed")).isPresent());
+    until("the problem", () -> small.journal.problem().filter(why -> why.contains("failed")).isPresent());
     assertThat(small.diary()).hasSizeLessThan((int) said);
     Files.delete(filler);
-    await("the end of the problem", () -> small.journal.problem().isEmpty());
+    until("the end of the problem", () -> small.journal.problem().isEmpty());
     awaitCopy(small);
     Voter other = voters.stream().filter(voter -> voter != small && !voter.owns()).findFirst().orElseThrow();
     voters.remove(other);
@@ -308,7 +288,7 @@ class ClusterJournalTest {
       Files.delete(files.filter(file -> file.endsWith("in_use.lock")).findFirst().orElseThrow());
     }
     Filler.fill(small.disk);
-    assertThatThrownBy(() -> new Voter(small.disk)).cause().cause().isInstanceOf(BadJournal.class)
+    assertThatThrownBy(() -> new Voter(small.disk)).isInstanceOf(BadJournal.class)
         .hasMessageContaining("No space left").hasMessageContaining("start the host again");
   }
 
@@ -325,7 +305,7 @@ class ClusterJournalTest {
     Path filler = Filler.fill(away.disk);
     Files.delete(some);
     Voter back = new Voter(away.disk);
-    await("the problem", () -> back.journal.problem().filter(why -> why.contains("failed")).isPresent());
+    until("the problem", () -> back.journal.problem().filter(why -> why.contains("failed")).isPresent());
     Files.delete(filler);
     awaitCopy(back);
   }
@@ -352,7 +332,7 @@ class ClusterJournalTest {
     List<Voter> earlier = voters.stream().filter(voter -> voter != owner).toList();
     owner.journal.raise(Protocol.OWN.latest() + 1);
     say(1);
-    await("the problem", () -> earlier.stream().anyMatch(voter -> voter.journal.problem()
+    until("the problem", () -> earlier.stream().anyMatch(voter -> voter.journal.problem()
         .filter(why -> why.contains("Use the version that wrote it")).isPresent()));
     assertThat(earlier).noneMatch(Voter::owns);
   }
@@ -362,7 +342,7 @@ class ClusterJournalTest {
     start(3);
     if (!small.owns()) {
       await(owner().journal.handOver(small.journal.id()), "a hand-over");
-      await("the next owner", small::owns);
+      until("the next owner", small::owns);
     }
     say(1);
     return small;
@@ -373,7 +353,7 @@ class ClusterJournalTest {
   void anOwnerWhoseDiskIsFullAnswersReadsAndHandsOver() throws Exception {
     Voter small = ownerWithSmallDisk();
     Path filler = Filler.fill(small.disk);
-    await("the problem", () -> small.journal.problem().equals(Optional.of("its disk is full")));
+    until("the problem", () -> small.journal.problem().equals(Optional.of("its disk is full")));
     Journal owner = small.journal.current();
     Future<Void> waiting = owner.append(Records.said("ann", 1, said + 1, "no room"), Runnable::run);
     long term = small.journal.endLease();
@@ -403,7 +383,7 @@ class ClusterJournalTest {
     }
     owner.believedRoom = 0;
     await(owner.journal.handOver(next.journal.id()), "a hand-over");
-    await("the next owner", next::owns);
+    until("the next owner", next::owns);
   }
 
   @Test
@@ -414,11 +394,11 @@ class ClusterJournalTest {
     Path filler = Filler.fill(small.disk);
     Future<Void> lost = small.journal.current().append(Records.said("ann", 1, said + 1, "w".repeat(500_000)),
         Runnable::run);
-    await("another owner", () -> voters.stream().anyMatch(voter -> voter != small && voter.owns()));
+    until("another owner", () -> voters.stream().anyMatch(voter -> voter != small && voter.owns()));
     assertThat(lost.toCompletionStage().toCompletableFuture()).failsWithin(Duration.ofSeconds(DEADLINE_S))
         .withThrowableThat().withCauseInstanceOf(Unknown.class);
     Files.delete(filler);
-    await("the end of the problem", () -> small.journal.problem().isEmpty());
+    until("the end of the problem", () -> small.journal.problem().isEmpty());
   }
 
   @Test
@@ -432,13 +412,13 @@ class ClusterJournalTest {
       long term = owner.journal.endLease();
       voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
       await(owner.journal.handOver(next.journal.id()), "hand-over " + i);
-      await("the next owner", next::owns);
+      until("the next owner", next::owns);
     }
   }
 
   /** @return the facts in all snapshots of the follower that has written the most */
   private long capturedByAFollower() {
-    await("the copies", () -> voters.stream().anyMatch(voter -> voter.diary().size() == said));
+    until("the copies", () -> voters.stream().anyMatch(voter -> voter.diary().size() == said));
     return voters.stream().mapToLong(voter -> voter.replica.captured).max().orElseThrow();
   }
 
@@ -460,11 +440,11 @@ class ClusterJournalTest {
     start(3);
     Voter follower = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
     append(Records.said("ann", 1, ++said, "w".repeat(1_000_000)));
-    await("a large snapshot", () -> hasSnapshot(follower));
+    until("a large snapshot", () -> hasSnapshot(follower));
     follower.believedRoom = 999;
-    await("a full disk", () -> follower.journal.problem().isPresent());
+    until("a full disk", () -> follower.journal.problem().isPresent());
     say(20);
-    await("another attempt", () -> follower.replica.captured > 1);
+    until("another attempt", () -> follower.replica.captured > 1);
   }
 
   @Test
@@ -476,7 +456,7 @@ class ClusterJournalTest {
     List<Voter> followers = voters.stream().filter(voter -> voter != gone).toList();
     followers.forEach(voter -> voter.replica.stalls = true);
     say(20);
-    await("two snapshots that do not end", () -> followers.stream().allMatch(voter -> voter.replica.hasStalled));
+    until("two snapshots that do not end", () -> followers.stream().allMatch(voter -> voter.replica.hasStalled));
     say(50);
     for (Voter follower : followers) {
       assertThat(RatisHeap.unappliedEntries(follower.journal)).as("entries that wait in the heap").isLessThan(20);
@@ -486,7 +466,7 @@ class ClusterJournalTest {
     await(gone.journal.close(), "the end of the leader");
     assertThat(owner().diary()).hasSize(70);
     say(1);
-    await("both snapshots", () -> followers.stream().allMatch(ClusterJournalTest::hasSnapshot));
+    until("both snapshots", () -> followers.stream().allMatch(ClusterJournalTest::hasSnapshot));
   }
 
   @Test
@@ -563,7 +543,7 @@ class ClusterJournalTest {
 
     await(again.journal.begin("the cluster", List.of()), "its log");
     giveVotes();
-    await("its copy", again::hasDiary);
+    until("its copy", again::hasDiary);
   }
 
   /** Ratis hears nothing of a voter while its snapshot is on the way. */
@@ -611,10 +591,10 @@ class ClusterJournalTest {
   void aDamagedSnapshotIsNotTakenAndTheLeaderReplacesIt() throws Exception {
     Voter fourth = fourth();
     LogFiles ofLeader = new LogFiles(owner().disk.resolve("journal"));
-    await("no snapshot under way", () -> ofLeader.directory().resolve("sm").toFile().list().length == 1);
+    until("no snapshot under way", () -> ofLeader.directory().resolve("sm").toFile().list().length == 1);
     BitFlips.flip(ofLeader.snapshot(), 300_000, 1);
     owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList());
-    await("its copy", () -> fourth.diary().equals(List.of(LARGE)) && fourth.journal.problem().isEmpty());
+    until("its copy", () -> fourth.diary().equals(List.of(LARGE)) && fourth.journal.problem().isEmpty());
     assertThat(owner().journal.health().damageFound()).isOne();
   }
 
@@ -625,10 +605,10 @@ class ClusterJournalTest {
     Files.createDirectories(new LogFiles(small.disk.resolve("journal")).directory().resolve("tmp/snapshot-broken-off"));
     small.believedRoom = 50_000;
     owner().journal.setVoters(voters.stream().map(voter -> voter.journal.id()).toList());
-    await("the problem", () -> small.journal.problem().orElse("").contains("no room for a snapshot"));
+    until("the problem", () -> small.journal.problem().orElse("").contains("no room for a snapshot"));
     assertThat(transfers(small)).isEmpty();
     small.believedRoom = -1;
-    await("its copy", () -> small.diary().equals(List.of(LARGE)) && small.journal.problem().isEmpty());
+    until("its copy", () -> small.diary().equals(List.of(LARGE)) && small.journal.problem().isEmpty());
   }
 
   @Test
@@ -654,18 +634,18 @@ class ClusterJournalTest {
       try (SlowLink link = new SlowLink(new InetSocketAddress(journal.host(), journal.port()), Long.MAX_VALUE)) {
         ClusterJournal.setAddress(journal.id(), journal.host(), link.address().getPort());
         giveVotes();
-        await("its vote", () -> journal.voters().size() == 4);
+        until("its vote", () -> journal.voters().size() == 4);
       }
       sayUntilShortened();
       ClusterJournal.setAddress(journal.id(), journal.host(), journal.port());
-      await("the answer to the next", failure::isDone);
+      until("the answer to the next", failure::isDone);
       ratis.detachAppender(ofLeader);
       ratis.setLevel(null);
       assertThat(failure.get()).contains("still replays the one before");
       assertThat(transfers(slow)).isEmpty();
       assertThat(journal.percentRead()).isLessThan(100);
     }
-    await("its copy", () -> journal.isCurrent() && journal.percentRead() == 100);
+    until("its copy", () -> journal.isCurrent() && journal.percentRead() == 100);
     assertThat(slow.diary()).containsExactly(LARGE);
   }
 
@@ -690,16 +670,10 @@ class ClusterJournalTest {
   @ReleaseTest
   void anEntryThatIsRefusedAmidAHandOverBeginsNoOtherTerm() throws Exception {
     start(3);
-    ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    logged.start();
-    Logger log = (Logger) LoggerFactory.getLogger(HandOver.class);
-    log.addAppender(logged);
-    try {
+    try (LogLines logged = new LogLines(HandOver.class)) {
       handOverAmidReads();
-    } finally {
-      log.detachAppender(logged);
+      assertThat(logged.messages()).noneMatch(line -> line.contains("LeaderSteppingDown"));
     }
-    assertThat(logged.list).noneMatch(line -> line.getFormattedMessage().contains("LeaderSteppingDown"));
   }
 
   private void handOverAmidReads() {
@@ -711,7 +685,7 @@ class ClusterJournalTest {
       voters.forEach(voter -> voter.journal.allow(next.journal.id(), term));
       readAgainAndAgain(journal);
       await(owner.journal.handOver(next.journal.id()), "hand-over " + i);
-      await("the next owner", next::owns);
+      until("the next owner", next::owns);
     }
   }
 

@@ -10,6 +10,7 @@ import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.files.VoterFiles;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.StoredRecord;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,7 +25,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,10 +135,9 @@ class JournalDamageTest extends JournalOnDisk {
   void aCopyOfARunningJournalStarts(@TempDir Path copy) throws IOException {
     DiskJournal journal = start(new MemoryReplica());
     fill(journal, new MemoryReplica(), "ann", 1, 300);
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path file : all.skip(1).toList()) { // as a machine that fails now leaves it: written ahead, not closed
-        Files.copy(file, copy.resolve(directory.relativize(file).toString()));
-      }
+    // as a machine that fails now leaves it: written ahead, not closed
+    for (Path file : Directories.walk(directory).skip(1).toList()) {
+      Files.copy(file, copy.resolve(directory.relativize(file).toString()));
     }
     MemoryReplica back = new MemoryReplica();
     start(new JournalOptions(copy), back);
@@ -245,10 +244,8 @@ class JournalDamageTest extends JournalOnDisk {
   }
 
   private void remove(Path root) throws IOException {
-    try (Stream<Path> all = Files.walk(root)) {
-      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    for (Path file : Directories.walk(root).sorted(Comparator.reverseOrder()).toList()) {
+      Files.delete(file);
     }
   }
 

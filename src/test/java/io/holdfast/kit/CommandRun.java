@@ -105,6 +105,11 @@ public final class CommandRun implements AutoCloseable {
     return start(directory, environment, arguments).ended(RUN_S);
   }
 
+  /** Runs a command line that begins with {@code first}. */
+  public static Ended run(Path directory, Map<String, String> environment, List<String> first, String... more) {
+    return run(directory, environment, Stream.concat(first.stream(), Stream.of(more)).toArray(String[]::new));
+  }
+
   public static Ended run(Path directory, Map<String, String> environment, InputStream in, String... arguments) {
     return new CommandRun(directory, environment, in, Outputs.PIPES, arguments).ended(RUN_S);
   }

@@ -2,6 +2,7 @@ package io.holdfast.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.holdfast.model.OperationModel;
 import io.holdfast.object.ObjectType;
@@ -54,6 +55,22 @@ public final class PythonScript {
   /** Empty when there is none. */
   public static Optional<Interpreter> newest() {
     return installed().stream().findFirst();
+  }
+
+  /** The newest. Skips the test when there is none. */
+  public static Interpreter assumeNewest() {
+    return newest().orElseGet(() -> abort("no CPython on the PATH; set HOLDFAST_PYTHON"));
+  }
+
+  /** The newest. Skips the test unless it can run Holdfast's own client. */
+  public static Interpreter assumeForClient() {
+    return newest().filter(python -> python.isAtLeast(9)).orElseGet(() -> abort("no Python 3.9 or later is installed"));
+  }
+
+  /** As {@link #all}, but skips the test when there is none. */
+  public static List<Interpreter> assumeAll() {
+    assumeNewest();
+    return List.copyOf(all());
   }
 
   /** Those to test with: one of each minor version, the newest first; in a quick run the newest alone. */

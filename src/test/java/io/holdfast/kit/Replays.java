@@ -47,10 +47,8 @@ public final class Replays {
   }
 
   public static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)));
-      }
+    for (Path file : Directories.walk(from).toList()) {
+      Files.copy(file, to.resolve(from.relativize(file)));
     }
   }
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.HdrHistogram.Histogram;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,9 @@ import org.openqa.selenium.Point;
 
 /** Classes that were not written for Holdfast come back from a queue as they went in, or their user is told. */
 class OrdinaryClassesTest {
+  @Closing
   private static URLClassLoader named;
+  @Closing
   private static URLClassLoader nameless;
 
   @Closing
@@ -50,12 +51,6 @@ class OrdinaryClassesTest {
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, flag, "-proc:none", "-d", classes.toString(),
         "src/test/resources/values/Shapes.java")).isZero();
     return new URLClassLoader(new URL[] {classes.toUri().toURL()}, OrdinaryClassesTest.class.getClassLoader());
-  }
-
-  @AfterAll
-  static void closeLoaders() throws Exception {
-    named.close();
-    nameless.close();
   }
 
   private List<String> warnings() {

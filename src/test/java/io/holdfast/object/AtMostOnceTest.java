@@ -9,18 +9,15 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.TurnRecord;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class AtMostOnceTest {
-  private ObjectKit kit = ObjectKit.of(ProbeObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class AtMostOnceTest extends KitPerTest {
+  AtMostOnceTest() {
+    object(ProbeObject.class);
   }
 
   private KitCall numbered(long callId, long floor, String operation, Object... arguments) {

@@ -13,6 +13,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -21,16 +22,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Several calls in one turn: all take effect, or none. */
-class BatchTest {
-  private final ObjectKit kit = ObjectKit.of(LedgerObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class BatchTest extends KitPerTest {
+  BatchTest() {
+    object(LedgerObject.class);
   }
 
   private static DictValue op(String operation, Object... args) {

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.KeptHost;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -15,20 +16,16 @@ import io.holdfast.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Watching: the facts of an object from a number, its history, and what is told beyond it. */
-class FeedTest {
+class FeedTest extends KitPerTest {
   /** As long as the feed may rest after a round that told little. */
   private static final long PAUSE_MS = 10;
 
-  private ObjectKit kit = ObjectKit.of(ProbeObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+  FeedTest() {
+    object(ProbeObject.class);
   }
 
   private void note(String... texts) {

@@ -11,6 +11,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.CommonFact.TokenSeen;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.model.Guard;
@@ -24,18 +25,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fencing: who shows a lower token than one that was seen of the same lock has no effect any more. */
-class GuardTest {
-  private final ObjectKit kit = ObjectKit.of(ProbeObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class GuardTest extends KitPerTest {
+  GuardTest() {
+    object(ProbeObject.class);
   }
 
   private KitRequest guarded(long token, String operation, Object... arguments) {

@@ -7,18 +7,14 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** No reply, not even a read's, overtakes the journal; and what is told when the journal fails. */
-class JournalOrderTest {
-  private final ObjectKit kit = ObjectKit.of(ProbeObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class JournalOrderTest extends KitPerTest {
+  JournalOrderTest() {
+    object(ProbeObject.class);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -16,15 +17,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class WaitLineTest {
-  private ObjectKit kit = ObjectKit.of(ProbeObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class WaitLineTest extends KitPerTest {
+  WaitLineTest() {
+    object(ProbeObject.class);
   }
 
   private KitCall take(Object... wait) {

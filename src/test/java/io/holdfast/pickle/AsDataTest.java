@@ -1,8 +1,8 @@
 package io.holdfast.pickle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.value.Iteration;
@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -33,9 +32,7 @@ class AsDataTest {
 
   @Test
   void objectsOfTheStandardLibraryAreTakenAsWhatTheyHold() throws IOException {
-    List<PythonScript.Interpreter> pythons = List.copyOf(PythonScript.all());
-    assumeFalse(pythons.isEmpty(), "no CPython on the PATH; set HOLDFAST_PYTHON");
-    for (PythonScript.Interpreter python : pythons) {
+    for (PythonScript.Interpreter python : PythonScript.assumeAll()) {
       List<String> lines = PythonScript.run(python, SCRIPT, "standard");
       assertThat(lines).as("Python 3.%d", python.minor()).hasSizeGreaterThan(100);
       assertThat(differences(lines)).as("Python 3.%d", python.minor()).isEmpty();
@@ -44,13 +41,11 @@ class AsDataTest {
 
   @TestFactory
   List<DynamicTest> objectsOfNumpyAndPandasAreTakenAsWhatTheyHold() throws IOException {
-    try (Stream<Path> files = Files.list(GOLDEN)) {
-      return files.sorted().map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
-        List<String> lines = Files.readAllLines(file);
-        assertThat(lines).hasSizeGreaterThan(70);
-        assertThat(differences(lines)).isEmpty();
-      })).toList();
-    }
+    return Directories.list(GOLDEN).sorted().map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
+      List<String> lines = Files.readAllLines(file);
+      assertThat(lines).hasSizeGreaterThan(70);
+      assertThat(differences(lines)).isEmpty();
+    })).toList();
   }
 
   private static List<String> differences(List<String> lines) {
@@ -73,8 +68,7 @@ class AsDataTest {
   }
 
   private static Value read(String base64) {
-    byte[] bytes = Base64.getDecoder().decode(base64);
-    return Pickled.read(bytes, 0, bytes.length, ProxyTable.NONE, PickleLimits.DEFAULT).value();
+    return PickleGoldenTest.read(Base64.getDecoder().decode(base64));
   }
 
   private static String differentItems(Value given, Value items) {

@@ -1,12 +1,12 @@
 package io.holdfast.pickle;
 
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Pickles of several Pythons and protocols as {@code src/test/python/pickles.py golden} has printed them once. */
 public record GoldenPickles(String file, String name, byte[] pickle) {
@@ -14,12 +14,10 @@ public record GoldenPickles(String file, String name, byte[] pickle) {
 
   public static List<GoldenPickles> all() throws IOException {
     List<GoldenPickles> all = new ArrayList<>();
-    try (Stream<Path> files = Files.list(DIRECTORY)) {
-      for (Path file : files.sorted().toList()) {
-        for (String line : Files.readAllLines(file)) {
-          String[] parts = line.split(" ");
-          all.add(new GoldenPickles(file.getFileName().toString(), parts[0], Base64.getDecoder().decode(parts[1])));
-        }
+    for (Path file : Directories.list(DIRECTORY).sorted().toList()) {
+      for (String line : Files.readAllLines(file)) {
+        String[] parts = line.split(" ");
+        all.add(new GoldenPickles(file.getFileName().toString(), parts[0], Base64.getDecoder().decode(parts[1])));
       }
     }
     return all;

@@ -1,11 +1,12 @@
 package io.holdfast.pickle;
 
+import static io.holdfast.kit.HeapUse.allocated;
+import static io.holdfast.pickle.PickledRecordsTest.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.sun.management.ThreadMXBean;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.LongTest;
 import io.holdfast.value.BytesValue;
@@ -18,7 +19,6 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -43,22 +43,11 @@ class PickleBombsTest {
     return open(pickle, PickleLimits.DEFAULT).value();
   }
 
-  private static byte[] write(Value value) {
-    return PickleWriter.pickle(value, ProxyTable.NONE, PickleLimits.DEFAULT);
-  }
-
   /** On a stack that a recursion of any depth would overflow. */
   private static <T> T onASmallStack(Callable<T> work) throws Exception {
     FutureTask<T> task = new FutureTask<>(work);
     new Thread(null, task, "small stack", SMALL_STACK).start();
     return task.get(SOON.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static long allocated(Runnable work) {
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
-    work.run();
-    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
   private static void refused(byte[] pickle, String message) {

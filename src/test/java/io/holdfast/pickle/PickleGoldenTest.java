@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every instruction that is read, every refusal, and the bytes of what is written. */
 class PickleGoldenTest {
-  private static Value read(byte[] pickle) {
+  static Value read(byte[] pickle) {
     return Pickled.read(pickle, 0, pickle.length, ProxyTable.NONE, PickleLimits.DEFAULT).value();
   }
 

@@ -1,7 +1,6 @@
 package io.holdfast.pickle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -64,8 +63,7 @@ class PicklePropertyTest {
   @LongTest
   @Test
   void everyPythonReadsTheSame() throws Exception {
-    List<PythonScript.Interpreter> pythons = List.copyOf(PythonScript.all());
-    assumeFalse(pythons.isEmpty(), "no CPython on the PATH; set HOLDFAST_PYTHON");
+    List<PythonScript.Interpreter> pythons = PythonScript.assumeAll();
     List<String> pickles = new ArrayList<>();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {

@@ -1,5 +1,6 @@
 package io.holdfast.pickle;
 
+import static io.holdfast.pickle.PickleGoldenTest.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.value.DictValue;
@@ -12,11 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Small dicts with text keys share their names, in the heap and in pickles. */
 class PickledRecordsTest {
-  private static Value read(byte[] pickle) {
-    return Pickled.read(pickle, 0, pickle.length, ProxyTable.NONE, PickleLimits.DEFAULT).value();
-  }
-
-  private static byte[] write(Value value) {
+  static byte[] write(Value value) {
     return PickleWriter.pickle(value, ProxyTable.NONE, PickleLimits.DEFAULT);
   }
 

@@ -1,7 +1,6 @@
 package io.holdfast.pickle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -42,9 +41,7 @@ class PythonDataTest {
 
   @Test
   void theHostSaysOfDataWhatPythonSays() throws Exception {
-    List<PythonScript.Interpreter> pythons = List.copyOf(PythonScript.all());
-    assumeFalse(pythons.isEmpty(), "no CPython on the PATH; set HOLDFAST_PYTHON");
-    for (PythonScript.Interpreter python : pythons) {
+    for (PythonScript.Interpreter python : PythonScript.assumeAll()) {
       Path files = Files.createDirectories(directory.resolve("3." + python.minor()));
       List<Said> said = PythonScript.run(python, SCRIPT, files).stream().map(PythonDataTest::said).toList();
       List<Value> values = new ArrayList<>();
@@ -62,8 +59,7 @@ class PythonDataTest {
   }
 
   private static Value read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    return Pickled.read(bytes, 0, bytes.length, ProxyTable.NONE, PickleLimits.DEFAULT).value();
+    return PickleGoldenTest.read(Files.readAllBytes(file));
   }
 
   private static List<String> differences(PythonScript.Interpreter python, List<Said> said, List<Value> values) {

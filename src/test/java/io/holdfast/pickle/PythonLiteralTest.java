@@ -1,7 +1,7 @@
 package io.holdfast.pickle;
 
+import static io.holdfast.pickle.PickledRecordsTest.write;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.PythonScript;
@@ -40,23 +40,17 @@ class PythonLiteralTest {
   @TempDir
   private Path directory;
 
-  private static byte[] pickle(Value value) {
-    return PickleWriter.pickle(value, ProxyTable.NONE, PickleLimits.DEFAULT);
-  }
-
   private static Value read(byte[] pickle) {
     return Pickled.read(pickle, 0, pickle.length, ProxyTable.NONE, PickleLimits.DEFAULT, Seal.ofThisProcess()).value();
   }
 
   @Test
   void everyPythonReadsThemAndWritesThemBackEqual() throws Exception {
-    List<PythonScript.Interpreter> pythons = List.copyOf(PythonScript.all());
-    assumeFalse(pythons.isEmpty(), "no CPython on the PATH; set HOLDFAST_PYTHON");
-    for (PythonScript.Interpreter python : pythons) {
+    for (PythonScript.Interpreter python : PythonScript.assumeAll()) {
       Path script = Files.writeString(directory.resolve("script.py"), SCRIPT);
       List<Path> files = new ArrayList<>();
       for (int i = 0; i < LITERALS.size(); i++) {
-        files.add(Files.write(directory.resolve("" + i), pickle(LITERALS.get(i))));
+        files.add(Files.write(directory.resolve("" + i), write(LITERALS.get(i))));
       }
       assertThat(PythonScript.run(python, script, files.toArray())).as("Python 3.%d", python.minor()).containsExactly(
           "Decimal('12.50')", "Decimal('-1E+40')", "datetime.date(2026, 1, 31)", "datetime.time(12, 0, 1, 5)",
@@ -76,7 +70,7 @@ class PythonLiteralTest {
       for (String text : List.of("", "rm -rf /", "1_0", "0x1", "9".repeat(10_001), "1E99999999999", "2026-13-01",
           "+10000-01-01", "P1000000000D", "1-1-1-1")) {
         Value spelled = new ForeignValue("python", type, Value.of(text));
-        assertThat(read(pickle(spelled))).as("%s %s", type, text).isInstanceOf(DictValue.class);
+        assertThat(read(write(spelled))).as("%s %s", type, text).isInstanceOf(DictValue.class);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.holdfast.pickle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,10 +97,7 @@ class RoundTripTest {
   }
 
   private static int throughValues(Path files, UnaryOperator<Value> way) throws IOException {
-    List<Path> all;
-    try (Stream<Path> listed = Files.list(files)) {
-      all = listed.filter(file -> !file.toString().endsWith(".back")).toList();
-    }
+    List<Path> all = Directories.list(files).filter(file -> !file.toString().endsWith(".back")).toList();
     for (Path file : all) {
       byte[] bytes = Files.readAllBytes(file);
       byte[] back;

@@ -1,6 +1,7 @@
 package io.holdfast.python;
 
 import static io.holdfast.kit.Await.await;
+import static io.holdfast.kit.HeapUse.usedHeap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -71,12 +72,6 @@ class HostileMessagesTest {
     log.close();
     assertThat(log.atLeast(Level.ERROR)).isEmpty();
     assertThat(errors).as("uncaught exceptions").isEmpty();
-  }
-
-  private static long usedHeap() {
-    System.gc();
-    Runtime runtime = Runtime.getRuntime();
-    return runtime.totalMemory() - runtime.freeMemory();
   }
 
   /** Somebody else's connection, that has been there all along; what the others have filled in is cleared. */

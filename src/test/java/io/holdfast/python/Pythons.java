@@ -3,6 +3,7 @@ package io.holdfast.python;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The interpreters of this machine: {@code python3}, and those that pyenv has installed. */
 final class Pythons {
@@ -50,10 +50,8 @@ final class Pythons {
     List<String> all = new ArrayList<>();
     Path installed = Path.of(System.getProperty("user.home"), ".pyenv", "versions");
     if (Files.isDirectory(installed)) {
-      try (Stream<Path> versions = Files.list(installed)) {
-        versions.map(version -> version.resolve("bin/python")).filter(Files::isExecutable).map(Path::toString).sorted()
-            .forEach(all::add);
-      }
+      Directories.list(installed).map(version -> version.resolve("bin/python")).filter(Files::isExecutable)
+          .map(Path::toString).sorted().forEach(all::add);
     }
     for (String directory : System.getenv("PATH").split(":")) {
       Path executable = Path.of(directory, "python3");

@@ -10,6 +10,7 @@ import io.holdfast.client.AnswerStream;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.client.StateStream;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonPackage;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
@@ -57,7 +58,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +73,7 @@ class RecipesPageTest {
   /** On the host, the export of this query and the second word of the model wait until a test lets them go on. */
   private static final CompletableFuture<String> SECOND_WORD = new CompletableFuture<>();
 
+  @Closing
   private static Vertx vertx;
   private static SharedObjects objects;
 
@@ -89,11 +90,6 @@ class RecipesPageTest {
             Stream.of(CompletableFuture.completedFuture("Why"), SECOND_WORD).map(CompletableFuture::join)::iterator)))
         .await();
     objects = SharedObjects.connect(vertx).await();
-  }
-
-  @AfterAll
-  static void stopHost() {
-    vertx.close().await();
   }
 
   private static String unindented(String code) {

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.ObjectKit;
-import io.holdfast.object.SharedObject;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.types.coordination.BarrierObject;
 import io.holdfast.types.coordination.EventObject;
 import io.holdfast.types.coordination.LatchObject;
@@ -18,24 +17,10 @@ import io.holdfast.types.queue.QueueObject;
 import io.holdfast.types.topic.TopicObject;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A client that waits in an object loses its connection: nothing is given to it until it is back. */
-class AbsentClientTest {
-  private static final Value TRUE = Value.of(true);
-
-  private ObjectKit kit;
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private void object(Class<? extends SharedObject<?>> type, Object... options) {
-    kit = ObjectKit.of(type, options);
-  }
-
+class AbsentClientTest extends KitPerTest {
   /** A call that its client repeats after it has resumed its session. */
   private KitCall call(String session, String operation, Object... arguments) {
     return kit.request(operation, arguments).as(session, "h").numbered(1, 1).send();

@@ -2,18 +2,9 @@ package io.holdfast.types;
 
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.bridge.Bridge;
-import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.client.BridgeAddress;
-import io.holdfast.client.BridgePath;
-import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
@@ -25,7 +16,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,12 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,29 +38,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Python's Empty, Full, ShutDown and BrokenBarrierError say nothing; here they say what to do.
  */
 @ReleaseTest
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lane:objects") @Tag("types")
-class CoordinationAgainstPythonTest {
+class CoordinationAgainstPythonTest extends AgainstPython {
   private static final Path SCRIPT = Path.of("src", "test", "python", "coordination_sequences.py");
-  private static final byte[] KEY = {1, 2, 3};
   private static final int SEEDS = TestExtent.of(1, 6);
   private static final int STEPS = 250;
   private static final int OLDEST_THAT_SHUTS_DOWN = 13;
-
-  @Closing
-  private final Vertx vertx = Vertx.vertx();
-  private SharedObjects objects;
-  private PythonScript.Interpreter python;
-
-  @BeforeAll
-  void connect() {
-    python = PythonScript.newest().orElse(null);
-    assumeTrue(python != null, "no CPython on the PATH; set HOLDFAST_PYTHON");
-    Host host = await(Host.start(vertx, new HostOptions()));
-    Bridge bridge = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)));
-    objects = SharedObjects.over(vertx,
-        await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY))));
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"queue", "lifo", "priority", "simple", "joinable", "event", "barrier"})
@@ -167,13 +136,5 @@ class CoordinationAgainstPythonTest {
       assertThat(ValueJson.toText(here)).as("%s of the state after %s", detail, what)
           .isEqualTo(ValueJson.toText(value));
     });
-  }
-
-  private static <T> T get(Future<T> future) throws ExecutionException {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within a minute", e);
-    }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.Replay;
@@ -15,21 +16,13 @@ import io.holdfast.types.lock.LockObject;
 import io.holdfast.types.lock.RwLockObject;
 import io.holdfast.types.queue.QueueObject;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What {@code who} says about objects of each type that can be held. */
-class WhoTest {
+class WhoTest extends KitPerTest {
   private static final String A = "aaaaaaaa0000000000";
   private static final String B = "bbbbbbbb0000000000";
   private static final String C = "cccccccc0000000000";
-
-  private ObjectKit kit;
-
-  @AfterEach
-  void stateIsWhatTheFactsSay() {
-    kit.verify();
-  }
 
   private Who who() {
     return (Who) ObjectOperations.MODEL.operation("who").resultObject(kit.callAnonymously("who").result());

@@ -1,5 +1,6 @@
 package io.holdfast.value;
 
+import static io.holdfast.value.ValueJsonTest.assertSameKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
@@ -157,9 +158,5 @@ class ValueJsonPropertyTest {
     return Arbitraries.oneOf(Arbitraries.randomValue(Samples::text), Arbitraries.strings().ofMaxLength(12),
         Arbitraries.strings().withCharRange('\ud7f0', '\ue00f').withChars('"', '\\', 'a').ofMaxLength(6),
         Arbitraries.of("$", "$$", "$int", "$$int", "$tuple", "a$", ""));
-  }
-
-  private static void assertSameKind(Value read, Value expected) {
-    assertThat(SameKind.of(read, expected)).as("%s of the same kind as %s", read, expected).isTrue();
   }
 }

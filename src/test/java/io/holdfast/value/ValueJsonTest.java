@@ -334,7 +334,7 @@ class ValueJsonTest {
         .hasMessage("nested too deep: an argument may have 100 levels, a stored value 128");
   }
 
-  private static void assertSameKind(Value read, Value expected) {
+  static void assertSameKind(Value read, Value expected) {
     assertThat(SameKind.of(read, expected)).as("%s of the same kind as %s", read, expected).isTrue();
   }
 

@@ -1,12 +1,11 @@
 package io.holdfast.wire;
 
+import static io.holdfast.kit.HeapUse.allocated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.ThreadMXBean;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -201,13 +200,6 @@ class PythonFramesTest {
     assertThat(heard).isEmpty();
     reader.feed(all, 100_000, all.length - 100_000);
     assertThat(heard).containsExactly("skipped: 262144", "last");
-  }
-
-  private static long allocated(Runnable work) {
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
-    work.run();
-    return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
   @Test

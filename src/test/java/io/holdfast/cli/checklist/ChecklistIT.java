@@ -2,7 +2,6 @@ package io.holdfast.cli.checklist;
 
 import static io.holdfast.cli.checklist.ChecklistShell.HOSTS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.kit.CommandRun;
@@ -47,7 +46,7 @@ class ChecklistIT {
 
   @BeforeEach
   void begin() throws Exception {
-    assumeTrue(PythonScript.newest().isPresent(), "there is no Python");
+    PythonScript.assumeNewest();
     System.out.println("the checklist runs in " + directory);
     page = new ChecklistPage();
     shell = new ChecklistShell(directory);

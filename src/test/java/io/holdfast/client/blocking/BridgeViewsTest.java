@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -39,11 +38,6 @@ class BridgeViewsTest extends ViewContract {
     objects = await(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1", port, KEY)));
     network = await(new CuttingProxy(vertx, port).open());
     far = await(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1", network.port(), KEY))).blocking();
-  }
-
-  @AfterAll
-  void stop() {
-    await(vertx.close());
   }
 
   @Test

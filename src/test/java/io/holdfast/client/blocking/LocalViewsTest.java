@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -39,11 +38,6 @@ class LocalViewsTest extends ViewContract {
   void start() {
     vertx = Vertx.vertx();
     objects = await(SharedObjects.connect(vertx));
-  }
-
-  @AfterAll
-  void stop() {
-    await(vertx.close());
   }
 
   private static boolean isFreeForOthers(FencedLock lock) {

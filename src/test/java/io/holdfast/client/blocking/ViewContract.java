@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Empty;
 import io.holdfast.error.HoldfastException.StaleToken;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.Wait;
 import io.holdfast.types.QueueOptions;
 import io.holdfast.types.SharedCounter;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 abstract class ViewContract {
   private static final int RACES = 150;
 
+  @Closing
   Vertx vertx;
   SharedObjects objects;
 

@@ -24,7 +24,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -71,7 +70,7 @@ class OtherCallersTest {
 
   @Test
   void python() throws IOException {
-    Assumptions.assumeTrue(PythonScript.newest().isPresent(), "python3 is not installed");
+    PythonScript.assumeNewest();
     Stream.of("package", "standard", "aio").forEach(this::shareFor);
     int listener = PythonEntrance.start(other, new PythonOptions(WithHost.KEY).setAddress("127.0.0.1", 0)).await()
         .port();

@@ -9,11 +9,11 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
+import io.holdfast.kit.Closing;
 import io.holdfast.model.JavaValues;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 abstract class WithHost {
   static final byte[] KEY = "key".getBytes(StandardCharsets.UTF_8);
 
+  @Closing
   Vertx vertx;
   Host host;
   int port;
@@ -36,11 +37,6 @@ abstract class WithHost {
     host = await(Host.start(vertx, new HostOptions()));
     port = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0))).port();
     objects = connect(port);
-  }
-
-  @AfterAll
-  void stop() {
-    await(vertx.close());
   }
 
   SharedObjects connect(int to) {

@@ -29,7 +29,7 @@ class ClusterPortsTest {
     free = Integer.parseInt(ClusterOfHosts.freeAddress().split(":")[1]);
   }
 
-  private static ClusterOptions at(int port) {
+  static ClusterOptions at(int port) {
     return new ClusterOptions("127.0.0.1", port, new byte[16]);
   }
 

@@ -1,5 +1,6 @@
 package io.holdfast.host.hazelcast;
 
+import static io.holdfast.host.hazelcast.ClusterPortsTest.at;
 import static io.holdfast.kit.Await.await;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,10 +65,6 @@ class HazelcastMemberTest {
     // A manager whose member was stopped under it fails to leave.
     started.forEach(vertx -> await(members.isEmpty() ? vertx.close() : vertx.close().otherwiseEmpty(), "the end"));
     members.forEach(HazelcastInstance::shutdown);
-  }
-
-  private static ClusterOptions at(int port) {
-    return new ClusterOptions("127.0.0.1", port, new byte[16]);
   }
 
   private static int freePort() throws IOException {

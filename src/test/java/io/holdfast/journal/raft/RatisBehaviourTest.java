@@ -1,15 +1,18 @@
 package io.holdfast.journal.raft;
 
+import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.journal.files.CacheEviction;
+import io.holdfast.kit.Await;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.wire.ClusterIdentity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -46,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lane:faults") @Tag("journal/raft")
 class RatisBehaviourTest {
   private static final long DEADLINE_S = 60;
-  private static final long LOOK_EVERY_MS = 5;
   private static final ClusterIdentity IDENTITY = new ClusterIdentity(new byte[ClusterIdentity.LEAST_SECRET_BYTES]);
 
   private final RaftGroupId group = RaftGroupId.randomId();
@@ -143,27 +144,12 @@ class RatisBehaviourTest {
     }
   }
 
-  private void await(String what, BooleanSupplier condition) throws Exception {
-    CompletableFuture<Void> come = new CompletableFuture<>();
-    var looks = watching.scheduleWithFixedDelay(() -> {
-      if (condition.getAsBoolean()) {
-        come.complete(null);
-      }
-    }, 0, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
-    await(what, come);
-    looks.cancel(false);
-  }
-
   private static <T> T await(String what, CompletableFuture<T> future) throws Exception {
-    try {
-      return future.get(DEADLINE_S, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.TimeoutException e) {
-      throw new AssertionError("still missing after " + DEADLINE_S + " s: " + what, e);
-    }
+    return Await.await(future, what, Duration.ofSeconds(DEADLINE_S));
   }
 
   private Voter leader() throws Exception {
-    await("a leader", () -> voters.stream().anyMatch(Voter::leads));
+    until("a leader", () -> voters.stream().anyMatch(Voter::leads));
     return voters.stream().filter(Voter::leads).findFirst().orElseThrow();
   }
 
@@ -198,7 +184,7 @@ class RatisBehaviourTest {
     start(VoterSettings.LEAST_ELECTION_MS);
     Voter leader = leader();
     writeAgainAndAgain(leader);
-    await("some entries", () -> leader.applied > 50);
+    until("some entries", () -> leader.applied > 50);
     voters.forEach(voter -> voter.silent = true);
     long cutNs = System.nanoTime();
     await("the end of the leader's term", leader.deposed);
@@ -262,7 +248,7 @@ class RatisBehaviourTest {
     Voter gone = leaderAtWork();
     gone.silent = true;
     gone.transport.close();
-    await("another leader", () -> others(gone).stream().anyMatch(Voter::leads));
+    until("another leader", () -> others(gone).stream().anyMatch(Voter::leads));
     Voter next = others(gone).stream().filter(Voter::leads).findFirst().orElseThrow();
     assertThat(next.transport.candidacy().phases()).singleElement().satisfies(silence -> assertThat(silence.ms())
         .isBetween((long) VoterSettings.LEAST_ELECTION_MS, 2_999L));
@@ -276,13 +262,13 @@ class RatisBehaviourTest {
     long term = leader.term();
     Voter cutOff = others(leader).get(0);
     leader.cannotReach = cutOff.id;
-    await("the last entry to arrive", () -> leader.applied > cutOff.division().getRaftLog().getNextIndex() + 50);
+    until("the last entry to arrive", () -> leader.applied > cutOff.division().getRaftLog().getNextIndex() + 50);
     others(leader).forEach(voter -> voter.transport.candidacy().suspect());
-    await("a candidacy", () -> cutOff.division().getInfo().getLeaderId() == null);
-    await("its last turn", () -> !cutOff.transport.candidacy().mayLead());
+    until("a candidacy", () -> cutOff.division().getInfo().getLeaderId() == null);
+    until("its last turn", () -> !cutOff.transport.candidacy().mayLead());
     leader.cannotReach = "";
     long last = await("another entry", write(leader)).getLogIndex();
-    await("that entry everywhere", () -> cutOff.applied >= last);
+    until("that entry everywhere", () -> cutOff.applied >= last);
     assertThat(voters).extracting(Voter::term).containsOnly(term);
     assertThat(leader.deposed).isNotDone();
   }
@@ -290,7 +276,7 @@ class RatisBehaviourTest {
   private Voter leaderAtWork() throws Exception {
     Voter leader = leader();
     writeAgainAndAgain(leader);
-    await("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
+    until("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
     return leader;
   }
 
@@ -306,7 +292,7 @@ class RatisBehaviourTest {
   /** One follower asks the other one, as if it had not heard from the leader. @return whether it got the vote */
   private boolean requestVoteAmidWork(Voter leader) throws Exception {
     writeAgainAndAgain(leader);
-    await("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
+    until("some entries everywhere", () -> voters.stream().allMatch(voter -> voter.applied > 50));
     RaftServer candidate = others(leader).get(0).server;
     return candidate.getServerRpc().requestVote(RequestVoteRequestProto.newBuilder()
         .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(candidate.getId().toByteString())
@@ -327,7 +313,7 @@ class RatisBehaviourTest {
     Voter slow = others(leader).get(1);
     slow.hides = last;
     CompletableFuture<RaftClientReply> next = write(leader);
-    await("the entry at the slow voter", () -> slow.division().getRaftLog().getFlushIndex() > last);
+    until("the entry at the slow voter", () -> slow.division().getRaftLog().getFlushIndex() > last);
     assertThat(next).isNotDone();
     slow.hides = Long.MAX_VALUE;
     assertThat(await("the entry of two voters", next).isSuccess()).isTrue();
@@ -344,7 +330,7 @@ class RatisBehaviourTest {
     traveller.start(VoterSettings.LEAST_ELECTION_MS);
     assertThat(traveller.server.getServerRpc().getInetSocketAddress().getPort()).isNotEqualTo(before);
     RaftClientReply reply = await("an entry of three voters", write(leader()));
-    await("the entry at the voter that is back", () -> traveller.applied >= reply.getLogIndex());
+    until("the entry at the voter that is back", () -> traveller.applied >= reply.getLogIndex());
   }
 
   /** Fails if another version of Ratis keeps that thread elsewhere. */

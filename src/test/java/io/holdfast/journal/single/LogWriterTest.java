@@ -1,5 +1,6 @@
 package io.holdfast.journal.single;
 
+import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -91,10 +92,6 @@ class LogWriterTest {
 
   private Future<Void> append(int size) {
     return log.append(new byte[size], Runnable::run);
-  }
-
-  private static void await(Future<?> future) throws Exception {
-    future.toCompletionStage().toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
   }
 
   @Test

@@ -3,21 +3,13 @@ package io.holdfast.types.collection;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.bridge.Bridge;
-import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.client.BridgeAddress;
-import io.holdfast.client.BridgePath;
-import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectType;
+import io.holdfast.types.AgainstPython;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.BigIntValue;
 import io.holdfast.value.BoolValue;
@@ -31,7 +23,6 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,12 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,31 +44,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 3.13, and what older ones say otherwise the script puts right.
  */
 @ReleaseTest
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lane:objects") @Tag("types")
-class CollectionsAgainstPythonTest {
+class CollectionsAgainstPythonTest extends AgainstPython {
   private static final Path SCRIPT = Path.of("src", "test", "python", "collection_sequences.py");
-  private static final byte[] KEY = {1, 2, 3};
   private static final int IN_FLIGHT = 50;
   /** They speak of the memory and the files of the process that has the array. */
   private static final Set<String> NOT_SERVED = Set.of("buffer_info", "fromfile", "tofile");
 
-  private PythonScript.Interpreter python;
-  @Closing
-  private final Vertx vertx = Vertx.vertx();
-  private SharedObjects objects;
-
   private record Step(DictValue expected, Future<Value> result, Future<Value> state) {
-  }
-
-  @BeforeAll
-  void connect() {
-    python = PythonScript.newest().orElse(null);
-    assumeTrue(python != null, "no CPython on the PATH; set HOLDFAST_PYTHON");
-    Host host = await(Host.start(vertx, new HostOptions()));
-    Bridge bridge = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)));
-    objects = SharedObjects.over(vertx,
-        await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY))));
   }
 
   @ParameterizedTest
@@ -216,13 +186,5 @@ class CollectionsAgainstPythonTest {
 
   private static String sorted(Collection<Value> values) {
     return values.stream().map(CollectionsAgainstPythonTest::members).sorted().toList().toString();
-  }
-
-  private static <T> T get(Future<T> future) throws ExecutionException {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (TimeoutException | InterruptedException e) {
-      throw new AssertionError("no answer within a minute", e);
-    }
   }
 }

@@ -1,51 +1,32 @@
 package io.holdfast.types.collection;
 
+import static io.holdfast.types.collection.ListObjectTest.list;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.ListValue;
 import io.holdfast.value.NoneValue;
 import io.holdfast.value.Value;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class DictObjectTest {
-  private final ObjectKit kit = ObjectKit.of(DictObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class DictObjectTest extends KitPerTest {
+  DictObjectTest() {
+    object(DictObject.class);
   }
 
   private Failed fails(String type, String message, String operation, Object... arguments) {
-    Value before = call("items");
-    HoldfastException failure = kit.callAnonymously(operation, arguments).failure();
-    assertThat(failure).isInstanceOf(Failed.class).hasMessage(message);
-    assertThat(((Failed) failure).type()).isEqualTo(type);
-    assertThat(call("items")).isEqualTo(before);
-    return (Failed) failure;
+    return failsUnchanged("items", type, message, operation, arguments);
   }
 
   private void isWritten(String repr) {
     assertThat(call("repr")).isEqualTo(Value.of(repr));
-  }
-
-  private static ListValue list(Object... items) {
-    return new ListValue(Arrays.stream(items).map(Value::from).toList());
   }
 
   private static DictValue dict(Object... keysAndValues) {
@@ -54,12 +35,6 @@ class DictObjectTest {
       entries.put(Value.from(keysAndValues[i]), Value.from(keysAndValues[i + 1]));
     }
     return new DictValue(entries);
-  }
-
-  private List<Object> factsOf(String operation, Object... arguments) {
-    int before = kit.facts().size();
-    call(operation, arguments);
-    return kit.facts().subList(before, kit.facts().size());
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.holdfast.types.collection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
@@ -18,30 +18,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ListObjectTest {
+class ListObjectTest extends KitPerTest {
   private static final BigInteger HUGE = BigInteger.TEN.pow(30);
 
-  private ObjectKit kit = ObjectKit.of(ListObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+  ListObjectTest() {
+    object(ListObject.class);
   }
 
   private void fails(String type, String message, String operation, Object... arguments) {
-    Value before = call("copy");
     int facts = kit.facts().size();
-    HoldfastException failure = kit.callAnonymously(operation, arguments).failure();
-    assertThat(failure).isInstanceOf(Failed.class).hasMessage(message);
-    assertThat(((Failed) failure).type()).isEqualTo(type);
-    assertThat(call("copy")).isEqualTo(before);
+    failsUnchanged("copy", type, message, operation, arguments);
     assertThat(kit.facts()).hasSize(facts);
   }
 
@@ -50,18 +38,12 @@ class ListObjectTest {
     assertThat(call("length")).isEqualTo(Value.of(items.length));
   }
 
-  private static ListValue list(Object... items) {
+  static ListValue list(Object... items) {
     return new ListValue(Arrays.stream(items).map(Value::from).toList());
   }
 
   private void fill(Object... items) {
     call("extend", list(items));
-  }
-
-  private List<Object> factsOf(String operation, Object... arguments) {
-    int before = kit.facts().size();
-    call(operation, arguments);
-    return kit.facts().subList(before, kit.facts().size());
   }
 
   @Test

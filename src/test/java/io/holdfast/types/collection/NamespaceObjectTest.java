@@ -2,35 +2,21 @@ package io.holdfast.types.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class NamespaceObjectTest {
-  private final ObjectKit kit = ObjectKit.of(NamespaceObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class NamespaceObjectTest extends KitPerTest {
+  NamespaceObjectTest() {
+    object(NamespaceObject.class);
   }
 
   private void fails(String type, String message, String operation, Object... arguments) {
-    Value before = call("items");
-    HoldfastException failure = kit.callAnonymously(operation, arguments).failure();
-    assertThat(failure).isInstanceOf(Failed.class).hasMessage(message);
-    assertThat(((Failed) failure).type()).isEqualTo(type);
-    assertThat(call("items")).isEqualTo(before);
+    failsUnchanged("items", type, message, operation, arguments);
   }
 
   @Test

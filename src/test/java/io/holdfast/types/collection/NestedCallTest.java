@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.types.PathOperations;
@@ -22,22 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class NestedCallTest {
-  private final ObjectKit kit = ObjectKit.of(DictObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class NestedCallTest extends KitPerTest {
+  NestedCallTest() {
+    object(DictObject.class);
   }
 
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
-  }
-
-  private HoldfastException failure(String operation, Object... arguments) {
+  @Override
+  protected HoldfastException failure(String operation, Object... arguments) {
     Value before = call("copy");
     HoldfastException failure = kit.callAnonymously(operation, arguments).failure();
     assertThat(call("copy").toString()).isEqualTo(before.toString());

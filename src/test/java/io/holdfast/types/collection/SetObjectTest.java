@@ -2,10 +2,8 @@ package io.holdfast.types.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.Failed;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.types.state.Bulk;
 import io.holdfast.value.SetValue;
 import io.holdfast.value.Value;
@@ -13,27 +11,15 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SetObjectTest {
-  private final ObjectKit kit = ObjectKit.of(SetObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class SetObjectTest extends KitPerTest {
+  SetObjectTest() {
+    object(SetObject.class);
   }
 
   private void fails(String type, String message, String operation, Object... arguments) {
-    Value before = call("members");
-    HoldfastException failure = kit.callAnonymously(operation, arguments).failure();
-    assertThat(failure).isInstanceOf(Failed.class).hasMessage(message);
-    assertThat(((Failed) failure).type()).isEqualTo(type);
-    assertThat(call("members")).isEqualTo(before);
+    failsUnchanged("members", type, message, operation, arguments);
   }
 
   private void isWritten(String repr) {

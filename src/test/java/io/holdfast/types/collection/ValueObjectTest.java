@@ -3,22 +3,15 @@ package io.holdfast.types.collection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.error.HoldfastException.Failed;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.Value;
 import java.math.BigInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ValueObjectTest {
-  private final ObjectKit kit = ObjectKit.of(ValueObject.class, "typecode", "d", "value", 1);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class ValueObjectTest extends KitPerTest {
+  ValueObjectTest() {
+    object(ValueObject.class, "typecode", "d", "value", 1);
   }
 
   @Test

@@ -11,20 +11,17 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.value.Value;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class BarrierObjectTest {
-  private ObjectKit kit = ObjectKit.of(BarrierObject.class, "parties", 3);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class BarrierObjectTest extends KitPerTest {
+  BarrierObjectTest() {
+    object(BarrierObject.class, "parties", 3);
   }
 
   private KitCall arrive(String session, Object... wait) {
@@ -33,10 +30,6 @@ class BarrierObjectTest {
 
   private KitCall numbered(String session, long callId) {
     return kit.request("await").as(session, "h").numbered(callId, 0).send();
-  }
-
-  private Value call(String operation) {
-    return kit.callAnonymously(operation).result();
   }
 
   private static void assertBroken(KitCall wait, String why) {

@@ -5,24 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class EventObjectTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private final ObjectKit kit = ObjectKit.of(EventObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class EventObjectTest extends KitPerTest {
+  EventObjectTest() {
+    object(EventObject.class);
   }
 
   @Test

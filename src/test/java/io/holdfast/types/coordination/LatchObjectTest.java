@@ -5,25 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class LatchObjectTest {
-  private ObjectKit kit = ObjectKit.of(LatchObject.class, "count", 3);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class LatchObjectTest extends KitPerTest {
+  LatchObjectTest() {
+    object(LatchObject.class, "count", 3);
   }
 
   @Test

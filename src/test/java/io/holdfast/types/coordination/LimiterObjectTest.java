@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.object.Replay;
@@ -16,22 +17,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class LimiterObjectTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private ObjectKit kit = ObjectKit.of(LimiterObject.class, "limit", 3, "per_ms", 1000);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class LimiterObjectTest extends KitPerTest {
+  LimiterObjectTest() {
+    object(LimiterObject.class, "limit", 3, "per_ms", 1000);
   }
 
   @Test

@@ -9,24 +9,18 @@ import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.LockOperations;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Waiting and notifying; what a condition has from its lock is in {@link RLockObjectTest}. */
-class ConditionObjectTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private ObjectKit kit = ObjectKit.of(ConditionObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class ConditionObjectTest extends KitPerTest {
+  ConditionObjectTest() {
+    object(ConditionObject.class);
   }
 
   private KitCall acquire(String session) {

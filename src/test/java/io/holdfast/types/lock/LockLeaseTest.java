@@ -7,25 +7,19 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.HoldEnd;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Leases, tokens and being told of the loss, of a lock. */
-class LockLeaseTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private final ObjectKit kit = ObjectKit.of(LockObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class LockLeaseTest extends KitPerTest {
+  LockLeaseTest() {
+    object(LockObject.class);
   }
 
   private KitCall lease(String session, long leaseMs, Object... wait) {

@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.types.HoldEnd;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -28,12 +28,9 @@ class LockObjectTest {
   private static final String SESSION = "0123456789abcdef0123456789abcdef";
 
   @Nested
-  class Owned {
-    private final ObjectKit kit = ObjectKit.of(LockObject.class);
-
-    @AfterEach
-    void theStateIsWhatTheFactsSay() {
-      kit.verify();
+  class Owned extends KitPerTest {
+    Owned() {
+      object(LockObject.class);
     }
 
     private KitCall acquire(String session, String holder, Object... wait) {
@@ -187,12 +184,9 @@ class LockObjectTest {
   }
 
   @Nested
-  class Ownerless {
-    private final ObjectKit kit = ObjectKit.of(LockObject.class, "owned", false);
-
-    @AfterEach
-    void theStateIsWhatTheFactsSay() {
-      kit.verify();
+  class Ownerless extends KitPerTest {
+    Ownerless() {
+      object(LockObject.class, "owned", false);
     }
 
     @Test

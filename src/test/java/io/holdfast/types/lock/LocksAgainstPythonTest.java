@@ -3,21 +3,14 @@ package io.holdfast.types.lock;
 import static io.holdfast.kit.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.holdfast.bridge.Bridge;
-import io.holdfast.bridge.BridgeOptions;
-import io.holdfast.client.BridgeAddress;
-import io.holdfast.client.BridgePath;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
-import io.holdfast.kit.Closing;
 import io.holdfast.kit.PythonScript;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.TestExtent;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.SharedObject;
+import io.holdfast.types.AgainstPython;
 import io.holdfast.value.BoolValue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
@@ -26,7 +19,6 @@ import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,7 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,11 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Needs a CPython whose messages are those of 3.10 to 3.13; the newest there is is taken.
  */
 @ReleaseTest
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("lane:objects") @Tag("types")
-class LocksAgainstPythonTest {
+class LocksAgainstPythonTest extends AgainstPython {
   private static final Path SCRIPT = Path.of("src", "test", "python", "lock_sequences.py");
-  private static final byte[] KEY = {1, 2, 3};
   private static final int OPERATIONS = TestExtent.of(300, 1000);
   private static final int THREADS = 3;
 
@@ -65,10 +54,7 @@ class LocksAgainstPythonTest {
   /** What an operation cannot serve: the predicate of wait_for is the caller's, so clients loop, as Python's does. */
   private static final Set<String> AT_THE_CLIENT = Set.of("wait_for");
 
-  @Closing
-  private final Vertx vertx = Vertx.vertx();
   private final List<SharedObjects> threads = new ArrayList<>();
-  private PythonScript.Interpreter python;
 
   static Stream<String> kinds() {
     return TYPES.keySet().stream().sorted();
@@ -80,13 +66,8 @@ class LocksAgainstPythonTest {
 
   @BeforeAll
   void connect() throws Exception {
-    python = PythonScript.newest().orElse(null);
-    assumeTrue(python != null, "no CPython on the PATH; set HOLDFAST_PYTHON");
-    Host host = await(Host.start(vertx, new HostOptions()));
-    Bridge bridge = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0)));
     for (int thread = 0; thread < THREADS; thread++) { // a thread of Python's server is a session of its own
-      threads.add(SharedObjects.over(vertx,
-          await(BridgePath.connect(vertx, BridgeAddress.of("127.0.0.1", bridge.port(), KEY)))));
+      threads.add(newSession());
     }
   }
 

@@ -8,23 +8,17 @@ import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.HoldOperations;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class RwLockObjectTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private final ObjectKit kit = ObjectKit.of(RwLockObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class RwLockObjectTest extends KitPerTest {
+  RwLockObjectTest() {
+    object(RwLockObject.class);
   }
 
   private KitCall read(String session, Object... arguments) {

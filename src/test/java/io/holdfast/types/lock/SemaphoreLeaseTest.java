@@ -5,21 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Leases and tokens of permits, and the bound of a bounded semaphore. */
-class SemaphoreLeaseTest {
-  private static final Value TRUE = Value.of(true);
-
-  private ObjectKit kit = ObjectKit.of(SemaphoreObject.class, "value", 3);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class SemaphoreLeaseTest extends KitPerTest {
+  SemaphoreLeaseTest() {
+    object(SemaphoreObject.class, "value", 3);
   }
 
   private Value available() {

@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.value.Value;
@@ -20,18 +21,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class SemaphoreObjectTest {
-  private static final Value TRUE = Value.of(true);
-  private static final Value FALSE = Value.of(false);
-
-  private ObjectKit kit = ObjectKit.of(SemaphoreObject.class, "value", 3);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+class SemaphoreObjectTest extends KitPerTest {
+  SemaphoreObjectTest() {
+    object(SemaphoreObject.class, "value", 3);
   }
 
   private Value available() {

@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -16,20 +17,12 @@ import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Many items in one call, and items whose time has not come. */
-class QueueBulkAndDelayTest {
-  private ObjectKit kit = ObjectKit.of(QueueObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class QueueBulkAndDelayTest extends KitPerTest {
+  QueueBulkAndDelayTest() {
+    object(QueueObject.class);
   }
 
   private static Value list(Object... items) {

@@ -9,23 +9,16 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class QueueDeadLetterTest {
-  private ObjectKit kit = ObjectKit.of(QueueObject.class, "max_deliveries", 2);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+class QueueDeadLetterTest extends KitPerTest {
+  QueueDeadLetterTest() {
+    object(QueueObject.class, "max_deliveries", 2);
   }
 
   private void put(Object... items) {

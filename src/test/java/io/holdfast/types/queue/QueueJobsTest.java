@@ -8,6 +8,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.format.SinceProtocol;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.object.Replay;
 import io.holdfast.overview.Loss;
@@ -20,24 +21,22 @@ import io.holdfast.value.Value;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What the contract cases of single jobs cannot say: restarts, limits, losses, and items that go back. */
-class QueueJobsTest {
-  private ObjectKit kit = ObjectKit.of(QueueObject.class, "max_deliveries", 1, "max_dead_letters", 2);
+class QueueJobsTest extends KitPerTest {
   private long calls;
 
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+  QueueJobsTest() {
+    object(QueueObject.class, "max_deliveries", 1, "max_dead_letters", 2);
   }
 
   private KitCall send(String operation, Object... arguments) {
     return kit.request(operation, arguments).as("s1", "h").numbered(++calls, 0).send();
   }
 
-  private Value call(String operation, Object... arguments) {
+  @Override
+  protected Value call(String operation, Object... arguments) {
     return send(operation, arguments).result();
   }
 

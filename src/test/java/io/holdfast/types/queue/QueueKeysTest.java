@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.types.SharedQueue;
@@ -19,24 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class QueueKeysTest {
+class QueueKeysTest extends KitPerTest {
   private static final Value ADDED = Value.of(true);
   private static final Value REFUSED = Value.of(false);
 
-  private ObjectKit kit = ObjectKit.of(QueueObject.class, "max_deliveries", 2);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
+  QueueKeysTest() {
+    object(QueueObject.class, "max_deliveries", 2);
   }
 
   private Value put(String key) {

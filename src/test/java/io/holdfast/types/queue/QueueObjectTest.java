@@ -11,28 +11,17 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class QueueObjectTest {
-  private ObjectKit kit = ObjectKit.of(QueueObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
-  }
-
-  private HoldfastException failure(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).failure();
+class QueueObjectTest extends KitPerTest {
+  QueueObjectTest() {
+    object(QueueObject.class);
   }
 
   private void put(Object... items) {

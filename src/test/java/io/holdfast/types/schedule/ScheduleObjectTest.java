@@ -2,12 +2,12 @@ package io.holdfast.types.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Call;
@@ -25,27 +25,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ScheduleObjectTest {
+class ScheduleObjectTest extends KitPerTest {
   private static final DictValue PUT = DictValue.of("object", "jobs", "op", "put", "args", List.of("report"));
   private static final long HOUR = 3_600_000;
   private static final long DAY = 24 * HOUR;
 
-  private ObjectKit kit = ObjectKit.of(ScheduleObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
-  }
-
-  private HoldfastException failure(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).failure();
+  ScheduleObjectTest() {
+    object(ScheduleObject.class);
   }
 
   private List<Call> calls() {

@@ -2,11 +2,10 @@ package io.holdfast.types.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.ObjectKit;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
@@ -23,13 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs come on time and once, whatever the clock, their targets and other programs do meanwhile. */
-class ScheduleRunnerTest {
+class ScheduleRunnerTest extends KitPerTest {
   private static final DictValue PUT = put("jobs");
   private static final long MINUTE = 60_000;
   private static final long DAY = 24 * 60 * MINUTE;
@@ -37,23 +35,12 @@ class ScheduleRunnerTest {
   private static final Predicate<LocalDate> FIRST_MONDAY =
       day -> day.getDayOfMonth() <= 7 && day.getDayOfWeek() == DayOfWeek.MONDAY;
 
-  private ObjectKit kit = ObjectKit.of(ScheduleObject.class);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
+  ScheduleRunnerTest() {
+    object(ScheduleObject.class);
   }
 
   private static DictValue put(String queue) {
     return DictValue.of("object", queue, "op", "put", "args", List.of("report"));
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
-  }
-
-  private HoldfastException failure(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).failure();
   }
 
   private List<Call> calls() {

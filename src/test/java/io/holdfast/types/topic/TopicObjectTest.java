@@ -10,6 +10,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Gap;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
+import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.value.DictValue;
@@ -19,23 +20,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class TopicObjectTest {
-  private ObjectKit kit = ObjectKit.of(TopicObject.class, "history", 3);
-
-  @AfterEach
-  void theStateIsWhatTheFactsSay() {
-    kit.verify();
-  }
-
-  private Value call(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).result();
-  }
-
-  private HoldfastException failure(String operation, Object... arguments) {
-    return kit.callAnonymously(operation, arguments).failure();
+class TopicObjectTest extends KitPerTest {
+  TopicObjectTest() {
+    object(TopicObject.class, "history", 3);
   }
 
   private void publish(Object... messages) {
