@@ -12,6 +12,7 @@ import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Directories;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.value.DictValue;
@@ -117,11 +118,10 @@ class JournalCommandTest {
     assertThat(cut.out()).containsExactly("c\t4");
     assertThat(cut.err().get(0)).contains("recovered-1");
     assertThat(cut.err().get(1)).contains("after entry " + good).contains("4 facts, and an unreadable part");
-    try (Stream<Path> copied = Files.walk(directory.resolve("data/journal/recovered-1"))) {
-      Path name = log().getFileName();
-      Path copy = copied.filter(file -> file.endsWith(name)).findFirst().orElseThrow();
-      assertThat(Files.readAllBytes(copy)).isEqualTo(bytes);
-    }
+    Path name = log().getFileName();
+    Path copy = Directories.walk(directory.resolve("data/journal/recovered-1"))
+        .filter(file -> file.endsWith(name)).findFirst().orElseThrow();
+    assertThat(Files.readAllBytes(copy)).isEqualTo(bytes);
     assertThat(done("check").onlyError()).contains("no problems");
     assertThat(value()).isEqualTo(Value.of(15));
     long earlier = entryOf(5); // in a segment that is closed, of an earlier term

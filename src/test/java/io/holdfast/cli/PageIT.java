@@ -60,8 +60,7 @@ class PageIT {
 
   @BeforeAll
   static void start() throws Exception {
-    PythonScript.Interpreter installed = PythonScript.assumeNewest();
-    python = installed.program();
+    python = PythonScript.assumeNewest().program();
     Browser.assumeInstalled();
     for (String[] command : List.of(new String[] {"add", "ana", "--key-file", "ana.key"},
         new String[] {"allow", "ana", "", "reads"}, new String[] {"allow", "ana", "*", "reads"})) {

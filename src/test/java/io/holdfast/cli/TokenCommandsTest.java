@@ -35,8 +35,7 @@ class TokenCommandsTest {
   }
 
   private Ended users(int code, String... arguments) throws Exception {
-    Ended ended = CommandRun.run(directory, Map.of(),
-        Stream.concat(Stream.of("users"), Stream.of(arguments)).toArray(String[]::new));
+    Ended ended = CommandRun.run(directory, Map.of(), List.of("users"), arguments);
     assertThat(ended.code()).as("%s", ended).isEqualTo(code);
     return ended;
   }

@@ -50,8 +50,7 @@ class TasksRandomTest {
   @ReleaseTest
   @Test
   void thePythonKitFollowsTheModel() {
-    PythonScript.Interpreter python = PythonScript.assumeForClient();
-    PuppetProcess process = new PuppetProcess(python);
+    PuppetProcess process = new PuppetProcess(PythonScript.assumeForClient());
     try {
       play(() -> new PythonKitTarget(ACTOR, process));
     } finally {

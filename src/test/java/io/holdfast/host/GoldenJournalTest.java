@@ -3,11 +3,9 @@ package io.holdfast.host;
 import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
 import io.holdfast.journal.format.FactCodec;
-import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.journal.tools.JournalCheck;
 import io.holdfast.journal.tools.JournalInspection;
 import io.holdfast.journal.tools.StoppedJournal;
@@ -17,7 +15,6 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.Value;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -73,10 +70,7 @@ class GoldenJournalTest {
   }
 
   private static void importInto(Path data, Path export) throws IOException {
-    Files.createDirectories(data);
-    try (InputStream in = Files.newInputStream(export)) {
-      new JournalImport(BuiltInTypes.all(), new ExportReader(in)).run(data.resolve("journal"));
-    }
+    JournalExportTest.importInto(data, Files.readAllBytes(export));
   }
 
   @Test

@@ -61,9 +61,13 @@ class JournalExportTest {
   }
 
   private void importInto(String name, byte[] export) throws IOException {
-    Files.createDirectories(data(name));
+    importInto(data(name), export);
+  }
+
+  static void importInto(Path data, byte[] export) throws IOException {
+    Files.createDirectories(data);
     new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(export)))
-        .run(data(name).resolve("journal"));
+        .run(data.resolve("journal"));
   }
 
   @Test

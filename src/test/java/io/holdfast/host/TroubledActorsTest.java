@@ -9,26 +9,17 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Actors;
 import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.Cancelled;
-import io.holdfast.host.backup.JournalExport;
-import io.holdfast.host.backup.JournalImport;
-import io.holdfast.journal.tools.ExportReader;
-import io.holdfast.journal.tools.ExportWriter;
-import io.holdfast.journal.tools.StoppedJournal;
 import io.holdfast.kit.LongTest;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.SharedType;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.Who;
-import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -135,13 +126,9 @@ class TroubledActorsTest {
       await(objects.actor(Desk.class, "1").note("good"));
       before = await(objects.host().failedMessages("", "", 10)).messages().get(0);
     }
-    ByteArrayOutputStream export = new ByteArrayOutputStream();
-    try (StoppedJournal journal = StoppedJournal.open(directory.resolve("a/journal"))) {
-      new JournalExport(journal, BuiltInTypes.all(), new ExportWriter(export), true, Set.of()).run(read -> { });
-    }
-    assertThat(export.toString()).contains("message_failed");
-    new JournalImport(BuiltInTypes.all(), new ExportReader(new ByteArrayInputStream(export.toByteArray())))
-        .run(Files.createDirectory(directory.resolve("b")).resolve("journal"));
+    String export = JournalExportTest.export(directory.resolve("a"), true);
+    assertThat(export).contains("message_failed");
+    JournalExportTest.importInto(directory.resolve("b"), export);
     try (KeptHost kept = KeptHost.start(directory.resolve("b"))) {
       SharedObjects objects = connect(kept);
       assertThat(await(objects.host().failedMessages("", "", 10)).messages()).singleElement()

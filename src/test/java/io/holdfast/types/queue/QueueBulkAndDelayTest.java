@@ -9,7 +9,6 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -20,11 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Many items in one call, and items whose time has not come. */
-class QueueBulkAndDelayTest extends KitPerTest {
-  QueueBulkAndDelayTest() {
-    object(QueueObject.class);
-  }
-
+class QueueBulkAndDelayTest extends WithQueue {
   private static Value list(Object... items) {
     return Value.from(List.of(items));
   }

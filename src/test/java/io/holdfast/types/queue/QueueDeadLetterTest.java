@@ -9,22 +9,15 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class QueueDeadLetterTest extends KitPerTest {
+class QueueDeadLetterTest extends WithQueue {
   QueueDeadLetterTest() {
     object(QueueObject.class, "max_deliveries", 2);
-  }
-
-  private void put(Object... items) {
-    for (Object item : items) {
-      call("put", item, 0);
-    }
   }
 
   private Value lease(String session, Object... arguments) {

@@ -9,7 +9,6 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.NotOwner;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
@@ -17,17 +16,7 @@ import io.holdfast.value.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class QueueLeaseTest extends KitPerTest {
-  QueueLeaseTest() {
-    object(QueueObject.class);
-  }
-
-  private void put(Object... items) {
-    for (Object item : items) {
-      call("put", item, 0);
-    }
-  }
-
+class QueueLeaseTest extends WithQueue {
   private DictValue lease(String session, Object... arguments) {
     return (DictValue) kit.call(session, "h1", "lease", arguments).result();
   }

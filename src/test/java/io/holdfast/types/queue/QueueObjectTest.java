@@ -11,7 +11,6 @@ import io.holdfast.error.HoldfastException.Full;
 import io.holdfast.error.HoldfastException.ObjectGone;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
@@ -19,17 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class QueueObjectTest extends KitPerTest {
-  QueueObjectTest() {
-    object(QueueObject.class);
-  }
-
-  private void put(Object... items) {
-    for (Object item : items) {
-      call("put", item, 0);
-    }
-  }
-
+class QueueObjectTest extends WithQueue {
   private List<Value> drained() {
     List<Value> items = new ArrayList<>();
     while (call("empty").equals(Value.of(false))) {

@@ -7,7 +7,6 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.kit.KitCall;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.model.Call;
@@ -27,26 +26,10 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ScheduleObjectTest extends KitPerTest {
+class ScheduleObjectTest extends WithSchedule {
   private static final DictValue PUT = DictValue.of("object", "jobs", "op", "put", "args", List.of("report"));
   private static final long HOUR = 3_600_000;
   private static final long DAY = 24 * HOUR;
-
-  ScheduleObjectTest() {
-    object(ScheduleObject.class);
-  }
-
-  private List<Call> calls() {
-    return kit.client().calls();
-  }
-
-  private void succeed() {
-    kit.client().answers(call -> call.succeed(Value.none()));
-  }
-
-  private Value of(String job, String part) {
-    return ((DictValue) call("job", job)).get(part);
-  }
 
   // ---------------------------------------------------------------- when
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.kit.KitPerTest;
 import io.holdfast.model.Call;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs come on time and once, whatever the clock, their targets and other programs do meanwhile. */
-class ScheduleRunnerTest extends KitPerTest {
+class ScheduleRunnerTest extends WithSchedule {
   private static final DictValue PUT = put("jobs");
   private static final long MINUTE = 60_000;
   private static final long DAY = 24 * 60 * MINUTE;
@@ -35,16 +34,8 @@ class ScheduleRunnerTest extends KitPerTest {
   private static final Predicate<LocalDate> FIRST_MONDAY =
       day -> day.getDayOfMonth() <= 7 && day.getDayOfWeek() == DayOfWeek.MONDAY;
 
-  ScheduleRunnerTest() {
-    object(ScheduleObject.class);
-  }
-
   private static DictValue put(String queue) {
     return DictValue.of("object", queue, "op", "put", "args", List.of("report"));
-  }
-
-  private List<Call> calls() {
-    return kit.client().calls();
   }
 
   private long callsWithin(long ms, String object) {
@@ -53,17 +44,9 @@ class ScheduleRunnerTest extends KitPerTest {
     return calls().stream().skip(before).filter(call -> call.target().name().equals(object)).count();
   }
 
-  private void succeed() {
-    kit.client().answers(call -> call.succeed(Value.none()));
-  }
-
   private void answer(int call) {
     calls().get(call).succeed(Value.none());
     kit.settle();
-  }
-
-  private Value of(String job, String part) {
-    return ((DictValue) call("job", job)).get(part);
   }
 
   private void moveClock(long ms) {
