@@ -587,6 +587,9 @@
               <transformers>
                 <!-- keeps our manifest, and drops that of MVStore -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.DontIncludeResourceTransformer">
+                  <resource>META-INF/MANIFEST.MF</resource>
+                </transformer>
               </transformers>
             </configuration>
           </execution>
