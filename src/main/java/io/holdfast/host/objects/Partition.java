@@ -361,9 +361,11 @@ public final class Partition implements Replica {
     if (table == null) {
       return Future.failedFuture(changingLeader());
     }
-    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors()).compose(known -> ofTerm.fetchOutboxFloors())
+    boolean hasOlderHosts = services.journal().protocol() < FLOORS_SINCE_PROTOCOL;
+    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors())
+        .compose(known -> hasOlderHosts ? Future.succeededFuture() : ofTerm.fetchOutboxFloors().mapEmpty())
         .compose(stored -> table.removeDeleted())
-        .compose(removed -> services.journal().protocol() < FLOORS_SINCE_PROTOCOL ? Future.succeededFuture()
+        .compose(removed -> hasOlderHosts ? Future.succeededFuture()
             : ofTerm.keepFloors(table.outboxes.messages.ownFloor()).mapEmpty());
   }
 
