@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
-import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
@@ -102,7 +101,7 @@ class HostArtifactIT {
 
   private void build(String command) throws Exception {
     Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Shop.java"), PROGRAM);
-    Ended built = succeeded(shell(MavenRepository.in(directory), command).ended(CommandRun.BUILD_S));
+    succeeded(shell(MavenRepository.in(directory), command).ended(CommandRun.BUILD_S));
     List<String> tested = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(entry -> new File(entry).getName()).toList();
     List<String> resolved = List.of(directory.resolve("lib").toFile().list());
