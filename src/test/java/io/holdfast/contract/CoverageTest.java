@@ -118,11 +118,11 @@ class CoverageTest {
   void everyOperationOfATypeHasAKitTest() throws IOException {
     Set<String> missing = new TreeSet<>();
     for (ObjectType type : BuiltInTypes.all()) {
-      String implementation = type.model().declaration().getSimpleName().replaceFirst("^Shared", "") + "Object";
+      String name = type.model().declaration().getSimpleName().replaceFirst("^Shared", "");
       StringBuilder tests = new StringBuilder();
       for (Path file : Directories.walk(KIT_TESTS).filter(Files::isRegularFile).sorted().toList()) {
         String source = Files.readString(file);
-        if (source.contains(implementation + ".class")) {
+        if (source.contains(name + "Object.class") || source.contains("extends With" + name + " ")) {
           tests.append(source);
         }
       }
