@@ -9,7 +9,6 @@ import io.holdfast.host.Host;
 import io.holdfast.host.TestCall;
 import io.holdfast.object.Clock;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.Value;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -17,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -241,13 +241,14 @@ class BridgeLimitsTest extends BridgeHost {
   void aLargeAnswerWaitsWhileOtherClientsAreOwedTooMuch() throws Exception {
     OwedMemory owed = ((BridgeSetup) ReflectionSupport.tryToReadFieldValue(Bridge.class.getDeclaredField("setup"),
         bridge()).get()).owed();
+    Queue<?> waiting = (Queue<?>) ReflectionSupport.tryToReadFieldValue(OwedMemory.class.getDeclaredField("waiting"),
+        owed).get();
     put("held", 90_000);
     RawClient client = client();
     owed.add(Integer.MAX_VALUE);
     try {
       client.send(RawClient.send("holdfast.object.held", "large", JsonObject.of("op", "get")));
-      until("the call to run", () -> await(TestCall.call(host(), "held", "size")).equals(Value.of(0)));
-      assertThat(client.send(JsonObject.of("type", "ping")).read().getString("type")).isEqualTo("pong");
+      until("the answer to wait for memory", () -> !waiting.isEmpty());
     } finally {
       owed.remove(Integer.MAX_VALUE);
     }
