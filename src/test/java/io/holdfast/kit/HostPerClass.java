@@ -8,6 +8,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,10 @@ public abstract class HostPerClass {
   private Vertx vertx;
   private Host host;
 
+  protected VertxOptions vertxOptions() {
+    return new VertxOptions();
+  }
+
   protected Future<Host> startHost(Vertx on) {
     return Host.start(on, new HostOptions());
   }
@@ -33,7 +38,7 @@ public abstract class HostPerClass {
 
   @BeforeAll
   protected final void startSharedHost() {
-    vertx = Vertx.vertx();
+    vertx = Vertx.vertx(vertxOptions());
     host = await(startHost(vertx));
   }
 

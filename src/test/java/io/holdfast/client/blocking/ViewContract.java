@@ -1,7 +1,6 @@
 package io.holdfast.client.blocking;
 
 import static io.holdfast.kit.Await.await;
-import static io.holdfast.kit.Skips.assumeMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,11 +29,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the blocking views promise, wherever the host is. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -202,11 +202,15 @@ abstract class ViewContract {
     assertThat(call.cause().getStackTrace()).as("the stack of the error that all callers share").isEmpty();
   }
 
+  static Stream<ThreadingModel> modelsThatMayBlock() {
+    return Runtime.version().feature() >= 21 ? Stream.of(ThreadingModel.WORKER, ThreadingModel.VIRTUAL_THREAD)
+        : Stream.of(ThreadingModel.WORKER);
+  }
+
   /** The verticle is the first to use the objects, and its context can run nothing else meanwhile. */
   @ParameterizedTest
-  @EnumSource(names = {"WORKER", "VIRTUAL_THREAD"})
+  @MethodSource("modelsThatMayBlock")
   void theViewsWorkInAVerticleThatMayBlock(ThreadingModel model) {
-    assumeMachine(model == ThreadingModel.WORKER || Runtime.version().feature() >= 21, "virtual threads need Java 21");
     await(vertx.deployVerticle(context -> {
       useEachView(model.name());
       return Future.succeededFuture();

@@ -87,9 +87,9 @@ class OwnNamesTest extends WithHost {
 
   @BeforeAll
   void deploy() {
-    await(vertx.deployVerticle(Actors.of(TableBookingActor.class)));
+    await(vertx().deployVerticle(Actors.of(TableBookingActor.class)));
     await(Workers.attach(objects).offer("offered", PlainBooking.class));
-    host.register(ObjectType.ofPlainClass("plain", PlainBooking.class, Set.of()));
+    host().register(ObjectType.ofPlainClass("plain", PlainBooking.class, Set.of()));
   }
 
   private String make(String type, String key) {
@@ -113,7 +113,7 @@ class OwnNamesTest extends WithHost {
   private Future<Value> inSession(String name, long id, String operation, Arguments arguments) {
     PromisedCall call = new PromisedCall(CallTarget.of(name), operation, arguments,
         new Caller(objects.session(), "", 1_000 + id, 0));
-    host.router().call(call);
+    host().router().call(call);
     return call.answer();
   }
 

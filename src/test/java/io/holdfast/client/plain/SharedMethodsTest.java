@@ -17,6 +17,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
@@ -207,8 +208,8 @@ class SharedMethodsTest extends WithHost {
     String name = (way + "_" + type.getSimpleName() + exposed.length).toLowerCase(Locale.ROOT);
     switch (way) {
       case VERTICLE -> name = share(type.getConstructor().newInstance(), exposed);
-      case INSTANCE -> await(host.deployPlain(name, type.getConstructor().newInstance(), exposed));
-      case CLASS -> host.register(ObjectType.ofPlainClass(name, type, Set.of(exposed)));
+      case INSTANCE -> await(host().deployPlain(name, type.getConstructor().newInstance(), exposed));
+      case CLASS -> host().register(ObjectType.ofPlainClass(name, type, Set.of(exposed)));
       case WORKER -> await(Workers.attach(objects).offer(name, type, exposed));
     }
     if (way == Sharing.CLASS || way == Sharing.WORKER) {
@@ -275,6 +276,7 @@ class SharedMethodsTest extends WithHost {
 
   @Test
   void theFirstExampleOfTheManualRuns() throws IOException {
+    Vertx vertx = vertx();
     vertx.deployVerticle(SharedVerticle.ofPlain("scores", new TreeMap<String, Long>())).await();
 
     NavigableMap<String, Long> scores = objects.blocking().existing(NavigableMap.class, "scores", String.class,
@@ -288,7 +290,7 @@ class SharedMethodsTest extends WithHost {
 
   @Test
   void theOptionsChooseAConstructor() {
-    host.register(ObjectType.ofPlainClass("atomic", AtomicLong.class, Set.of()));
+    host().register(ObjectType.ofPlainClass("atomic", AtomicLong.class, Set.of()));
     await(objects.host().create("atomic", Optional.of("seven"), DictValue.of("arg0", 7)));
     assertThat(call("seven", "increment_and_get")).isEqualTo(8L);
     assertThatThrownBy(() -> await(objects.host().create("atomic", Optional.of("x"), DictValue.of("value", 7))))

@@ -193,7 +193,7 @@ class WaitingMethodsTest extends WithHost {
   @Test
   void aCallThatIsRepeatedAfterABrokenConnectionTakesOneItemAtMost() {
     String name = share(new LinkedBlockingQueue<>());
-    CuttingProxy network = await(new CuttingProxy(vertx, port).open());
+    CuttingProxy network = await(new CuttingProxy(vertx(), port).open());
     SharedObjects far = connect(network.port());
     Future<Value> taken = far.call(name, "take");
     awaitWaiting(name, 1);

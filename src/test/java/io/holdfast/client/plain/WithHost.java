@@ -6,46 +6,41 @@ import io.holdfast.bridge.Bridge;
 import io.holdfast.bridge.BridgeOptions;
 import io.holdfast.client.BridgeAddress;
 import io.holdfast.client.SharedObjects;
-import io.holdfast.host.Host;
-import io.holdfast.host.HostOptions;
 import io.holdfast.host.SharedVerticle;
-import io.holdfast.kit.Closing;
+import io.holdfast.kit.HostPerClass;
 import io.holdfast.model.JavaValues;
-import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** Gives the tests of a class a host, and a client at its bridge. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
-abstract class WithHost {
+abstract class WithHost extends HostPerClass {
   static final byte[] KEY = "key".getBytes(StandardCharsets.UTF_8);
 
-  @Closing
-  Vertx vertx;
-  Host host;
   int port;
   SharedObjects objects;
   private int shared;
 
+  @Override
+  protected VertxOptions vertxOptions() {
+    return new VertxOptions().setEventLoopPoolSize(1); // whatever blocks it stops all calls
+  }
+
   @BeforeAll
-  void start() {
-    vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)); // whatever blocks it stops all calls
-    host = await(Host.start(vertx, new HostOptions()));
-    port = await(Bridge.start(host, new BridgeOptions(KEY).setAddress("127.0.0.1", 0))).port();
+  void startBridge() {
+    port = await(Bridge.start(host(), new BridgeOptions(KEY).setAddress("127.0.0.1", 0))).port();
     objects = connect(port);
   }
 
   SharedObjects connect(int to) {
-    return await(SharedObjects.connect(vertx, BridgeAddress.of("127.0.0.1", to, KEY)));
+    return await(SharedObjects.connect(vertx(), BridgeAddress.of("127.0.0.1", to, KEY)));
   }
 
   String share(Object instance, String... exposed) {
     String name = "shared-" + ++shared;
-    await(vertx.deployVerticle(SharedVerticle.ofPlain(name, instance, exposed)));
+    await(vertx().deployVerticle(SharedVerticle.ofPlain(name, instance, exposed)));
     return name;
   }
 
