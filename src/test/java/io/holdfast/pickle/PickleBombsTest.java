@@ -206,8 +206,9 @@ class PickleBombsTest {
   void longNamesAreNotPutTogetherAgainAndAgain() {
     byte[] name = "n".repeat(1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     byte[] pickle = new Assembly().add(0x80, 4, "(X", Assembly.int32(name.length), name, 0x94)
-        .times(200_000, "h\0h\0", 0x93).add("t.").bytes();
-    refused(pickle, SHARED);
+        .times(2_000, "h\0h\0", 0x93).add("t.").bytes();
+    assertThatThrownBy(() -> open(pickle, new PickleLimits(A_MILLION, 160_000, 1 << 16, 1 << 28)).value())
+        .isInstanceOf(MalformedPickle.class).hasMessageContaining("stand for more than 160000 items");
     byte[] longer = Assembly.pickle("X", Assembly.int32(1025), new byte[1025], 0x94, "h\0", 0x93);
     refused(longer, "the name of a global has more than 1024 characters");
   }
