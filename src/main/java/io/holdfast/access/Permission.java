@@ -3,7 +3,11 @@ package io.holdfast.access;
 import io.holdfast.model.Names;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,6 +38,7 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
   private static final char ARGUMENT = ':';
   private static final int LONGEST_ARGUMENT = 255;
   private static final Pattern WORD = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,99}");
+  private static final Pattern SAFE_IN_SHELL = Pattern.compile("[\\w/:.-]+");
 
   /** @throws BadUsersFile saying what is allowed */
   public Permission {
@@ -121,6 +126,24 @@ public record Permission(List<NamePattern> objects, List<String> types, List<Str
   /** The same for the names that it covers. */
   boolean allows(String type, String operation, boolean reads) {
     return (types.isEmpty() || types.contains(type)) && (names(operation) || reads && operations.contains(READS));
+  }
+
+  /**
+   * Returns the arguments of {@code holdfast users allow USER} that allow an operation just as far as this permission
+   * allows it under its other names. Empty if that would add nothing for this object.
+   */
+  Optional<String> extensionTo(String object, String type, String operation, Set<String> otherNames) {
+    List<String> added = operations.stream()
+        .filter(each -> otherNames.contains(operationOf(each)) && allows(object, type, each, false))
+        .map(each -> operation + each.substring(operationOf(each).length())).filter(each -> !names(each)).toList();
+    return objects.stream().filter(pattern -> !added.isEmpty() && pattern.matches(object)).findFirst()
+        .map(pattern -> Stream.of(Stream.of(pattern.text()), added.stream(),
+            types.stream().flatMap(each -> Stream.of("--type", each))).flatMap(words -> words)
+            .map(Permission::forShell).collect(Collectors.joining(" ")));
+  }
+
+  private static String forShell(String word) {
+    return SAFE_IN_SHELL.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.holdfast.access;
 
 import io.holdfast.error.HoldfastException.Denied;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -107,11 +108,20 @@ public final class Principal {
    * on the user's permissions, so it does not reveal whether the object exists.
    */
   public Denied denied(String object, String operation) {
+    return denied(object, "", operation, Set.of());
+  }
+
+  /** The same for an operation that was renamed. Only a user who may call it by another name learns of that. */
+  public Denied denied(String object, String type, String operation, Set<String> otherNames) {
+    String advice = user.entry().permissions().stream()
+        .flatMap(each -> each.extensionTo(object, type, operation, otherNames).stream()).findFirst()
+        .map(words -> "The operation was renamed, and a permission covers only the name that it lists. An operator of "
+            + "the host can allow this name, too: holdfast users allow " + name() + " " + words)
+        .orElse("An operator of the host can change this with 'holdfast users allow'");
     String what = object.isEmpty() ? "the host" : "'" + Shown.shortened(object) + "'";
     refusals.refused(name(), address, operation, "call '" + Shown.shortened(operation) + "' on " + what);
     return new Denied("user '" + name() + "' may not call '" + Shown.shortened(operation) + "' on " + what + "; "
-        + allowed() + (operation.equals("facts") ? READ_ACCESS : "")
-        + ". An operator of the host can change this with 'holdfast users allow'");
+        + allowed() + (operation.equals("facts") ? READ_ACCESS : "") + ". " + advice);
   }
 
   /** The same for event-bus traffic. @param action what the user tried: "send to" or "register at" */

@@ -17,6 +17,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.ObjectOperations;
@@ -26,9 +27,11 @@ import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -138,7 +141,7 @@ final class AccessFilter {
     for (String operation : operations) {
       Decision decision = OwnOperations.decide(user, name, operation);
       if (decision == Decision.DENIED) {
-        call.fail(user.denied(name, operation));
+        call.fail(denied(user, name, operation));
         return;
       }
       dependsOnCall |= decision == Decision.DEPENDS_ON_CALL;
@@ -148,6 +151,27 @@ final class AccessFilter {
     } else {
       next.accept(call);
     }
+  }
+
+  /** Uses only what this host knows of the class, because a refused call must cause no work elsewhere. */
+  private Denied denied(Principal user, String name, String operation) {
+    ObjectVerticle local = objects.running(name);
+    String type = local != null ? local.runtime().type().name() : ActorNames.type(name);
+    Set<String> names = new HashSet<>();
+    BiConsumer<String, List<String>> consider = (present, formerly) -> {
+      if (present.equals(operation) || formerly.contains(operation)) {
+        names.clear(); // a later class may have given the name to another operation
+        names.add(present);
+        names.addAll(formerly);
+      }
+    };
+    if (local != null) {
+      local.runtime().type().model().operations().forEach(each -> consider.accept(each.name(), each.formerly()));
+    } else if (type != null) {
+      host.knownSchemas(type).forEach(schema -> schema.operations()
+          .forEach((present, each) -> consider.accept(present, each.formerly())));
+    }
+    return user.denied(name, type, operation, names);
   }
 
   /** What the call does. A batch does what is in it, and may be made by whoever may do all of that. */
@@ -187,7 +211,7 @@ final class AccessFilter {
       if (!user.may(call.target().name(), type, asked, reads)
           && !OwnOperations.allow(user, call.target().name(), type, operation)
           && !OwnOperations.allowMethod(user, type, model, call.data())) {
-        call.fail(user.denied(call.target().name(), operation));
+        call.fail(denied(user, call.target().name(), operation));
         return;
       }
     }

@@ -85,6 +85,7 @@ import io.holdfast.overview.StateTotals;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.overview.TurnPage;
+import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.UnsetNotes;
@@ -194,6 +195,11 @@ public final class HostService implements HostOperations {
   /** The same of an object that was found. A type of actors may have the name of another type. */
   TypeModel model(Created found) {
     return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type()) : model(found.type());
+  }
+
+  /** The schemas that a type of actors has had, the earliest first. */
+  List<ClassSchema> knownSchemas(String type) {
+    return actors.classes().schemas().of(type);
   }
 
   /** As {@link KnownTypes#callsIn}. */
