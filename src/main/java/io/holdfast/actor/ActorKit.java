@@ -5,6 +5,7 @@ import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.java.ActorDeployment;
 import io.holdfast.actor.java.JavaActorClass;
+import io.holdfast.actor.java.KitReader;
 import io.holdfast.actor.java.TaskClass;
 import io.holdfast.actor.preflight.Findings;
 import io.holdfast.actor.preflight.Preflight;
@@ -18,7 +19,6 @@ import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorDisk;
 import io.holdfast.actor.store.ActorFact.EntriesCounted;
-import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.EntryBytes;
 import io.holdfast.actor.store.EntryScan.Asked;
 import io.holdfast.actor.store.EntryStore.Space;
@@ -39,8 +39,6 @@ import io.holdfast.model.Caller;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
-import io.holdfast.model.StateModel;
-import io.holdfast.model.binding.EntryModel;
 import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.IdempotencyKey;
@@ -95,12 +93,14 @@ public final class ActorKit<T> {
   private final ActorClasses classes = new ActorClasses();
   private final KitVertx vertx = new KitVertx();
   private final ActorDeployment deployment = new ActorDeployment(vertx.proxy);
+  private final KitReader reader;
   private ActorTable table;
 
   private ActorKit(Actors actors, Class<T> declaration, String key) {
     this.declaration = declaration;
     this.key = key;
     name = ActorNames.of(declaration, key);
+    reader = new KitReader(classes, ActorNames.type(name), key, loop::wallMs);
     classes.add(this, actors.read(deployment), actors.readTasks(deployment));
     start(new ReplayedActors(ActorDisk.NONE));
   }
@@ -129,6 +129,7 @@ public final class ActorKit<T> {
   }
 
   private void start(ReplayedActors stored) {
+    reader.started();
     loop.run(() -> table = new ActorTable(host, classes, List.of(loop), stored));
   }
 
@@ -224,7 +225,7 @@ public final class ActorKit<T> {
    * Says what these classes would do to the kit's states, entries and waiting calls, as {@code holdfast preflight}
    * does. It changes nothing, and leaves out what running callers would meet.
    *
-   * @param accepted the warnings that are meant, as for {@code --accept}
+   * @param accepted the warnings and cautions that are meant, as for {@code --accept}
    */
   public PreflightReport preflight(Actors next, String... accepted) {
     Findings found = new Findings(List.of(accepted));
@@ -331,24 +332,18 @@ public final class ActorKit<T> {
   }
 
   /**
-   * The stored state of the actor; empty if it has none.
+   * The state of the actor; empty if it has none. Reading it stores nothing.
    *
-   * @param record the class of the state, as it was stored
+   * @param record that of the running class, to see what an operation sees after the upgrade. Any other record shows
+   *     what is stored. So does one that both versions share, after {@link #migrateTo} or if the upgrade throws
    */
   public <S extends Record> Optional<S> state(Class<S> record) {
-    StateSet stored = data().state();
-    List<S> read = new ArrayList<>(1);
-    if (stored != null) {
-      StateModel form = StateModel.ofActor(record, record);
-      form.read(form.version(), stored.state(), data().sorted(), classes.schemas().of(ActorNames.type(name)), null,
-          state -> read.add(record.cast(state)));
-    }
-    return read.stream().findAny();
+    return Optional.ofNullable(data().state()).map(stored -> reader.state(stored, data().sorted(), record));
   }
 
   /** Searches the states of all actors of the tested actor's type. */
   public <S> KitSearch<S> states(Class<S> record) {
-    return states(declaration, record);
+    return states(reader.declarationFor(record, declaration), record);
   }
 
   /** Searches the states of all actors that have this interface. */
@@ -357,15 +352,14 @@ public final class ActorKit<T> {
         new ReadersClasses(ActorNames.type(ActorNames.of(type, "")), type, record, null), record, List.of(), List.of());
   }
 
-  /** The stored entries of this name, in the order of their keys. Give the classes that they were stored with. */
+  /** The entries of this name, in the order of their keys. Their values are read as {@link #state} says. */
   public <K, V> Map<K, V> entries(String entries, Class<K> keys, Class<V> values) {
     Map<K, V> all = new LinkedHashMap<>();
     EntriesCounted stored = data().entries().get(entries);
     if (stored != null) {
       table.file.entries().scanNow(new Space(table.cell(name).incarnation, stored.space()),
           new Asked(KeyRange.ALL, false, Integer.MAX_VALUE, Long.MAX_VALUE)).entries().stream().map(EntryBytes::shown)
-          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys),
-              EntryModel.FORM.apply(() -> JavaValues.toJava(entry.value(), values))));
+          .forEach(entry -> all.put(JavaValues.toJava(entry.key(), keys), reader.entry(entries, entry, values)));
     }
     return all;
   }
