@@ -25,6 +25,7 @@ class KitPreflight:
         known = [schema_of(each, seen.tasks()) for each in (*seen.classes(kind._type), running) if each]
         self._trials, self._reviewer = Trials(Reader(kind, lambda: [*known, own])), Reviewer(own, known)
         self.findings = Findings(kind._type, kind._version)
+        self._changed_amount: Optional[str] = None  # the first such field
 
     def check_actor(self, actor: str, state: Tuple[int, Dict[str, Any]], entries: KitEntries) -> None:
         if actor.startswith(self._kind._type + "/"):
@@ -44,6 +45,11 @@ class KitPreflight:
                               "still runs" % (version, self._kind._type, self._kind._version))
         else:
             trial = self._trials.of(name, version, value)
+        self._changed_amount = self._changed_amount or self._reviewer.changed_amount(name, value, trial)
+        if name and (added := self._reviewer.successor_of(name, version)):
+            self.findings.add_caution("entry", where, name, "the class no longer declares the entries '%s', and they "
+                                      "do not move to '%s'; entries cannot be renamed, so keep their name"
+                                      % (name, added))
         self.findings.add(heading, where, trial, self._reviewer.of_value(name, version, value, trial))
 
     def check_letter(self, letter: Letter, number: int) -> None:
@@ -63,6 +69,11 @@ class KitPreflight:
     def _check_call(self, place: str, where: str, name: str, args: Any, names: Optional[List[str]],
                     slot: Any = None) -> None:
         tasks = self._tasks if place.endswith("task") else None
+        if self._changed_amount and (tasks is not None or not self._reviewer.is_new(name)) and (
+                self._reviewer.passes_amounts(name, args, names)):
+            self.findings.add_caution(place, where, name, "the upgrade changes numbers in '%s', but not those that "
+                                      "wait for '%s'; keep their unit, and add an operation or task for the new unit"
+                                      % (self._changed_amount, name))
         self.findings.add(Heading("", place, 0), where,
                           self._trials.of_call(name, copy.deepcopy(args), names, slot, tasks),
                           self._reviewer.of_call(name, args, names))

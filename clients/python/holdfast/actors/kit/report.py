@@ -5,7 +5,7 @@ from typing import Collection, Dict, Iterable, Iterator, List, NamedTuple, Set, 
 
 from ..trials import Data
 from .field_diff import CHANGED, DROPPED, NAME_REUSED, NEW_DEFAULT, RESET, SAME_NUMBER
-from .reviews import CONVERTED_AGAIN, DRIFTS, FAILS, LOSS, LOSSES, NO_UPGRADE, NOTE, WARNING, Observed
+from .reviews import CAUTION, CONVERTED_AGAIN, DRIFTS, FAILS, LOSS, LOSSES, NO_UPGRADE, NOTE, WARNING, Observed
 
 _EXAMPLES, _MOST_ROWS = 3, 200
 _VERBS = {"stuck": "would be declined", "loss": "would be read with a loss", "note": "would be ignored"}
@@ -37,6 +37,11 @@ class PreflightReport(NamedTuple):
     def is_clean(self) -> bool:
         """Whether there is neither a problem nor a warning."""
         return not self.problems and not self.warnings
+
+    @property
+    def cautions(self) -> int:
+        """Counts the findings that a right class often has, too. They do not affect `is_clean()`."""
+        return sum(bool(re.match(r"\S+: caution: ", line)) for line in self.lines)
 
     def __str__(self) -> str:
         return "\n".join(self.lines)
@@ -83,6 +88,7 @@ class Findings:
         self._type, self._version = type, version
         self._fitting: "Counter[str]" = Counter()
         self._objections: Dict[Tuple[str, str, str], Tuple[str, List[str]]] = {}
+        self._cautions: Dict[Tuple[str, str, str], List[str]] = defaultdict(list)
         self._values: "Counter[Heading]" = Counter()
         self._tables: Dict[Heading, Dict[Tuple[int, str, str], _Row]] = defaultdict(dict)
 
@@ -104,6 +110,10 @@ class Findings:
             row.count += key not in counted
             counted.add(key)
 
+    def add_caution(self, place: str, where: str, name: str, reason: str) -> None:
+        """@param name: of the entries, the operation or the task"""
+        self._cautions[place, "%s.%s@%d" % (self._type, name, self._version), reason].append(where)
+
     def lines(self, accepted: Collection[str]) -> Iterator[Tuple[int, str]]:
         """Each with its severity."""
         head = self._type + ": "
@@ -119,10 +129,12 @@ class Findings:
             rows = [row for _, row in sorted(self._tables[heading].items())]
             verdicts += (row.verdict() for row in rows)
             yield from ((NOTE, line) for line in self._table(heading, [row.cells() for row in rows]))
+        for (place, subject, reason), examples in self._cautions.items():
+            if subject not in accepted:
+                yield CAUTION, head + "caution: %s. If it is meant: --accept %s" % (
+                    _finding(place, "may be misread", examples, reason), subject)
         for (place, severity, _), (reason, examples) in self._objections.items():
-            yield NOTE if severity == "note" else LOSS, head + "%s %s (%s%s): %s" % (
-                _counted(len(examples), place), _VERBS[severity], ", ".join(examples[:_EXAMPLES]),
-                ", ..." if examples[_EXAMPLES:] else "", reason)
+            yield NOTE if severity == "note" else LOSS, head + _finding(place, _VERBS[severity], examples, reason)
         yield from dict.fromkeys(self._complaints(verdicts, accepted))
 
     def _table(self, heading: Heading, cells: List[Tuple[str, str, str]]) -> Iterator[str]:
@@ -153,8 +165,14 @@ def report_of(lines: List[Tuple[int, str]]) -> PreflightReport:
     counts = Counter(severity for severity, _ in lines)
     last = "Found %s%s." % (_counted(counts[LOSS], "problem") if counts[LOSS] else "no problems",
                             " and " + _counted(counts[WARNING], "warning") if counts[WARNING] else "")
+    last += " Check %s." % _counted(counts[CAUTION], "caution") if counts[CAUTION] else ""
     return PreflightReport(counts[LOSS], counts[WARNING], [
         *("".join(each if each.isprintable() else " " for each in line) for _, line in lines), last])
+
+
+def _finding(place: str, verb: str, examples: List[str], reason: str) -> str:
+    return "%s %s (%s%s): %s" % (_counted(len(examples), place), verb, ", ".join(examples[:_EXAMPLES]),
+                                 ", ..." if examples[_EXAMPLES:] else "", reason)
 
 
 def _counted(count: int, noun: str) -> str:

@@ -7,13 +7,14 @@ from .. import split
 from ..data.drift import drift_in
 from ..data.places import Schema
 from ..trials import Data
+from .amounts import amounts_in, changed_by
 from .field_diff import (ABSENT, ANYTHING, CHANGED, DROPPED, NAME_REUSED, NEW_DEFAULT, RESET, Declared, FieldChange,
                          FieldPlace, between, of_meaning, shown)
 
 REPLACED, NO_UPGRADE, CONVERTED_AGAIN = "is replaced", "has no upgrade", "is converted again"
 FAILS, DRIFTS = "fails", "drifts"
 LOSSES = RESET, DROPPED
-LOSS, WARNING, NOTE = range(3)  # the worst first
+LOSS, WARNING, CAUTION, NOTE = range(4)  # the worst first
 _LONGEST_FAILURE = 300
 
 
@@ -59,15 +60,43 @@ class Reviewer:
     def of_call(self, name: str, args: Any, names: Optional[List[str]]) -> List[Observed]:
         if (own := _parameters(self._next, name)) is None:
             return []
-        earlier = [found for each in self._others if (found := _parameters(each, name))]
-        positional, named = split(args or [])
-        written = names or (own if self._has_run or not earlier else earlier[-1]).node["properties"]
-        top = FieldPlace(name, name, own, earlier)
+        top = self._top_of_call(name, own)
         running = {} if self._has_run or not self._others else _calls_in(self._others[-1])
         reused = [FieldChange(top, NAME_REUSED, meant, name) for meant, call in running.items()
                   if name in call.get("x-formerly", ()) and _parameters(self._next, meant) not in (None, own)]
-        record = {**named, **dict(zip(written, named.get("*args", positional)))}
-        return [_observed(each, WARNING) for each in reused + self._meanings(record, top)]
+        return [_observed(each, WARNING) for each in reused + self._meanings(self._named(top, args, names), top)]
+
+    def _top_of_call(self, name: str, own: Declared) -> FieldPlace:
+        return FieldPlace(name, name, own, [found for each in self._others if (found := _parameters(each, name))])
+
+    def _named(self, top: FieldPlace, args: Any, names: Optional[List[str]]) -> Data:
+        positional, named = split(args or [])
+        written = names or (top.own if self._has_run or not top.others else top.others[-1]).node["properties"]
+        return {**named, **dict(zip(written, named.get("*args", positional)))}
+
+    def successor_of(self, name: str, version: int) -> Optional[str]:
+        """A later version may do without some entries. New ones in their place may expect their content."""
+        if version >= self._next["version"] or name in self._next["entries"]:
+            return None
+        known = {each for old in self._others if old["version"] == version for each in old["entries"]}
+        return min(self._next["entries"].keys() - known, default=None)
+
+    def changed_amount(self, name: str, stored: Any, trial: Data) -> Optional[str]:
+        """A field in which the upgrade has changed a number."""
+        top = FieldPlace(name, name, _values(self._next, name) or ANYTHING, [])
+        return changed_by(between(stored, trial["read"], top)) if trial["upgraded"] else None
+
+    def is_new(self, operation: str) -> bool:
+        """Whether it has come with the class's version, so that no call of it can have an earlier unit."""
+        own = _parameters(self._next, operation)
+        earlier = [each for each in self._others if each["version"] < self._next["version"]]
+        return bool(own and earlier) and all(_parameters(self._next, name) != own
+                                             for each in earlier for name in each["operations"])
+
+    def passes_amounts(self, name: str, args: Any, names: Optional[List[str]]) -> bool:
+        own = _parameters(self._next, name)
+        return any(amounts_in(args, ANYTHING)) or own is not None and any(
+            amounts_in(self._named(self._top_of_call(name, own), args, names), own))
 
     def _meanings(self, stored: Any, top: FieldPlace) -> List[FieldChange]:
         """Once the class has run, a constant may be stored in its new meaning."""

@@ -15,6 +15,11 @@ public record PreflightReport(int problems, int warnings, List<String> lines) {
     return problems == 0 && warnings == 0;
   }
 
+  /** Counts the findings that a right class often has, too. They do not affect {@link #isClean}. */
+  public int cautions() {
+    return (int) lines.stream().filter(line -> line.matches("\\S+: caution: .*")).count();
+  }
+
   @Override
   public String toString() {
     return String.join("\n", lines);

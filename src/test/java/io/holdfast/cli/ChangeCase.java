@@ -15,7 +15,8 @@ record ChangeCase(String name, List<String> lines, boolean isJava) {
   static final Path FILES = Path.of("src/test/resources/change-report").toAbsolutePath();
   private static final List<String> DEFAULTS = List.of("0 version: 1", "0 fields: String site ### site: str = ''",
       "0 site: \"north\"", "0 up: new State(battery, boxes, site) ### state", "0 readings: 0", "0 reminders: 0",
-      "0 operation: refund", "0 other: charge", "0 parameters: long cents ### cents: int");
+      "0 operation: refund", "0 other: charge", "0 parameters: long cents ### cents: int",
+      "0 argument: 500L ### 500", "0 collection: readings");
   private static final Pattern PART = Pattern.compile("(\\d) (\\w+): ?(.*)");
 
   static List<ChangeCase> all(boolean isJava) throws IOException {

@@ -98,7 +98,7 @@ class ChangeReportTest {
     cases = ChangeCase.all(true);
     StringBuilder source = new StringBuilder("""
         import io.holdfast.actor.*; import io.holdfast.model.*; import io.vertx.core.Future;
-        import java.time.Duration; import java.util.*;
+        import java.math.BigDecimal; import java.time.Duration; import java.util.*;
         public class All {
         """);
     for (int release = 0; release < 3; release++) {
@@ -115,6 +115,7 @@ class ChangeReportTest {
     for (int release = 0; release < 3; release++) {
       Files.writeString(directory.resolve("release" + release + ".py"), """
           from dataclasses import make_dataclass
+          from decimal import Decimal
           from enum import Enum
           from typing import Annotated, Dict, List, Optional
           from holdfast import Actor, Entries, Formerly
@@ -165,7 +166,8 @@ class ChangeReportTest {
         .containsExactlyElementsOf(Stream.concat(cases.stream().sorted(Comparator.comparing(ChangeCase::name))
             .flatMap(each -> each.report().stream()).filter(line -> !line.startsWith("Found")),
             Stream.of("Found 2 problems and " + cases.stream().mapToInt(each -> count(each, "warning")).sum()
-                + " warnings.")).toList());
+                + " warnings. Check " + cases.stream().mapToInt(each -> count(each, "caution")).sum()
+                + " cautions.")).toList());
 
     releases.run(2);
     for (ChangeCase each : cases.stream().filter(each -> !each.lines().contains("no dry run")).toList()) {

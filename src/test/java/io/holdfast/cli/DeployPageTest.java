@@ -12,9 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Java of {@code docs/deploy.md}. */
 @LongTest
 class DeployPageTest {
+  private static final String IMPORTS = "import java.time.Duration;\n";
+
   @Test
   void theAccountGoesToItsSecondVersionAndBack(@TempDir Path classes) throws Exception {
-    ShopExample.compile(classes, "Guide", String.join("\n", ShopExample.blocks("docs/deploy.md")) + """
+    ShopExample.compile(classes, "Guide", IMPORTS + String.join("\n", ShopExample.blocks("docs/deploy.md")) + """
         @StateVersion(1)
         @Strict
         class First extends Actor<First.State> implements Account {
@@ -33,13 +35,43 @@ class DeployPageTest {
           public static Long run() {
             ActorKit<Account> kit = ActorKit.of(First.class, "ann");
             kit.actor().deposit(1);
-            kit.restart(Actors.of(AccountActor.class)).actor().deposit(20);
+            kit.restart(Actors.of(AccountActor.class));
+            assertEquals(100, kit.state(AccountActor.State.class).orElseThrow().cents());
+            kit.actor().deposit(20);
             return kit.migrate().migrateTo(1).restart(Actors.of(First.class)).actor().deposit(300).await();
           }
         }
         """);
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
       assertThat(loader.loadClass("shop.Guide").getMethod("run").invoke(null)).isEqualTo(4321L);
+    }
+  }
+
+  @Test
+  void eachOfTheTwoReleasesCanBeRolledBackButNotBothAtOnce(@TempDir Path classes) throws Exception {
+    String adds = ShopExample.blocks("docs/deploy.md").stream().filter(block -> block.contains("Release 2")).findAny()
+        .orElseThrow();
+    String before = adds.replaceAll(".*// new|@Override", "").replace("Subscription", "Before");
+    String uses = adds.replaceAll("remind.*\\s+// Release 2: ", "").replace("Subscription", "Uses");
+    ShopExample.compile(classes, "Guide", IMPORTS + before + adds + uses + """
+        public class Guide {
+          static <T> String back(ActorKit<T> kit, java.util.function.Consumer<T> renew, Actors old) {
+            renew.accept(kit.actor());
+            return kit.preflight(old).problems() + " problems, " + kit.restart(old).advance(Duration.ofDays(90))
+                .state(BeforeActor.State.class).map(BeforeActor.State::cents).orElse(0L);
+          }
+          public static List<String> run() {
+            return List.of(
+                back(ActorKit.<Subscription>of(SubscriptionActor.class, "1"), Subscription::renew,
+                    Actors.of(BeforeActor.class)),
+                back(ActorKit.<Uses>of(UsesActor.class, "1"), Uses::renew, Actors.of(SubscriptionActor.class)),
+                back(ActorKit.<Uses>of(UsesActor.class, "1"), Uses::renew, Actors.of(BeforeActor.class)));
+          }
+        }
+        """);
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+      assertThat(loader.loadClass("shop.Guide").getMethod("run").invoke(null))
+          .hasToString("[0 problems, 1200, 0 problems, 1250, 1 problems, 0]");
     }
   }
 }

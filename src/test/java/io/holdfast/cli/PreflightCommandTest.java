@@ -6,6 +6,7 @@ import static io.holdfast.kit.CommandRun.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.Actors;
+import io.holdfast.actor.Dues;
 import io.holdfast.cli.PreflightOrders.Bank;
 import io.holdfast.cli.PreflightOrders.ClosedBank;
 import io.holdfast.cli.PreflightOrders.FirstActor;
@@ -16,7 +17,9 @@ import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.TestHost;
+import io.holdfast.model.ObjectCall;
 import io.holdfast.overview.ActorUse;
+import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -24,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -109,6 +113,28 @@ class PreflightCommandTest {
     assertThat(lines).hasSize(33).endsWith("Found 21 problems and 4 warnings, but not everything was checked.");
     assertThat(String.join("\n", lines)).contains("order: 1 state, ", "no rate for x10.", "on the interface, too",
         "2,079 states would be declined", "bank: 1 task could not be checked");
+  }
+
+  @Test
+  void cautionsAboutSchedulesAndRenamedEntriesFailOnlyOnRequest() throws Exception {
+    await(host.vertx.deployVerticle(Actors.of(Dues.DuesInEuros.class)));
+    await(host.objects.call("dues/1", "due", 30));
+    await(host.objects.host().create("schedule", Optional.of("plans"), DictValue.of()));
+    await(host.objects.call("plans", "after", "yearly", 86_400_000, ObjectCall.of("dues/1", "due", 120)));
+    String code = "--actors=" + Dues.DuesAsRevenue.class.getName();
+    String renamed = "dues: caution: 1 entry may be misread (dues/1 months['may'])";
+
+    assertThat(succeeded(host.preflight(directory, code, "--stored-only", "--fail-on-warnings")).out().toString())
+        .contains(renamed, "dues: caution: 1 scheduled call may be misread (plans job yearly)", "Check 2 cautions.");
+    assertThat(host.preflight(directory, code, "--stored-only", "--fail-on-cautions").code()).isEqualTo(1);
+    succeeded(host.preflight(directory, code, "--stored-only", "--fail-on-cautions", "--accept=dues.due@2",
+        "--accept=dues.months@2"));
+
+    await(host.vertx.deployVerticle(Actors.of(Dues.DuesAsRevenue.class)));
+    Ended migration = CommandRun.run(directory, TestHost.WITH_KEY, "migrate", "--at", host.address, "dues/",
+        "--fail-on-cautions");
+    assertThat(migration.out()).anyMatch(line -> line.startsWith(renamed));
+    assertThat(migration.code()).isEqualTo(1);
   }
 
   @Test

@@ -23,6 +23,7 @@ public final class Findings {
   static final int MOST_REASONS = 20;
   private static final int EXAMPLES = 3;
   private static final int LONGEST_REASON = 1_000;
+  private static final String IF_MEANT = ". If it is meant: --accept ";
   private static final Pattern NUMBER = Pattern.compile("\\b\\d+\\b");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
@@ -57,6 +58,7 @@ public final class Findings {
 
   /** Counts one stored value of an expected type. */
   public void add(String type, Review review) {
+    review.caution().ifPresent(one -> add(type, review.place(), one, review.where()));
     if (review.objections().isEmpty()) {
       fitting.get(type).merge(review.place(), 1L, Long::sum);
     }
@@ -64,6 +66,13 @@ public final class Findings {
     if (review.to() > 0) {
       tables.computeIfAbsent(new ChangeTable.Heading(type, review.place(), review.name(), review.from(), review.to()),
           ChangeTable::new).add(review);
+    }
+  }
+
+  void add(String type, String place, Review.Caution caution, String example) {
+    String subject = type + "." + caution.name() + "@" + caution.version();
+    if (!accepted.contains(subject)) {
+      add(type, place, Severity.CAUTION, caution.reason() + IF_MEANT + subject, example);
     }
   }
 
@@ -102,7 +111,7 @@ public final class Findings {
           if (!follows && !(isWarning && accepted.contains(row.subject()))
               && told.add(row.subject() + row.complaint())) {
             all.add(Map.entry(new Group(row.heading().type(), row.heading().place(), row.severity()),
-                new Finding(row.complaint() + (isWarning ? ". If it is meant: --accept " + row.subject() : ""))));
+                new Finding(row.complaint() + (isWarning ? IF_MEANT + row.subject() : ""))));
           }
         });
     return all;
@@ -116,6 +125,11 @@ public final class Findings {
   /** Returns the number of findings that may be meant, and were not accepted. */
   public int warnings() {
     return (int) all().stream().filter(one -> one.getKey().severity == Severity.WARNING).count();
+  }
+
+  /** Returns the number of cautions that were not accepted. */
+  public int cautions() {
+    return (int) all().stream().filter(one -> one.getKey().severity == Severity.CAUTION).count();
   }
 
   private boolean isComplete() {
@@ -141,7 +155,8 @@ public final class Findings {
     addLines(type -> !fitting.containsKey(type), lines);
     lines.add((problems() == 0 ? "Found no problems" : "Found " + counted(problems(), "problem"))
         + (warnings() == 0 ? "" : " and " + counted(warnings(), "warning"))
-        + (isComplete() ? "." : ", but not everything was checked."));
+        + (isComplete() ? "." : ", but not everything was checked.")
+        + (cautions() == 0 ? "" : " Check " + counted(cautions(), "caution") + "."));
     return lines.stream().map(line -> UNPRINTABLE.matcher(line).replaceAll(" ")).toList();
   }
 
@@ -150,8 +165,9 @@ public final class Findings {
       Group group = each.getKey();
       Finding one = each.getValue();
       String head = one.count > 0 ? counted(one.count, group.place) + " " + group.severity.verb + " ("
-          + String.join(", ", one.examples) + (one.count > EXAMPLES ? ", ..." : "") + "): " : group.severity.label;
-      lines.add((group.type.isEmpty() ? "" : group.type + ": ") + head + one.reason);
+          + String.join(", ", one.examples) + (one.count > EXAMPLES ? ", ..." : "") + "): " : "";
+      String label = one.count == 0 || group.severity == Severity.CAUTION ? group.severity.label : "";
+      lines.add((group.type.isEmpty() ? "" : group.type + ": ") + label + head + one.reason);
     });
   }
 
@@ -161,8 +177,9 @@ public final class Findings {
 
   /** Returns the report for programs. */
   public JsonObject json() {
-    return new JsonObject().put("problems", problems()).put("warnings", warnings()).put("complete", isComplete())
-        .put("fit", fitting).put("findings", all().stream().map(each -> json(each.getKey(), each.getValue())).toList())
+    return new JsonObject().put("problems", problems()).put("warnings", warnings()).put("cautions", cautions())
+        .put("complete", isComplete()).put("fit", fitting)
+        .put("findings", all().stream().map(each -> json(each.getKey(), each.getValue())).toList())
         .put("changes", tables.values().stream().flatMap(ChangeTable::rows).map(ChangeTable.ChangeRow::json).toList());
   }
 

@@ -2,11 +2,14 @@ package io.holdfast.actor.preflight;
 
 import io.holdfast.actor.preflight.NewCode.Declared;
 import io.holdfast.actor.preflight.NewCode.Sample;
+import io.holdfast.actor.preflight.Review.Caution;
+import io.holdfast.actor.preflight.StoredData.SchedulePage;
 import io.holdfast.actor.preflight.Trial.Objection;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.model.ObjectCall;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StatePage;
@@ -17,6 +20,7 @@ import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.Type;
+import io.holdfast.types.ScheduledJob;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
@@ -68,6 +72,7 @@ public final class Preflight {
   private final Map<Declared, SchemaChanges> changes = new IdentityHashMap<>();
   private final Map<String, ActorSchemas> schemas = new HashMap<>();
   private final Map<Declared, Reviewer> reviewers = new IdentityHashMap<>();
+  private final Map<String, String> changedAmounts = new HashMap<>(); // by type: the first such field
   private long checked;
 
   /**
@@ -96,6 +101,9 @@ public final class Preflight {
     actors.values().forEach(this::checkStates);
     HostPages.begin(after -> host.calls(names, after.orElse("")), StoredCallPage::next,
         page -> checkCalls(page.calls())).run();
+    if (!changedAmounts.isEmpty()) {
+      checkSchedules();
+    }
     if (!host.hasAllCalls()) {
       report.add("", "calls", Severity.UNCHECKED, "reminders that are not due, continuations, and calls that have only "
           + "just been made. A host of version 0.4 lists only what 'holdfast failed' shows");
@@ -219,6 +227,8 @@ public final class Preflight {
       Callee callee = Callee.of(call.call());
       String place = (call.failed() ? "failed " : "") + call.kind();
       String example = call.actor() + " id " + call.id();
+      checkAmounts(callee.isTask ? ActorNames.type(call.actor()) : callee.type, place, example, call.call(),
+          call.names());
       Declared type = declaring(callee);
       if (type != null) {
         checks.add(new Check(new Sample(callee.type, callee.isTask ? "task" : "operation", callee.name, 0,
@@ -232,6 +242,41 @@ public final class Preflight {
       }
     }
     read(checks);
+  }
+
+  /** @param type whose unit the call has: its target, or the sender of a task */
+  private void checkAmounts(String type, String place, String example, ObjectCall call, Optional<List<String>> names) {
+    Callee callee = Callee.of(call);
+    Reviewer reviewer = reviewers.get(actors.get(type));
+    if (changedAmounts.containsKey(type) && (callee.isTask || !reviewer.isNew(callee.name))
+        && reviewer.passesAmounts(callee.name, call.args(), names)) {
+      report.add(type, place, new Caution(callee.name, actors.get(type).version(), "the upgrade changes numbers in '"
+          + changedAmounts.get(type) + "', but not those that wait for '" + callee.name + "'; keep their unit, and add "
+          + "an operation or task for the new unit"), example);
+    }
+  }
+
+  private void checkSchedules() {
+    unlessRefused("schedules", HostPages.begin(after -> host.schedules(after.orElse("")), SchedulePage::next,
+        page -> page.names().forEach(this::checkSchedule)));
+  }
+
+  private void checkSchedule(String name) {
+    unlessRefused("the schedule '" + name + "'", HostPages.<List<ScheduledJob>, String>begin(
+        after -> host.jobs(name, after.orElse("")),
+        jobs -> jobs.stream().map(ScheduledJob::name).reduce((earlier, later) -> later),
+        jobs -> jobs.stream().filter(job -> job.nextMs().isPresent() || job.paused()).forEach(job ->
+            checkAmounts(ActorNames.type(job.call().object()), "scheduled call", name + " job " + job.name(),
+                job.call(), Optional.empty()))));
+  }
+
+  /** A preflight needs no permission for schedules, so they must not make it fail. */
+  private void unlessRefused(String what, Runnable check) {
+    try {
+      check.run();
+    } catch (HoldfastException refusal) {
+      report.add("", "scheduled call", Severity.UNCHECKED, "the calls of " + what + ": " + refusal.getMessage());
+    }
   }
 
   private List<Objection> objectionsOfSchemas(StoredCall call, Callee callee) {
@@ -266,6 +311,10 @@ public final class Preflight {
     for (Check check : checks) {
       Trial trial = ofRollback(check.sample).map(Trial::of).orElse(trials.next());
       report.add(check.sample.type(), check.review.apply(trial));
+      if (trial.upgraded()) {
+        changedAmounts.computeIfAbsent(check.sample.type(), type -> reviewers.get(actors.get(type))
+            .changedAmount(check.sample.name(), check.sample.version(), check.sample.value(), trial).orElse(null));
+      }
       if (check.sample.version() > 0 && trial.objections().isEmpty() && trial.read().isEmpty()) {
         report.add("", "changes", Severity.UNCHECKED, "what changes, and the downgrade. Python has an earlier version "
             + "of the package holdfast; upgrade it");

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.value.Repr;
 import io.holdfast.value.Value;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -18,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record Review(String place, String name, String where, long from, long to, List<Objection> objections,
-    List<Observed> changes) {
+    List<Observed> changes, Optional<Caution> caution) {
   /** The type of the error of a conversion whose downgrade does not undo its upgrade. */
   public static final String DRIFTS = "DriftingConversion";
   private static final int LONGEST_VALUE = 40;
@@ -33,6 +34,15 @@ public record Review(String place, String name, String where, long from, long to
    */
   public record Observed(String field, Effect effect, long backTo, Severity severity, List<String> example,
       int resetAfter) {
+  }
+
+  /** A finding of {@link Severity#CAUTION}. The name is that of the entries, the operation or the task. */
+  public record Caution(String name, long version, String reason) {
+  }
+
+  public Review(String place, String name, String where, long from, long to, List<Objection> objections,
+      List<Observed> changes) {
+    this(place, name, where, from, to, objections, changes, Optional.empty());
   }
 
   static String shown(Value value) {

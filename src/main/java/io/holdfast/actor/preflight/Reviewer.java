@@ -1,6 +1,7 @@
 package io.holdfast.actor.preflight;
 
 import io.holdfast.actor.preflight.FieldDiff.FieldChange;
+import io.holdfast.actor.preflight.Review.Caution;
 import io.holdfast.actor.preflight.Review.Observed;
 import io.holdfast.actor.preflight.Trial.RoundTrips;
 import io.holdfast.overview.StoredEntry;
@@ -55,7 +56,41 @@ public final class Reviewer {
 
   public Review ofEntry(String actor, String name, StoredEntry entry, Trial trial) {
     return new Review("entry", name, actor + " " + name + "[" + Review.shown(entry.key()) + "]", entry.version(),
-        trial.version(), trial.objections(), new StoredValue(name, entry.version(), entry.value(), trial).observe());
+        trial.version(), trial.objections(), new StoredValue(name, entry.version(), entry.value(), trial).observe(),
+        ofRename(name, entry.version()));
+  }
+
+  /** A later version may do without some entries. If it has new ones in their place, it may expect their content. */
+  private Optional<Caution> ofRename(String name, long version) {
+    if (next == null || version >= next.version() || next.entries().containsKey(name)) {
+      return Optional.empty();
+    }
+    return next.entries().keySet().stream().filter(added -> others.stream()
+        .noneMatch(old -> old.version() == version && old.entries().containsKey(added))).sorted().findFirst()
+        .map(added -> new Caution(name, next.version(), "the class no longer declares the entries '" + name
+            + "', and they do not move to '" + added + "'; entries cannot be renamed, so keep their name"));
+  }
+
+  /** Returns a field in which the upgrade has changed a number. The name is that of the entries, or empty. */
+  Optional<String> changedAmount(String name, long version, Value stored, Trial trial) {
+    return trial.read().filter(read -> trial.upgraded()).flatMap(read ->
+        Amounts.changedBy(FieldDiff.between(stored, read, new StoredValue(name, version, stored, trial).top)));
+  }
+
+  /** Whether the operation has come with the class's version, so that no call of it can have an earlier unit. */
+  boolean isNew(String operation) {
+    if (next == null || next.call(operation) == null) {
+      return false;
+    }
+    List<ClassSchema> earlier = others.stream().filter(each -> each.version() < next.version()).toList();
+    return !earlier.isEmpty() && earlier.stream().flatMap(each -> each.operations().keySet().stream())
+        .noneMatch(name -> next.call(name) == next.call(operation));
+  }
+
+  boolean passesAmounts(String name, Value args, Optional<List<String>> names) {
+    Stream<Double> ofDeclared = next == null || next.call(name) == null ? Stream.empty()
+        : Amounts.in(named(topOfCall(name), args, names), topOfCall(name));
+    return Stream.concat(Amounts.in(args, FieldPlace.top(name, null, List.of())), ofDeclared).findAny().isPresent();
   }
 
   /** The arguments of a call pass through no upgrade, so only their meaning can change. */
@@ -63,16 +98,24 @@ public final class Reviewer {
     if (next == null || next.call(name) == null) {
       return List.of();
     }
-    List<Type> earlier = others.stream().map(each -> each.call(name)).filter(Objects::nonNull)
-        .<Type>map(CallSchema::parameters).toList();
-    Fields own = next.call(name).parameters();
+    FieldPlace top = topOfCall(name);
+    return Stream.concat(reusedName(name, top), meanings(named(top, args, names), top))
+        .map(each -> observed(each, each.effect(), 0, Severity.WARNING, 0)).toList();
+  }
+
+  private FieldPlace topOfCall(String name) {
+    return FieldPlace.top(name, next.call(name).parameters(), others.stream().map(each -> each.call(name))
+        .filter(Objects::nonNull).<Type>map(CallSchema::parameters).toList());
+  }
+
+  private DictValue named(FieldPlace top, Value args, Optional<List<String>> names) {
+    List<Type> earlier = top.others();
+    Fields own = top.type().fields();
     Iterator<? extends Value> written = names.isPresent() ? names.get().stream().map(Value::of).iterator()
         : (hasRun || earlier.isEmpty() ? own : earlier.get(earlier.size() - 1).fields()).names().iterator();
     Map<Value, Value> named = new LinkedHashMap<>(args instanceof DictValue dict ? dict.entries() : Map.of());
     positional(args).stream().takeWhile(each -> written.hasNext()).forEach(each -> named.put(written.next(), each));
-    FieldPlace top = FieldPlace.top(name, own, earlier);
-    return Stream.concat(reusedName(name, top), meanings(new DictValue(named), top))
-        .map(each -> observed(each, each.effect(), 0, Severity.WARNING, 0)).toList();
+    return new DictValue(named);
   }
 
   static List<Value> positional(Value args) {

@@ -4,6 +4,7 @@ import io.holdfast.overview.ActorSchemas;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCallPage;
+import io.holdfast.types.ScheduledJob;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public interface StoredData {
   int PAGE = 1_000;
+
+  record SchedulePage(List<String> names, Optional<String> next) {
+  }
 
   /** Fails with {@code NoSuchOperation} at a host of version 0.4. */
   Future<ActorSchemas> schemas(String type);
@@ -29,5 +33,15 @@ public interface StoredData {
   /** False once {@link #calls} has met such a host. */
   default boolean hasAllCalls() {
     return true;
+  }
+
+  /** A kit has no schedules. */
+  default Future<SchedulePage> schedules(String after) {
+    return Future.succeededFuture(new SchedulePage(List.of(), Optional.empty()));
+  }
+
+  /** The cursor is the name of a job. Only the last page is empty. */
+  default Future<List<ScheduledJob>> jobs(String schedule, String after) {
+    return Future.succeededFuture(List.of());
   }
 }

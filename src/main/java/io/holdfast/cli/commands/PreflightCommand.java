@@ -104,7 +104,7 @@ public final class PreflightCommand implements CliCommand {
         } else if (client.isUser()) {
           terminal.say("states and entries are checked only for the actors that this user may read");
         }
-        new Preflight(new HostData(objects.host()), code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK),
+        new Preflight(new HostData(objects), code, Optional.of(storedOnly ? Severity.NOTE : Severity.BREAK),
             report, checked -> show(checked, terminal)).run();
         done.complete(reporting.print(report, client.json(), terminal));
       } catch (RuntimeException | Error e) {

@@ -13,16 +13,19 @@ final class ReportOptions {
   @Option(names = "--fail-on-warnings", description = "Exit with 1 for a warning, too.")
   private boolean failsOnWarnings;
 
+  @Option(names = "--fail-on-cautions", description = "Exit with 1 for a warning or a caution, too.")
+  private boolean failsOnCautions;
+
   @Option(names = "--accept", paramLabel = "TYPE.FIELD@N", description = "Do not warn of this field in version N, "
       + "because its change is meant; repeatable. Each warning has the name to give.")
   private List<String> accepted = new ArrayList<>();
 
   boolean areGiven() {
-    return failsOnWarnings || !accepted.isEmpty();
+    return failsOnWarnings || failsOnCautions || !accepted.isEmpty();
   }
 
   boolean onlyAccept() {
-    return !failsOnWarnings && !accepted.isEmpty();
+    return !failsOnWarnings && !failsOnCautions && !accepted.isEmpty();
   }
 
   Findings newReport() {
@@ -39,6 +42,7 @@ final class ReportOptions {
   }
 
   boolean passes(Findings report) {
-    return report.problems() == 0 && !(failsOnWarnings && report.warnings() > 0);
+    return report.problems() == 0 && !(failsOnWarnings && report.warnings() > 0)
+        && !(failsOnCautions && report.warnings() + report.cautions() > 0);
   }
 }

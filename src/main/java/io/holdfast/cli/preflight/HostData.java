@@ -2,6 +2,7 @@ package io.holdfast.cli.preflight;
 
 import io.holdfast.actor.code.Refusal;
 import io.holdfast.actor.preflight.StoredData;
+import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.HostOperations;
 import io.holdfast.overview.ActorSchemas;
@@ -10,6 +11,8 @@ import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
+import io.holdfast.types.ScheduledJob;
+import io.holdfast.types.SharedSchedule;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
@@ -19,11 +22,13 @@ import org.jetbrains.annotations.ApiStatus;
 /** What a running host has stored, as far as the client may read it. */
 @ApiStatus.Internal
 public final class HostData implements StoredData {
+  private final SharedObjects objects;
   private final HostOperations host;
   private volatile boolean hasAllCalls = true;
 
-  public HostData(HostOperations host) {
-    this.host = host;
+  public HostData(SharedObjects objects) {
+    this.objects = objects;
+    host = objects.host();
   }
 
   @Override
@@ -65,5 +70,16 @@ public final class HostData implements StoredData {
   @Override
   public boolean hasAllCalls() {
     return hasAllCalls;
+  }
+
+  @Override
+  public Future<SchedulePage> schedules(String after) {
+    return host.list("", "schedule", after, PAGE)
+        .map(page -> new SchedulePage(page.objects().stream().map(HostOperations.Listed::name).toList(), page.next()));
+  }
+
+  @Override
+  public Future<List<ScheduledJob>> jobs(String schedule, String after) {
+    return objects.existing(SharedSchedule.class, schedule).jobs(after, PAGE);
   }
 }
