@@ -16,7 +16,7 @@ from .data.places import OtherSchemas
 from .data.reading import Reader
 from .data.rules import rules_of
 from .data.shapes import Choice, Items, Pairs, Record, Shape, state_shape
-from .data.unset import left_out_by
+from .data.unset import every_unset, left_out_by
 from .data.values import Writer, attributes
 from .entries import declared
 from .schemas import is_within_limits, schema_of_state
@@ -75,8 +75,12 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
             state_shape(kind), path.split(".") if isinstance(path, str) else list(path)):
         return importlib.import_module("pydantic_core").to_jsonable_python(value)  # a number would mean seconds there
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
-    return Writer(left_out=None if is_compared else kind and left_out_by(rules_of(kind))).write(
-        value, hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value)))
+    hint = hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value))
+    if not is_compared:
+        return Writer(left_out=kind and left_out_by(rules_of(kind))).write(value, hint)
+    with contextlib.suppress(TypeError):  # a validator may refuse a model that has all its fields
+        return Writer().write(value, hint)  # with this program's defaults, which the host's class may have changed
+    return Writer(left_out=every_unset).write(value, hint)
 
 
 def _is_in_model(shape: Shape, steps: List[Any]) -> bool:

@@ -9,8 +9,10 @@ from decimal import Decimal
 from typing import Any, Dict, Iterator, List, Mapping, NamedTuple
 
 from ...errors import BadArguments
+from ..data.defaults import fixed_default
 from ..data.rules import rules_of
 from ..data.shapes import ANYTHING, Items, Record, Shape, shape_of, state_shape
+from ..data.values import TAG, is_tagged
 from ..paths import Declared, declared_at, field_named, is_single, members_of, steps_of
 from .kit_values import FLAG, key_of, read_as
 
@@ -75,8 +77,11 @@ def _equals(part: Any, given: Any) -> bool:
     shape = shape_of(type(part))
     if part is None or given is None:
         return part is given
-    if isinstance(shape, Record) and isinstance(given, Mapping):
-        part = {name: getattr(part, field.attribute) for name, field in shape.fields.items()}
+    if is_tagged(given) and given[TAG] == shape.name:
+        given = given["value"]
+    if isinstance(shape, Record) and isinstance(given, Mapping):  # as at a host, a missing field has its default
+        part = {name: getattr(part, field.attribute) for name, field in shape.fields.items()
+                if name in given or getattr(part, field.attribute) != fixed_default(field, shape.kind)}
     if isinstance(part, Mapping) and isinstance(given, Mapping):
         return _has_same_members(part.items(), given.items())
     if isinstance(part, _LISTS) and isinstance(given, _LISTS):
