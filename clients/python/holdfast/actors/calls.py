@@ -289,8 +289,7 @@ class Method:
 
     def result_shown(self, result: Any) -> Any:
         """For a caller over HTTP."""
-        sent = self.result_sent(result, True)
-        return with_shown(sent, self.result if sent is result else Any)
+        return with_shown(result, self.result_sent(result, True), self.result)
 
     def result_of(self, data: Any, other_schemas: OtherSchemas = tuple) -> Any:
         """The call has taken effect. So a result that does not fit stays data, unless the class is strict."""

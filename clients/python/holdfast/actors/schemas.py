@@ -92,9 +92,12 @@ class _Nodes:
         for name, field in shape.fields.items() if is_typed_dict(shape.kind) else ():
             properties[name].update({} if field.is_required else {"x-omitted": True})
         aliases = sorted(shape.spellings.keys() - shape.fields.keys())
+        computed = {each.name: {**self.of(each.shape), "x-other-names": list(dict.fromkeys(each.aliases))}
+                    for each in shape.computed.values()}
         return {"type": "object", "properties": properties, **({"x-other-names": aliases} if aliases else {}),
                 "required": [name for name, field in shape.fields.items() if field.is_required],
                 **({"x-serialized": _serialized(shape)} if shape.in_model else {}),
+                **({"x-computed": {"properties": computed}} if computed else {}),
                 **({"additionalProperties": {}} if shape.keeps_unknown else {})}
 
     def of(self, shape: Shape) -> Schema:

@@ -164,6 +164,12 @@ def _holds_default(value: Any, properties: List[Schema]) -> bool:
     return all("default" in each and comparable(each["default"]) == own for each in properties)
 
 
+def _minds_computed(shape: Record, absent: List[Field]) -> bool:
+    """Whether the class would refuse or store a computed field. A validator may need it to derive a missing field."""
+    return not is_model(shape.kind) or shape.kind.model_config.get("extra") in ("allow", "forbid") and not (
+        shape.rewrites_input and any(each.is_required for each in absent))
+
+
 class Fitting:
     """Fits one value to its shape. Data that already fits is returned as the same object, and no data is changed."""
 
@@ -284,8 +290,11 @@ class Fitting:
         """Applies the rule to the names of one record. @param instance: that the data is from"""
         named = self._reader.renamed(data, shape, place)
         absent = [each for each in _absent(named, shape) if instance is None or not is_set_later(shape.kind, each.name)]
-        for name in [name for name in named if name not in shape.spellings and not shape.keeps_unknown]:
-            if self._is_dropped(name, named[name], absent, shape, place, instance):
+        for name in [name for name in named if name not in shape.spellings]:
+            if self._is_call and instance is None and name in shape.computed:  # a caller sends back what it has got
+                if _minds_computed(shape, absent):
+                    del named[name]
+            elif not shape.keeps_unknown and self._is_dropped(name, named[name], absent, shape, place, instance):
                 del named[name]
         for field in absent:
             if field.is_required and (shape.in_model or not shape.rewrites_input):

@@ -21,10 +21,11 @@ class Rules:
     """The rules of one class, and the warnings that it has caused in this process."""
 
     def __init__(self, kind: Any) -> None:
-        forms = os.environ.get(VALUE_FORMS) or "0.4"
+        setting = os.environ.get(VALUE_FORMS, "")
+        forms = ",".join(each for each in setting.split(",") if each != "0.5-results") or "0.4"  # that is for hosts
         if forms not in ("0.3", "0.4", "0.3-exact", "0.4-exact"):  # only Java and the shell heed the suffix
             raise ValueError("the environment variable %s is %.40r; set it to 0.3 or 0.4, with or without -exact, "
-                             "or remove it" % (VALUE_FORMS, forms))
+                             "to 0.5-results, or to both with a comma; or remove it" % (VALUE_FORMS, setting))
         self.is_strict: bool = getattr(kind, "_holdfast_strict", False)
         self.has_forms_of_0_3 = forms.startswith("0.3") and not self.is_strict  # no class of 0.3 has the mark
         self._name: str = kind.__name__

@@ -13,9 +13,9 @@ from typing import Any, Callable, Dict, FrozenSet, Iterator, List, NamedTuple, O
 
 from .formerly import QUALIFIERS, former_names, former_values, names_in, successors
 from .forms import PLAIN, is_text, registered
-from .hints import annotations_of, hints_of_class
+from .hints import annotations_of, hints_of, hints_of_class
 from .models import Constraints, constraints_in
-from .values import COLLECTIONS, UNIONS, aliased, attributes, converts, dependent_caches, substituted, tag_of
+from .values import COLLECTIONS, UNIONS, aliased, attributes, cached, converts, dependent_caches, substituted, tag_of
 
 MISSING: Any = dataclasses.MISSING
 _NONE = type(None)
@@ -42,6 +42,7 @@ class ModelSettings(NamedTuple):
     alias_of: Optional[Callable[[str], str]] = None
     rewrites_input: bool = False
     has_iso_durations: bool = True
+    encodes_bytes: bool = False
 
 
 InModel = Union[bool, ModelSettings]  # True stands for the default settings
@@ -170,14 +171,16 @@ def field_of(owner: str, name: str, hint: Any, annotated: Any, default: Any, in_
                  default is MISSING and factory is None, default, factory,
                  constraints=None if in_model else constraints_in(annotated),
                  is_excluded=any(getattr(each, "exclude", None) is True for each in infos),
-                 is_serialized=bool(in_model) and (
-                     any(getattr(each, "exclude_if", None) for each in infos) or _has_serializer(annotated)))
+                 is_serialized=bool(in_model) and (any(getattr(each, "exclude_if", None) for each in infos)
+                                                   or _has_serializer(annotated, _settings(in_model))))
 
 
-def _has_serializer(part: Any, around: Tuple[Any, ...] = ()) -> bool:
+def _has_serializer(part: Any, settings: ModelSettings, around: Tuple[Any, ...] = ()) -> bool:
     """Of an annotation, without the records in it, which have their own say."""
     if any(part is each for each in around):
         return False
+    if part is bytes:
+        return settings.encodes_bytes
     inner = [*typing.get_args(part), *filter(None, [typing.get_origin(part)])]
     if type(part).__name__ == "TypeAliasType":
         inner.append(aliased(part))
@@ -186,8 +189,8 @@ def _has_serializer(part: Any, around: Tuple[Any, ...] = ()) -> bool:
         if serialized_by(part):
             return True
         inner += [root.annotation, *root.metadata]
-    return type(part).__name__.endswith(("Serializer", "Json")) or any(
-        _has_serializer(each, (*around, part)) for each in inner)
+    return type(part).__name__.endswith(("Serializer", "Json", "EncodedBytes", "EncodedStr")) or any(
+        _has_serializer(each, settings, (*around, part)) for each in inner)
 
 
 def serialized_by(kind: Any) -> Set[str]:
@@ -198,6 +201,16 @@ def serialized_by(kind: Any) -> Set[str]:
     if decorators.model_serializers or getattr(kind, "model_config", {}).get("json_encoders"):
         return {"*"}
     return {name for each in decorators.field_serializers.values() for name in each.info.fields}
+
+
+@cached
+def computed_by(kind: Any) -> Dict[str, Any]:
+    """What pydantic knows about the computed fields of a model or a dataclass, by their attributes."""
+    if hasattr(kind, "__pydantic_decorators__"):
+        return {name: each.info for name, each in kind.__pydantic_decorators__.computed_fields.items()}
+    members = {name: each for base in reversed(getattr(kind, "__mro__", ())) for name, each in vars(base).items()}
+    return {name: each.decorator_info for name, each in members.items() if dataclasses.is_dataclass(kind)
+            and type(each).__name__ == "PydanticDescriptorProxy" and hasattr(each.decorator_info, "wrapped_property")}
 
 
 class Record(Shape):
@@ -222,6 +235,11 @@ class Record(Shape):
     @functools.cached_property
     def former(self) -> Dict[str, str]:
         return successors({name: each.formerly for name, each in self.fields.items()}, self.name)
+
+    @functools.cached_property
+    def computed(self) -> Dict[str, Field]:
+        """Pydantic's computed fields, under each of their names. Only results have them."""
+        return {name: each for each in _computed_fields(self) for name in each.aliases if name not in self.spellings}
 
 
 def shape_of(hint: Any, in_model: InModel = False) -> Shape:
@@ -345,7 +363,8 @@ def _settings(in_model: InModel) -> ModelSettings:
 def _configured(config: Any) -> ModelSettings:
     generator = config.get("alias_generator")
     return ModelSettings(config.get("extra") == "allow", getattr(generator, "alias", generator), False,
-                         {config.get("ser_json_timedelta"), config.get("ser_json_temporal")} <= {None, "iso8601"})
+                         {config.get("ser_json_timedelta"), config.get("ser_json_temporal")} <= {None, "iso8601"},
+                         config.get("ser_json_bytes", "utf8") != "utf8")
 
 
 @functools.lru_cache(maxsize=None)
@@ -376,3 +395,16 @@ def _model_fields(kind: Any) -> Iterator[Field]:
         field = field_of(kind.__name__, name, Any if is_opaque else annotated, annotated, info, settings)
         yield field._replace(name=info.serialization_alias if info.serialization_alias in aliases else name,
                              aliases=(*aliases, info.serialization_alias or name))
+
+
+def _computed_fields(owner: Record) -> Iterator[Field]:
+    for name, info in computed_by(owner.kind).items() if isinstance(owner.kind, type) else ():
+        # A model is written without aliases if one of them is only for output.
+        has_aliases = owner.in_model and all(each.aliases[-1:] in ((), (each.name,)) for each in owner.fields.values())
+        hint, getter = info.return_type, info.wrapped_property
+        if type(hint).__name__ in ("PydanticUndefinedType", "str"):
+            hint = hints_of(getattr(getter, "fget", None) or getattr(getter, "func", None), True).get("return", Any)
+        shape = ANYTHING if serialized_by(owner.kind) & {name, "*"} else shape_of(
+            hint, _configured(getattr(owner.kind, "model_config", {})))
+        alias = info.alias or name
+        yield Field(alias if has_aliases else name, name, hint, shape, (), False, MISSING, None, (name, alias))

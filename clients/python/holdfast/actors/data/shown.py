@@ -1,4 +1,4 @@
-"""What a caller over HTTP sees of a result that cannot travel as data, such as a subclass or a model with a secret."""
+"""What a caller over HTTP sees of a result that has computed fields, or cannot travel as data, such as a subclass."""
 import collections
 import dataclasses
 import datetime
@@ -9,6 +9,7 @@ import pickle
 import zoneinfo
 from typing import Any
 
+from .computed import computes, with_computed
 from .forms import PLAIN, Form, registered
 from .shapes import Choice, Record, is_model, is_named_tuple, shape_of
 from .values import COLLECTIONS, DEEPEST, TAG, Writer, is_data, is_shared, meaning, tag_of
@@ -17,18 +18,23 @@ _MARK = "holdfast.shown"  # begins a result that has both forms
 _KNOWN_ZONES = type(None), datetime.timezone, zoneinfo.ZoneInfo  # to a host
 
 
-def with_shown(sent: Any, hint: Any) -> Any:
-    """Adds what the annotation shows of the instances in a result. They stay, for a repeat of the call from Python."""
+def with_shown(result: Any, sent: Any, hint: Any) -> Any:
+    """Adds what the annotation shows of a result. What is sent to other callers stays, for their repeat of the call."""
     try:
-        marshal.dumps(sent)  # the fastest way to learn that it has no instance
-        return sent
-    except ValueError:
-        pass
-    try:
-        data = _Showing().write(sent, hint)
+        data = _Computing(is_call=True).write(result, hint) if sent is not result and computes(hint) else sent
+        if _has_instance(data):
+            data = _Showing().write(data, hint if sent is result else Any)
     except Exception:  # whatever a serializer does. The method has run, and the host withholds what it cannot show
         return sent
     return (_MARK, data, sent) if data is not sent and _is_tree(sent) else data
+
+
+def _has_instance(data: Any) -> bool:
+    try:
+        marshal.dumps(data)  # the fastest way to find out
+        return False
+    except ValueError:
+        return True
 
 
 def _is_tree(value: Any) -> bool:
@@ -40,6 +46,14 @@ def _is_tree(value: Any) -> bool:
         return True
     except Exception:  # whatever a class does
         return False
+
+
+class _Computing(Writer):
+    """Writes the data of a call, with its computed fields."""
+
+    def _written(self, value: Any, hint: Any) -> Any:
+        data, form = super()._written(value, hint), meaning(hint)[0]
+        return data if form is None or data is value else with_computed(data, value, form.kind)
 
 
 class _Showing(Writer):
@@ -86,9 +100,9 @@ class _Showing(Writer):
         return data
 
     def _instance(self, value: Any, form: Form, shape: Any) -> Any:
-        if form.show:
-            return form.show(value)
-        return self._fields(value, shape) if isinstance(shape, Record) else form.write(value, self.write)
+        if form.show or isinstance(shape, Record):
+            return with_computed(form.show(value) if form.show else self._fields(value, shape), value, form.kind)
+        return form.write(value, self.write)
 
     def _fields(self, value: Any, shape: Record) -> Any:
         return {name: self.write(getattr(value, name), field.hint) for name, field in shape.fields.items()
@@ -98,7 +112,9 @@ class _Showing(Writer):
         """Such as a row of a database. Pydantic would write all that its own class has."""
         parts = {field.attribute: getattr(value, field.attribute) for field in shape.fields.values()
                  if field.is_required or hasattr(value, field.attribute)}
-        return form.show(shape.kind.model_construct(**parts)) if is_model(shape.kind) else self._fields(value, shape)
+        if is_model(shape.kind):
+            return self._instance(shape.kind.model_construct(**parts), form, shape)
+        return self._fields(value, shape)
 
     def _member(self, value: Any, shape: Choice) -> Any:
         """A subclass goes by its nearest base. Of `list[A] | list[B]`, each item goes by its own class."""

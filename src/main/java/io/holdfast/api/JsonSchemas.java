@@ -129,6 +129,9 @@ public final class JsonSchemas {
       properties.put(field.name().value(), field.absent() == null || field.mustBeGiven() ? its
           : its.put("default", Encoder.plain(field.absent(), field.type())));
     }
+    for (Field field : fields.computed().all()) { // not required, because arguments and states lack it
+      properties.put(field.name().value(), describe(field.type()).put("readOnly", true));
+    }
     JsonObject schema = typed("object").put("properties", properties);
     // Arguments and results share the schema, and generated clients refuse a result without a required field.
     List<String> required = fields.all().stream().filter(each -> each.mustBeGiven() && !each.isHidden())

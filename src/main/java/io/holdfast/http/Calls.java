@@ -16,12 +16,14 @@ import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
+import io.holdfast.model.binding.RecordForm;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.CommonNames;
 import io.holdfast.model.call.ShownResults;
 import io.holdfast.model.call.TraceContext;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.schema.ValueParts;
+import io.holdfast.schema.forms.Encoder;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.CallFields;
@@ -51,6 +53,8 @@ final class Calls {
   private final HttpOptions options;
   private final TypedBodies typed;
   private final ActorApis apis;
+  private final DroppedFields dropped = new DroppedFields();
+  private final boolean showsUndeclared = RecordForm.showsUndeclared();
 
   Calls(Host host, HttpOptions options) {
     this.host = host;
@@ -84,6 +88,8 @@ final class Calls {
             allLines(request, TraceContext.PARENT), allLines(request, TraceContext.STATE)),
         IdempotencyHeaders.keyOf(request));
     HttpCall call = new HttpCall(data, request.vertx().getOrCreateContext(), options.bodyBytes);
+    call.undeclared = new Encoder.Undeclared(showsUndeclared,
+        (declared, name) -> dropped.add(ActorNames.type(object), operation, declared, name));
     if (isStrict) {
       call.answerWithin(api.operation(operation).result());
     }

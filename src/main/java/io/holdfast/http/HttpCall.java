@@ -36,6 +36,7 @@ final class HttpCall extends Call {
 
   /** The session of the sign-in, to which most calls do not belong; null for the host's own calls. */
   String session;
+  Encoder.Undeclared undeclared = Encoder.Undeclared.HIDDEN;
 
   /** @param longestAnswer in bytes of JSON */
   HttpCall(CallData data, Context context, int longestAnswer) {
@@ -107,16 +108,29 @@ final class HttpCall extends Call {
     if (plainResult == null) {
       return tagged(taggedResult == null ? result : shown(result));
     }
-    requireFit(ShownResults.shown(result));
-    return new JsonObject().put("result", Encoder.plain(ShownResults.shown(result), plainResult, Encoder.Shown.RESULT))
-        .toBuffer();
+    Value shown = ShownResults.shown(result);
+    requireFit(shown);
+    if (shown != result) {
+      reportDropped(ShownResults.whole(result));
+    }
+    return new JsonObject().put("result", Encoder.plain(shown, plainResult, undeclared)).toBuffer();
+  }
+
+  /** Only the whole form says which fields a worker has left out. */
+  private void reportDropped(Value whole) {
+    try {
+      Encoder.tagged(whole, plainResult, undeclared);
+    } catch (MalformedValue tooDeep) {
+      // The caller gets the other form, so the call must not fail.
+    }
   }
 
   /** The whole form is preferred if it hides nothing, because its caller can send that back. */
   private Value shown(Value result) {
     Value whole = ShownResults.whole(result);
-    Value shown = Encoder.tagged(whole, taggedResult);
-    return shown == whole || whole == result ? shown : Encoder.tagged(ShownResults.shown(result), taggedResult);
+    Value shown = Encoder.tagged(whole, taggedResult, undeclared);
+    return shown == whole || whole == result ? shown
+        : Encoder.tagged(ShownResults.shown(result), taggedResult, undeclared);
   }
 
   private Buffer tagged(Value result) {

@@ -19,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Fields implements Type {
   /** May have any fields. */
   public static final Fields UNKNOWN =
-      new Fields(List.of(), null, new RecordClass("", false, false, false, true, false, List.of(), List.of()));
+      new Fields(List.of(), null, new RecordClass("", false, false, false, true, false, List.of(), List.of()), null);
   /** Python stores a member of a union as a <i>wrapper</i>: the name of its class, and its value. */
   static final Value WRAPPED_CLASS = Value.of("__type__");
   public static final Value WRAPPED = Value.of("value");
@@ -85,14 +85,16 @@ public final class Fields implements Type {
   private final List<Field> positional;
   private final Field tag;
   private final RecordClass owner;
+  private final Fields computed; // null for none
   private final Map<Value, Field> byName = new LinkedHashMap<>();
   private final Map<Value, Field> byOtherName = new HashMap<>();
   private final Map<Value, Field> byFormerName = new HashMap<>();
 
-  Fields(List<Field> all, Field tag, RecordClass owner) {
+  Fields(List<Field> all, Field tag, RecordClass owner, Fields computed) {
     this.all = all;
     this.tag = tag;
     this.owner = owner;
+    this.computed = computed;
     components = all.stream().filter(each -> each != tag).toList();
     positional = components.stream().filter(each -> !each.isKeywordOnly).toList();
     for (Field field : all) {
@@ -124,6 +126,15 @@ public final class Fields implements Type {
 
   public RecordClass owner() {
     return owner;
+  }
+
+  /** The further fields that its class adds to results. They are never stored, and never needed as input. */
+  public Fields computed() {
+    return computed == null ? UNKNOWN : computed;
+  }
+
+  public boolean computes(Value name) {
+    return computed != null && computed.find(name) != null && findEver(name) == null;
   }
 
   /** The stored names, in their order. */

@@ -139,7 +139,7 @@ final class Resolver extends Walk {
           .findFirst().orElse(null);
       if (field != null) {
         read.put(own != null ? name : nameOf.apply(field), field(stored, name, field, fields, at));
-      } else if (fields.readsUndeclared(name)) {
+      } else if (fields.readsUndeclared(name) || purpose == ReadFor.KEPT_ANSWER && fields.computes(name)) {
         read.put(name, fields.find(name) == null ? value : field(stored, name, fields.find(name), fields, at));
       } else {
         read.put(name, value);

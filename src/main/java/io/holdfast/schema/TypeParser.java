@@ -167,7 +167,8 @@ public final class TypeParser {
     return new Fields(List.copyOf(all), tag, new Fields.RecordClass(owner, inModel, isSet(node, "x-bean"),
         isSet(node, "x-open"), node.get("additionalProperties") instanceof DictValue
             || isSet(node, "additionalProperties"), isStrictPython, names(node.get("x-other-names")),
-        inModel && serialized == null ? null : names(serialized)));
+        inModel && serialized == null ? null : names(serialized)),
+        read(node.get("x-computed")) instanceof Fields computed ? computed : null);
   }
 
   static boolean isSet(DictValue given, String keyword) {

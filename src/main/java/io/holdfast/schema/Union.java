@@ -187,7 +187,8 @@ public final class Union implements Type {
     }
     // The further attributes of an instance may be those of a subclass, so they speak for no other member.
     return given instanceof ForeignValue ? worst < UNFIT_PART ? 0 : IMPOSSIBLE : worst + UNKNOWN_FIELD * (int) record
-        .entries().keySet().stream().filter(name -> fields.findEver(name) == null).limit(UNFIT_PART).count();
+        .entries().keySet().stream().filter(name -> fields.findEver(name) == null && !fields.computes(name))
+        .limit(UNFIT_PART).count();
   }
 
   private static int ofScalar(Value value, Scalar scalar) {

@@ -108,7 +108,7 @@ class UnionTest {
     Value deep = value("{'next':".repeat(100) + "{}" + "}".repeat(100));
     assertThat(new ReadPolicy(ReadFor.SEARCH, List::of).read(deep, tree)).isSameAs(deep);
     assertThat(Decoder.ofProgram(new ExactJson()).value(deep, tree, null, "")).isSameAs(deep);
-    assertThat(Encoder.tagged(deep, tree)).isSameAs(deep);
+    assertThat(Encoder.tagged(deep, tree, Encoder.Undeclared.HIDDEN)).isSameAs(deep);
     assertThat(Canonical.exact(deep, tree)).contains("next");
   }
 }

@@ -3,7 +3,10 @@ package io.holdfast.model.binding;
 import io.holdfast.schema.Strictness;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.value.Value;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -23,6 +26,9 @@ public enum RecordForm {
 
   private static final String SETTING = System.getProperty("holdfast.valueForms",
       System.getenv().getOrDefault("HOLDFAST_VALUE_FORMS", ""));
+  private static final String RESULTS_OF_0_5 = "0.5-results";
+  private static final String FORMS = Stream.of(SETTING.split(",", -1)).filter(each -> !each.equals(RESULTS_OF_0_5))
+      .collect(Collectors.joining(","));
   private static final ThreadLocal<RecordForm> CURRENT = new ThreadLocal<>();
 
   /**
@@ -31,7 +37,7 @@ public enum RecordForm {
    * @throws IllegalArgumentException if the setting is invalid
    */
   public static RecordForm configured() {
-    return parse(SETTING);
+    return parse(FORMS);
   }
 
   public static RecordForm parse(String setting) {
@@ -39,7 +45,8 @@ public enum RecordForm {
       case "0.3", "0.3-exact" -> PLAIN;
       case "0.4", "0.4-exact", "" -> ANNOTATED;
       default -> throw new IllegalArgumentException("HOLDFAST_VALUE_FORMS, or the system property holdfast.valueForms, "
-          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, or remove it");
+          + "is '" + setting + "'; set it to 0.3 or 0.4, with or without -exact, to " + RESULTS_OF_0_5
+          + ", or to both with a comma; or remove it");
     };
   }
 
@@ -48,11 +55,19 @@ public enum RecordForm {
    * version 0.5. That needs a suffix, because programs of 0.5 have set 0.3 or 0.4 without getting any of this.
    */
   public static boolean isExact() {
-    return SETTING.endsWith("-exact");
+    return FORMS.endsWith("-exact");
+  }
+
+  /**
+   * Whether results over HTTP keep the fields that their types do not declare, as before version 0.6. No other value
+   * implies that, because programs of 0.6 have set those, and rely on such fields being hidden.
+   */
+  public static boolean showsUndeclared() {
+    return List.of(SETTING.split(",")).contains(RESULTS_OF_0_5);
   }
 
   static boolean isSetExplicitly() {
-    return !SETTING.isEmpty();
+    return !FORMS.isEmpty();
   }
 
   public static RecordForm current() {

@@ -6,6 +6,7 @@ import io.holdfast.schema.Pickles;
 import io.holdfast.schema.Scalar;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Union;
+import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.Walk;
 import io.holdfast.value.BytesValue;
 import io.holdfast.value.DictValue;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Gives what the declared type shows of a value, as {@link UntaggedJson} or with its tags. */
@@ -40,17 +42,33 @@ public final class Encoder extends Walk {
     RESULT
   }
 
+  /**
+   * What becomes of the fields of a result that its type does not declare.
+   *
+   * @param areShown never applies to a pickle, of which only its class knows what is secret
+   * @param dropped gets the declared record and the name of each such field that is left out
+   */
+  public record Undeclared(boolean areShown, BiConsumer<Fields, Value> dropped) {
+    public static final Undeclared HIDDEN = new Undeclared(false, (fields, name) -> { });
+  }
+
   /** The nearest model of pydantic around a part. */
   private enum Within { NO_MODEL, JSON_OF_MODEL, PICKLED_MODEL }
 
   private final Shown purpose;
   private final boolean isTagged;
+  private final Undeclared undeclared;
   private Within within;
 
   private Encoder(Shown purpose, boolean isTagged, Within within) {
+    this(purpose, isTagged, within, Undeclared.HIDDEN);
+  }
+
+  private Encoder(Shown purpose, boolean isTagged, Within within, Undeclared undeclared) {
     this.purpose = purpose;
     this.isTagged = isTagged;
     this.within = within;
+    this.undeclared = undeclared;
   }
 
   /** Returns the JSON as maps, lists, text, numbers, booleans and null. */
@@ -63,9 +81,14 @@ public final class Encoder extends Walk {
     return plain(value, declared, Shown.INPUT);
   }
 
+  /** The same for a result. */
+  public static Object plain(Value result, Type declared, Undeclared undeclared) {
+    return UntaggedJson.write(new Encoder(Shown.RESULT, false, Within.NO_MODEL, undeclared).of(result, declared));
+  }
+
   /** A result that hides nothing stays as it is, so that its caller can send it back. */
-  public static Value tagged(Value result, Type declared) {
-    return new Encoder(Shown.RESULT, true, Within.NO_MODEL).of(result, declared);
+  public static Value tagged(Value result, Type declared, Undeclared undeclared) {
+    return new Encoder(Shown.RESULT, true, Within.NO_MODEL, undeclared).of(result, declared);
   }
 
   private boolean keepsTags() {
@@ -73,7 +96,9 @@ public final class Encoder extends Walk {
   }
 
   @Override
-  protected Value visit(Value value, Type declared, Place at) {
+  protected Value visit(Value value, Type ofField, Place at) {
+    Type declared = purpose == Shown.RESULT && at != null && at.type() instanceof Fields owner
+        && owner.computes(at.key()) ? owner.computed().find(at.key()).type() : ofField;
     Type type = declared.core() instanceof Union union && union.members().contains(Type.ANYTHING) ? Type.ANYTHING
         : declared.core();
     Within outer = within;
@@ -120,10 +145,21 @@ public final class Encoder extends Walk {
       return record(record, first, at);
     }
     Map<Value, Value> shown = new LinkedHashMap<>(record.entries());
-    boolean hides = purpose != Shown.INPUT
-        && shown.keySet().removeIf(name -> members.stream().noneMatch(each -> shows(each.fields(), name, record)));
+    boolean hides = shown.keySet()
+        .removeIf(name -> purpose == Shown.INPUT ? first.computes(name) : leavesOut(members, name, record));
     within = within == Within.NO_MODEL && first.owner().inModel() ? Within.JSON_OF_MODEL : within;
     return super.map(hides ? new DictValue(shown) : record, type, at);
+  }
+
+  private boolean leavesOut(List<Type> members, Value name, DictValue record) {
+    if (members.stream().anyMatch(each -> shows(each.fields(), name, record))) {
+      return false;
+    } else if (members.stream().anyMatch(each -> each.fields().findEver(name) != null)) {
+      return true; // its class hides it
+    } else if (!undeclared.areShown) {
+      undeclared.dropped.accept(members.get(0).fields(), name);
+    }
+    return !undeclared.areShown;
   }
 
   private boolean shows(Fields fields, Value name, DictValue record) {
@@ -135,7 +171,8 @@ public final class Encoder extends Walk {
     // A method of a strict Python class may return a dict with any keys. But if a field is missing, the key may be its
     // name in another version, or an alias that only pydantic knows.
     return !owner.isOfStrictPython() || owner.keepsUnknown() && owner.inModel() || purpose == Shown.STORED
-        || owner.otherNames().contains(name) || fields.all().stream().anyMatch(each -> !each.isHidden()
+        || fields.computes(name) || owner.otherNames().contains(name)
+        || fields.all().stream().anyMatch(each -> !each.isHidden()
             && (each.mustBeGiven() || within == Within.JSON_OF_MODEL && !each.mayBeOmitted())
             && each.in(record) == null);
   }
@@ -201,7 +238,7 @@ public final class Encoder extends Walk {
   }
 
   /** Returns the attributes that can be shown without their class, or null if the schema does not say which. */
-  private static DictValue declared(DictValue attributes, Fields fields, DictValue extras) {
+  private DictValue declared(DictValue attributes, Fields fields, DictValue extras) {
     List<Value> serialized = fields.owner().serialized();
     if (serialized == null) {
       return null;
@@ -211,6 +248,12 @@ public final class Encoder extends Walk {
         .forEach(each -> shown.computeIfAbsent(each.name(), same -> each.in(attributes)));
     if (fields.owner().keepsUnknown()) {
       extras.entries().forEach(shown::putIfAbsent);
+    }
+    for (Value name : attributes.entries().keySet()) {
+      if (!shown.containsKey(name) && fields.findEver(name) == null && !fields.computes(name)
+          && !ValueParts.text(name).startsWith("_")) {
+        undeclared.dropped.accept(fields, name);
+      }
     }
     return new DictValue(shown);
   }
