@@ -1,6 +1,7 @@
 package io.holdfast.client;
 
 import io.holdfast.client.TypedReader.HostsView;
+import io.holdfast.client.TypedReader.ValueReader;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.StoredEntry;
@@ -49,9 +50,13 @@ public final class ActorEntry<K, V> {
     return as(values, stored.value(), "value", view);
   }
 
+  private <T> ValueReader<T> readerOf(Class<T> type) {
+    return (reads, version, value) -> reads.entry(name, version, value, type);
+  }
+
   private <T> T as(Class<T> type, Value part, String what, HostsView seen) {
     try {
-      return seen.read(stored.version(), part, (reads, version, value) -> reads.entry(name, version, value, type));
+      return seen.read(stored.version(), part, readerOf(type));
     } catch (IllegalArgumentException e) {
       throw new Failed("TypeError", "the " + what + " of the entry " + ValueJson.toText(stored.key()) + ", of version "
           + stored.version() + ", is no " + type.getName() + ": " + e.getMessage() + ". Read it with stored(), or "
@@ -60,11 +65,11 @@ public final class ActorEntry<K, V> {
   }
 
   /**
-   * All of this as data, with the version that the data has. That is the stored one, unless a value without fields was
-   * converted for a reader without {@code @StateVersion}.
+   * All of this as data, in the version that {@link #value} has. To see an entry without any conversion, read it as a
+   * {@code Value}.
    */
   public StoredEntry stored() {
-    return view.shown(stored);
+    return view.shown(stored, readerOf(values));
   }
 
   /** All of this as one line of JSON. */

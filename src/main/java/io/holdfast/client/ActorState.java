@@ -3,10 +3,12 @@ package io.holdfast.client;
 import io.holdfast.client.TypedReader.HostsView;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.binding.TypedReads;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +45,9 @@ public final class ActorState<S> {
     return stored.number();
   }
 
-  /** The {@code StateVersion} of the class that has stored it. */
+  /** The {@code StateVersion} of {@link #stored}. */
   public long version() {
-    return stored.version();
+    return stored().version();
   }
 
   /** False if the actor has never stored a state, or has deleted it. */
@@ -60,14 +62,17 @@ public final class ActorState<S> {
    */
   public S state() {
     try {
-      return exists() ? view.read(version(), stored.state().get(),
-          (reads, version, value) -> reads.state(version, value, type)) : null;
+      return exists() ? view.read(stored.version(), stored.state().get(), this::read) : null;
     } catch (IllegalArgumentException e) {
       DictValue parts = stored.state().get();
-      throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + version() + ", is no "
+      throw new Failed("TypeError", "the state of '" + stored.actor() + "', of version " + stored.version() + ", is no "
           + type.getName() + ": " + e.getMessage() + ". Run 'holdfast migrate "
           + ActorNames.type(stored.actor()) + "/'. Read it with stored(), or as a Map, meanwhile", List.of(parts), "");
     }
+  }
+
+  private S read(TypedReads reads, long version, Value value) {
+    return reads.state(version, value, type);
   }
 
   /** How many entries the actor has, by their names. A name without entries is left out. */
@@ -96,9 +101,16 @@ public final class ActorState<S> {
     return view;
   }
 
-  /** All of this as data, in the version that has stored it. */
-  public StoredState stored() {
+  StoredState unconverted() {
     return stored;
+  }
+
+  /**
+   * All of this as data, in the version that {@link #state} has. The exception is a state that cannot be read without
+   * its conversion, such as an earlier one of a strict class: it is shown as it is stored.
+   */
+  public StoredState stored() {
+    return view.shown(stored, this::read);
   }
 
   /** All of this as one line of JSON. */

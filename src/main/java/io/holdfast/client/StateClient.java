@@ -11,6 +11,7 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.binding.ReadersClasses;
 import io.holdfast.model.binding.TypedReads;
+import io.holdfast.overview.StoredState;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.RefValue;
 import io.holdfast.value.Value;
@@ -186,11 +187,12 @@ final class StateClient {
   <S> Future<Void> mend(Object actor, Class<S> type, UnaryOperator<S> change) {
     boolean isTyped = type.isRecord() && !Value.class.isAssignableFrom(type);
     return CallFutures.of(read(actor, type).compose(now -> {
+      StoredState stored = now.unconverted();
       DictValue converted = (DictValue) now.view().converted();
       long own = now.view().wanted();
-      DictValue seen = converted != null ? converted : now.stored().state().orElse(null);
+      DictValue seen = converted != null ? converted : stored.state().orElse(null);
       if (now.exists() && isTyped) {
-        requireWhole(now.stored().actor(), seen, type);
+        requireWhole(stored.actor(), seen, type);
       }
       // The host has the error for an actor without a state.
       Value mended = !now.exists() ? DictValue.of()
@@ -198,11 +200,11 @@ final class StateClient {
               : TypedReads.WITHOUT_CLASS.state(own, converted, type)));
       if (!(mended instanceof DictValue next)) {
         throw new BadArguments("the function must return the mended state, which is a record or a map");
-      } else if (own > 0 && own < now.version()) {
+      } else if (own > 0 && own < stored.version()) {
         return mendLater(actor, now, seen, next);
       }
-      return host(actor).mendState(now.stored().actor(), now.number(), List.of(), Optional.of(next),
-          converted != null ? Optional.of(own) : Optional.of(now.version())
+      return host(actor).mendState(stored.actor(), now.number(), List.of(), Optional.of(next),
+          converted != null ? Optional.of(own) : Optional.of(stored.version())
               .filter(version -> !isTyped || version == now.view().reader().version), false);
     }));
   }

@@ -7,6 +7,7 @@ import io.holdfast.model.binding.TypedReads;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.overview.StoredState;
+import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.IntValue;
 import io.holdfast.value.StringValue;
@@ -34,7 +35,7 @@ final class TypedReader {
         throw new Failed("TypeError", error, List.of(stored), "");
       } else if (converted == null) {
         return maker.read(version == reader.version ? reader.own : reader.reads, version, stored);
-      } else if (version < wanted && reader.prefersStored) {
+      } else if (prefersStored(version)) {
         try {
           return maker.read(reader.reads, version, stored);
         } catch (IllegalArgumentException needsUpgrade) {
@@ -44,10 +45,39 @@ final class TypedReader {
       return maker.read(wanted == reader.version ? reader.own : reader.reads.in(wanted), wanted, converted);
     }
 
-    /** A program without a mark may convert a plain value by its version, and must not convert it a second time. */
-    StoredEntry shown(StoredEntry stored) {
-      return converted == null || converted.equals(stored.value()) || reader.classes.isMarked()
-          || TypedReads.hasFields(reader.classes.value()) ? stored : new StoredEntry(stored.key(), wanted, converted);
+    /** The data that {@link #read} takes. A program that converts by the version must not convert a second time. */
+    StoredEntry shown(StoredEntry stored, ValueReader<?> maker) {
+      return !changes(stored.value()) || prefersStored(stored.version())
+          && isReadable(stored.version(), stored.value(), maker) ? stored
+          : new StoredEntry(stored.key(), wanted, converted);
+    }
+
+    /**
+     * The same for a state, unless it is unreadable as it is stored. No program can have converted such a state by its
+     * version, but released ones find the states that need a migration by it.
+     */
+    StoredState shown(StoredState stored, ValueReader<?> maker) {
+      Value state = stored.state().orElse(null);
+      return !changes(state) || prefersStored(stored.version()) || !isReadable(stored.version(), state, maker) ? stored
+          : new StoredState(stored.actor(), stored.key(), stored.number(), wanted, Optional.of((DictValue) converted),
+              stored.entries(), stored.changed());
+    }
+
+    private boolean changes(Value stored) {
+      return converted != null && !converted.equals(stored);
+    }
+
+    private boolean prefersStored(long version) {
+      return version < wanted && reader.prefersStored;
+    }
+
+    private boolean isReadable(long version, Value stored, ValueReader<?> maker) {
+      try {
+        Warnings.during(() -> maker.read(reader.reads, version, stored)); // a trial must not warn
+        return true;
+      } catch (IllegalArgumentException needsConversion) {
+        return false;
+      }
     }
   }
 

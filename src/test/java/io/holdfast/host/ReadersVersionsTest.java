@@ -213,6 +213,19 @@ class ReadersVersionsTest {
   }
 
   @Test
+  void anEntryReportsTheVersionOfItsValue() {
+    deploy(Reversible.class);
+    Map.of(OldMeter.class, List.of(1L, 15L), NewMeter.class, List.of(2L, 150L)).forEach((type, seen) -> {
+      for (String key : List.of("old", "new")) {
+        assertThat(await(objects.entries(objects.actor(type, key), "readings", Integer.class, Long.class)
+            .collect(Collectors.toList()))).flatMap(each -> List.of(each.stored().version(), each.value()))
+            .isEqualTo(seen);
+      }
+    });
+    assertThat(await(objects.state(old("new"), Charge.class)).version()).isEqualTo(1);
+  }
+
+  @Test
   void aSumNeverMixesUnitsEvenForSuchAProgram() {
     deploy(InTenths.class);
     assertThat(await(objects.states("meter/", Charge.class).totals("battery")).sum("battery")).isEqualTo("1210");
