@@ -1849,7 +1849,8 @@ export interface Host {
   /**
    * Has a type of actors store the version 'to' from now on, or without it the version of its latest class.
    * Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds until
-   * the next call, or until no later class runs. A user needs the permissions for it and to watch, both on TYPE/*.
+   * the next call, or until other code takes over. A user needs the permissions for it and to watch, both on
+   * TYPE/*.
    */
   beginMigration(type: string, to?: Integer | null): Promise<number>;
 

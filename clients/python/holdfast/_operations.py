@@ -218,7 +218,7 @@ class HostOperations(Proxy):
     def begin_migration(self, type: str, to: Optional[int] = None) -> int:
         """Has a type of actors store the version 'to' from now on, or without it the version of its latest class.
         Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds until
-        the next call, or until no later class runs. A user needs the permissions for it and to watch, both on
+        the next call, or until other code takes over. A user needs the permissions for it and to watch, both on
         TYPE/*."""
         return self._call("begin_migration", type, to)
 

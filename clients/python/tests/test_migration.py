@@ -188,7 +188,7 @@ class KitTest(unittest.TestCase):
 
 @starts_hosts
 class WorkerTest(unittest.TestCase):
-    def test_a_rollback_ends_with_its_last_worker_and_a_downgrade_can_be_checked(self) -> None:
+    def test_a_rollback_ends_with_other_code_and_a_downgrade_can_be_checked(self) -> None:
         mended = ("from tests.test_migration import Mended\n"
                   "class Savings(Mended, type='savings', version=2): pass\n")
         with holdfast.Manager() as m, ThreadPoolExecutor(1) as thread, \

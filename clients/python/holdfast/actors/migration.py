@@ -10,6 +10,7 @@ from .data.places import OtherSchemas
 from .data.reading import Reader, reason
 from .entries import declared
 from .entries.entry_pages import Stored
+from .fingerprints import fingerprint
 from .round_trips import downgrades, trip_of_entry, trip_of_state
 from .trials import Trials
 from .turns import MEND, Outcome, Unfit, load
@@ -24,7 +25,7 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
     if turn["method"] == VERSION:
         if kind._version <= turn["version"]:
             raise Unfit("a class of %s with a later version than %d" % (kind._type, turn["version"]))
-        return Outcome({"version": kind._version, "downgrades": downgrades(kind)}, None, [])
+        return Outcome({"version": kind._version, "downgrades": downgrades(kind), **identity(kind)}, None, [])
     if turn["method"] == CONVERT:
         return Outcome(converted(kind, turn["version"], args[0], others), None, [])
     stored = (turn.get("versions") or {}).get("stored", 0)
@@ -50,6 +51,11 @@ def outcome_of(kind: Any, turn: Dict[str, Any], args: Sequence[Any], others: Oth
         if turn["method"] == MEND:
             raise
         raise Unfit("code that can read and store these values (%s)" % error, "call") from error
+
+
+def identity(kind: Any) -> Dict[str, Any]:
+    """What lets a host recognise the class after a restart. Only a class that can begin a rollback needs that."""
+    return {"fingerprint": fingerprint(kind)} if downgrades(kind) else {}
 
 
 def version_to_store(kind: Any, stored: int) -> int:

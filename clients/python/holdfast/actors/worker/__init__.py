@@ -62,7 +62,8 @@ class ActorWorker:
         self._runner = TaskRunner(name, self.tasks, self._link, lambda turn, link: Reader(
             self._classes[turn["type"]],
             self._schemas.of(turn, functools.partial(link.call, "actor_schemas", self._crew.id))))
-        self._offers = {name: actor_turns.described(kind, self.tasks.values()) for name, kind in self._classes.items()}
+        self._offers = {name: {**actor_turns.described(kind, self.tasks.values()), **migration.identity(kind)}
+                        for name, kind in self._classes.items()}
         for offer in self._offers.values() if self.tasks else ():
             offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)

@@ -414,8 +414,8 @@ public interface HostOperations {
 
   @Operation("Has a type of actors store the version 'to' from now on, or without it the version of its latest class. "
       + "Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds "
-      + "until the next call, or until no later class runs. A user needs the permissions for it and to watch, both on "
-      + "TYPE/*.")
+      + "until the next call, or until other code takes over. A user needs the permissions for it and to watch, both "
+      + "on TYPE/*.")
   Future<Long> beginMigration(String type, @Default("null") Optional<Long> to);
 
   @Operation("Has the class store the state and the entries of an actor anew, in this version. Pass 'next' as 'after' "

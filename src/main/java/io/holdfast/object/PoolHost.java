@@ -21,8 +21,8 @@ public interface PoolHost {
   /** Whether later classes of the type store an earlier version now. */
   boolean isRollingBack(String type);
 
-  /** Ends the rollback of the type, unless a worker of a later version is attached. */
-  Future<?> admitWorker(String type);
+  /** Ends the rollback of the type, unless this code has begun it, or a worker of a later version is attached. */
+  Future<?> admitWorker(String type, Long fingerprint);
 
   /** Returns the list of the schemas that a type of actors has had. */
   Value schemas(String type);

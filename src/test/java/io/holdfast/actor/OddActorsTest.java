@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lane:objects") @Tag("actor")
 class OddActorsTest {
   private static final Path ODD = Path.of("src/test/released/odd/java");
+  private static final Path VERSIONS = ODD.resolveSibling("versions");
   private static final String V03 = "2fe021ff";
   private static final String V04 = "49d6d624";
   private static final String V05 = "124251ae";
@@ -123,6 +124,19 @@ class OddActorsTest {
         assertThat(today.get(type)).isEqualTo(line);
       }
     });
+  }
+
+  @Test
+  void aProgramThatDealsWithVersionsItselfGetsTheAnswersOfVersion05(@TempDir Path directory) throws Exception {
+    javac("versions", Stream.of(VERSIONS.resolve("Versions.java")));
+    Path answers = directory.resolve("answers");
+    URL[] path = {work.resolve("versions").toUri().toURL()};
+    try (URLClassLoader classes = new URLClassLoader(path, getClass().getClassLoader())) {
+      classes.loadClass("odd.Versions").getMethod("main", String[].class)
+          .invoke(null, (Object) new String[] {answers.toString(), directory.resolve("data").toString()});
+    }
+    assertThat(Files.readAllLines(answers)).containsAll(Files.readAllLines(VERSIONS.resolve(V05 + "-java.txt")).stream()
+        .filter(line -> !line.contains(REFUSED)).toList());
   }
 
   @Test

@@ -126,7 +126,7 @@ class ReleasedBankTest {
     assertThat(host.call("customer/ann", "town")).as("read with a remembered schema").isEqualTo(Value.of("Oslo"));
     assertThat(storedVersions()).containsExactly(1L, 2L, 2L, 1L);
     host.call("account/b", "deposit", 1);
-    assertThat(storedVersions()).as("the downgrading has ended with its host").containsExactly(1L, 2L, 2L, 1L);
+    assertThat(storedVersions()).as("the release has stored no fingerprint").containsExactly(1L, 2L, 2L, 1L);
   }
 
   @LongTest

@@ -32,6 +32,8 @@ class MigrationScriptsTest {
   private static final Value TYPE = Value.of("savings");
   private static final List<String> NAMES = IntStream.range(0, 12).mapToObj(key -> "savings/" + key).toList();
 
+  static class CorrectedSavings extends SecondSavings { }
+
   private static Deployment of(Class<? extends Actor<?>> type) {
     return new Deployment(() -> Actors.of(type), List.of(Ledger.TYPE));
   }
@@ -133,16 +135,17 @@ class MigrationScriptsTest {
   }
 
   @Test
-  void aRollbackEndsWhenAllHostsOfTheLaterClassHaveStopped() {
+  void aRollbackOutlastsARestartOfAllHostsAndEndsWithOtherCode() {
     SimulatedCluster.run(Seeds.of(2), PARTITIONS, of(SecondSavings.class), cluster -> {
       List<Integer> machines = grow(cluster, SecondSavings.class);
       command(cluster, "begin_migration", TYPE, Value.of(1));
-      cluster.hosts().forEach(SimulatedHost::kill);
-      IntStream.range(0, cluster.hosts().size()).forEach(machine -> cluster.start(machine, of(SecondSavings.class)));
-      cluster.world.run(20_000);
-      cluster.awaitBalance(machines, 120_000);
-
-      assertThat(storedVersion(cluster)).isEqualTo(Value.none());
+      for (Class<? extends Actor<?>> type : List.of(SecondSavings.class, CorrectedSavings.class)) {
+        cluster.hosts().forEach(SimulatedHost::kill);
+        IntStream.range(0, cluster.hosts().size()).forEach(machine -> cluster.start(machine, of(type)));
+        cluster.world.run(20_000);
+        cluster.awaitBalance(machines, 120_000);
+        assertThat(storedVersion(cluster)).isEqualTo(type == SecondSavings.class ? Value.of(1) : Value.none());
+      }
       assertThat(callAll(cluster, "book", 0, 1, Savings.NO_DOWNGRADE)).containsOnly(Value.of(Savings.NO_DOWNGRADE));
     });
   }

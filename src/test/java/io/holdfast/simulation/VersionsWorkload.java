@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * An operator follows docs/deploy.md while the customers are in use: deploys version 2 host by host, migrates, and
  * perhaps rolls back. No amount changes its meaning. After a migration, all values have its version and keep it.
  *
- * <p>A rollback ends early if all hosts of version 2 restart or fall silent (docs/commands.md). Then the operator
- * deploys version 2 again, and repeats the rollback, as the guide says.
+ * <p>A rollback ends early only if version 1 starts while all hosts of version 2 are down or silent (docs/commands.md).
+ * Then the operator deploys version 2 again, and repeats the rollback, as the guide says.
  */
 final class VersionsWorkload extends Workload {
   private static final String TYPE = "customer";
@@ -32,6 +32,7 @@ final class VersionsWorkload extends Workload {
   private SimulatedClient operator;
   private Future<?> plan;
   private long migratedTo; // 0 while values may have either version
+  private long deployed;
   private boolean isDowngrading; // as the log says
   private List<SimulatedHost> downgraders = List.of(); // the hosts that ran when the rollback began
 
@@ -77,6 +78,7 @@ final class VersionsWorkload extends Workload {
 
   private Future<Void> deploy(long version) {
     world.note("DEPLOY version " + version);
+    deployed = version;
     cluster.deploy(Customer.deployment(version));
     List<SimulatedHost> old = new ArrayList<>(cluster.hosts());
     Collections.shuffle(old, world.random);
@@ -149,6 +151,7 @@ final class VersionsWorkload extends Workload {
       world.note("the log says that the rollback " + (isDowngrading ? "begins" : "ends"));
       world.require(isDowngrading || scene.hasHadSilentHost || downgraders.stream().allMatch(scene::isGone),
           () -> "the rollback has ended, though one of " + downgraders + " runs");
+      world.require(isDowngrading || deployed == 1, () -> "the rollback has ended without other code");
       downgraders = List.of();
       migratedTo = 0;
     }

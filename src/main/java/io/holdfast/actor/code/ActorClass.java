@@ -50,6 +50,11 @@ public interface ActorClass {
   Future<List<ConvertedValue>> convert(ValueBatch batch, ActorClasses classes, Consumer<Call> router, Clock clock,
       boolean waits, long deadlineMs);
 
+  /** As in {@link ClassVersion}. Null for a class in workers, each of which has its own. */
+  default Long fingerprint() {
+    return null;
+  }
+
   /** Whether its values may have {@code UnsetNotes}. */
   default boolean writesNotes() {
     return false;

@@ -75,6 +75,7 @@ public final class JavaActorClass implements ActorClass {
   private final Supplier<? extends Actor<?>> factory;
   private final ActorDeployment deployment;
   private final ActorRules rules;
+  private final Long fingerprint;
   private final Warnings warnings = new Warnings();
   private volatile ClassSchema schema;
   private volatile boolean knowsEntries;
@@ -101,6 +102,8 @@ public final class JavaActorClass implements ActorClass {
     type = FactObject.STORED.withModel(model);
     state = StateModel.ofActor(implementation, recordOf(implementation),
         Strictness.of(implementation, declaration, warnings));
+    // Now, because a deployment may replace the files while the class still runs.
+    fingerprint = Downgrade.class.isAssignableFrom(implementation) ? CodeFingerprint.of(implementation) : null;
     hidden = new HiddenMembers(implementation);
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
@@ -215,7 +218,13 @@ public final class JavaActorClass implements ActorClass {
 
   @Override
   public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
-    return Future.succeededFuture(new ClassVersion(state.version(), Downgrade.class.isAssignableFrom(state.type())));
+    return Future.succeededFuture(new ClassVersion(state.version(), Downgrade.class.isAssignableFrom(state.type()),
+        fingerprint));
+  }
+
+  @Override
+  public Long fingerprint() {
+    return fingerprint;
   }
 
   @Override

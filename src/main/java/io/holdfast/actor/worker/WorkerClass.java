@@ -117,7 +117,7 @@ public final class WorkerClass implements ActorClass {
 
   @Override
   public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
-    return above(new ClassVersion(0, false), router, deadlineMs);
+    return above(new ClassVersion(0, false, null), router, deadlineMs);
   }
 
   /** The pool passes a declined call from worker to worker, so the last answer is that of the latest class. */

@@ -55,7 +55,7 @@ public final class MigrateCommand implements CliCommand {
   private String actors;
 
   @Option(names = "--to", paramLabel = "N", description = "Convert to this earlier version, before a rollback. The "
-      + "class needs a downgrade. It stores that version until its last host or worker stops, or until a migration "
+      + "class needs a downgrade. It stores that version until other code has replaced it, or until a migration "
       + "without --to.")
   private Long to;
 

@@ -33,8 +33,9 @@ import org.slf4j.LoggerFactory;
  * earlier version first has it store that version. This ends with a migration forwards, or when other code has
  * replaced the last later class. The leader of partition 0 decides, on the core's thread.
  *
- * <p>Nothing tells corrected code from code that has only restarted. So a class or worker that starts during a rollback
- * has to be <i>admitted</i> before it stores anything: unless an admitted later class still runs, the rollback ends.
+ * <p>Corrected code must not lose detail through its downgrade. So a class or worker that starts during a rollback has
+ * to be <i>admitted</i> before it stores anything. The rollback continues if the code has the fingerprint of code that
+ * has begun it, or if an admitted later class still runs. Otherwise it ends.
  */
 @ApiStatus.Internal
 public final class Migrations {
@@ -48,7 +49,7 @@ public final class Migrations {
 
   /** Is answered with the record of the type, once the rollback is known to go on, or has ended. */
   @Message.Topic("migration.admit")
-  private record AdmitCode(String type) implements Message<TypeSchemas> {
+  private record AdmitCode(String type, Long fingerprint) implements Message<TypeSchemas> {
   }
 
   private record ClassAdmission(ActorClass code, Future<?> decided) {
@@ -77,7 +78,8 @@ public final class Migrations {
     this.router = router;
     directory.answerAsLeader(BeginMigration.class, partition -> (from, said) -> decide(said.type, said.to));
     directory.answer(AskForClass.class, (from, said) -> classHere(said.type, Boolean.TRUE.equals(said.onlyAdmitted)));
-    directory.answerAsLeader(AdmitCode.class, partition -> (from, said) -> endUnlessLaterClassRuns(said.type));
+    directory.answerAsLeader(AdmitCode.class, partition -> (from, said) -> hasBegun(said.type, said.fingerprint)
+        ? Future.succeededFuture(schemas.committed(said.type)) : endUnlessLaterClassRuns(said.type));
     classes.admitWith(this::admit);
   }
 
@@ -99,19 +101,27 @@ public final class Migrations {
         throw new Unavailable("the migration has not begun: " + schemas.refusal());
       }
       long stored = ActorMigration.versionToStore(type, to, running);
+      List<Long> downgraders = stored == 0 || !schemas.canStoreDowngraders() ? List.of() : running.stream()
+          .filter(one -> one.version() > stored).map(ClassVersion::fingerprint)
+          .filter(its -> its != null && its >= 0).distinct().toList();
       begun.merge(type, 1L, Long::sum);
-      return schemas.change(type, before -> storing(before, stored))
+      return schemas.change(type, before -> storing(before, stored, downgraders))
           .map(to > 0 ? to : running.stream().mapToLong(ClassVersion::version).max().orElseThrow());
     });
   }
 
-  private static TypeSchemas storing(TypeSchemas before, long version) {
-    return new TypeSchemas(before.name(), before.revision() + 1, before.schemas(), version);
+  private static TypeSchemas storing(TypeSchemas before, long version, List<Long> downgraders) {
+    return new TypeSchemas(before.name(), before.revision() + 1, before.schemas(), version, downgraders);
+  }
+
+  /** Whether the code with this fingerprint has begun the present rollback. */
+  private boolean hasBegun(String type, Long fingerprint) {
+    return fingerprint != null && schemas.committed(type).downgraders().contains(fingerprint);
   }
 
   /** Completes when code that has just started may store values of the type. Callable from any thread. */
-  public Future<?> admit(String type) {
-    return clock.ask(() -> directory.askLeader(0, new AdmitCode(type))).transform(answer -> {
+  public Future<?> admit(String type, Long fingerprint) {
+    return clock.ask(() -> directory.askLeader(0, new AdmitCode(type, fingerprint))).transform(answer -> {
       if (answer.succeeded()) {
         schemas.adopt(answer.result());
       } else if (!(answer.cause() instanceof NoSuchOperation)) { // a leader of version 0.5 admits all
@@ -129,7 +139,7 @@ public final class Migrations {
     }
     ClassAdmission known = admissions.get(code.name());
     if (known == null || known.code != code || known.decided.failed()) {
-      known = admissions.merge(code.name(), new ClassAdmission(code, admit(code.name())),
+      known = admissions.merge(code.name(), new ClassAdmission(code, admit(code.name(), code.fingerprint())),
           (other, own) -> other.code == code && !other.decided.failed() ? other : own);
     }
     return known.decided;
@@ -157,9 +167,9 @@ public final class Migrations {
     } else if (schemas.refusal() != null) {
       return Future.failedFuture(new Unavailable(schemas.refusal()));
     }
-    log.info("the code that downgraded {} to version {} has stopped, so each class stores its own version again. If "
-        + "the rollback is not finished, repeat 'holdfast migrate --to'", type, classes.storedVersion(type));
-    return schemas.change(type, now -> storing(now, 0)).<Void>mapEmpty() // a silent host learns it later
+    log.info("other code has replaced the code that downgraded {} to version {}, so each class stores its own version "
+        + "again. If the rollback is not finished, repeat 'holdfast migrate --to'", type, classes.storedVersion(type));
+    return schemas.change(type, now -> storing(now, 0, List.of())).<Void>mapEmpty() // a silent host learns it later
         .recover(why -> classes.storedVersion(type) == 0 ? Future.succeededFuture() : Future.failedFuture(why));
   }
 
@@ -202,7 +212,7 @@ public final class Migrations {
     if (code != null && !onlyAdmitted) {
       admissions.put(type, new ClassAdmission(code, Future.succeededFuture()));
     }
-    return code == null || !isAdmitted(code) ? Future.succeededFuture()
+    return code == null || !isAdmitted(code) && !hasBegun(type, code.fingerprint()) ? Future.succeededFuture()
         : code.latestVersion(router, clock.nowMs() + LONGEST_QUESTION_MS);
   }
 }

@@ -41,6 +41,7 @@ public final class SchemaBudget {
   }
 
   private static long weigh(TypeSchemas type) {
-    return type.name().length() + Weight.of(Value.list(type.schemas()), MOST_BYTES);
+    return type.name().length() + Weight.of(Value.list(type.schemas()), MOST_BYTES)
+        + (long) Long.BYTES * type.downgraders().size();
   }
 }

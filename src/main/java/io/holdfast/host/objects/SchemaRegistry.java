@@ -211,6 +211,11 @@ public final class SchemaRegistry {
     return refusalOf(led);
   }
 
+  boolean canStoreDowngraders() {
+    LedLog term = led;
+    return term != null && term.journal.protocol() >= TypeSchemas.DOWNGRADERS_PROTOCOL;
+  }
+
   private static String refusalOf(LedLog term) {
     return term == null ? NO_TERM : term.journal.protocol() < TypeSchemas.PROTOCOL
         ? "some hosts of the cluster have an earlier version of Holdfast; 'holdfast cluster status' lists them"
@@ -227,7 +232,7 @@ public final class SchemaRegistry {
     int fewest = Math.min(schemas.size(), 4); // else the classes of one deployment could evict each other for ever
     for (; schemas.size() >= fewest; schemas.remove(0)) {
       TypeSchemas next = new TypeSchemas(before.name(), before.revision() + 1, List.copyOf(schemas),
-          before.storedVersion());
+          before.storedVersion(), before.downgraders());
       if (budget.fits(next)) {
         return next;
       }

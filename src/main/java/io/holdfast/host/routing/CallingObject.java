@@ -116,8 +116,8 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   }
 
   @Override
-  public Future<?> admitWorker(String type) {
-    return router.actors().migrations().admit(type);
+  public Future<?> admitWorker(String type, Long fingerprint) {
+    return router.actors().migrations().admit(type, fingerprint);
   }
 
   @Override

@@ -86,6 +86,10 @@ public final class RecordCodec {
       out.octet(SCHEMAS).text(type.name()).number(type.revision()).number(type.schemas().size());
       type.schemas().forEach(out::value);
       out.number(type.storedVersion());
+      if (!type.downgraders().isEmpty()) {
+        out.number(type.downgraders().size());
+        type.downgraders().forEach(out::number);
+      }
     } else if (record instanceof BatchRecord batch) {
       out.octet(BATCH).number(batch.turns().size());
       batch.turns().forEach(turn -> out.bytes(encode(turn)));
@@ -278,7 +282,7 @@ public final class RecordCodec {
       case SESSION_FLOOR -> new SessionFloor(in.text(), in.number());
       case LAYOUT -> PartitionLayout.of(in.dict());
       case SCHEMAS -> new TypeSchemas(in.text(), in.number(), Stream.generate(in::value).limit(in.count()).toList(),
-          in.number());
+          in.number(), Stream.generate(in::number).limit(in.hasMore() ? in.count() : 0).toList());
       case KEPT -> kept(in);
       case KEPT_FACTS -> new KeptFacts(in.number(), facts(in));
       case KEPT_DROP -> new KeptDrop(new CallNumber(in.text(), in.number()));

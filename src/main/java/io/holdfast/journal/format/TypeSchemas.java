@@ -10,12 +10,23 @@ import org.jetbrains.annotations.ApiStatus;
  * @param revision the record with the highest revision holds
  * @param schemas of the classes that have run, the oldest first. The journal does not look into them
  * @param storedVersion the version in which later classes store states and entries before a rollback; 0 for their own
+ * @param downgraders the fingerprints of the code that has begun that rollback
  */
 @ApiStatus.Internal
-public record TypeSchemas(String name, long revision, List<Value> schemas, long storedVersion)
+public record TypeSchemas(String name, long revision, List<Value> schemas, long storedVersion, List<Long> downgraders)
     implements JournalRecord, StoredRecord {
   /** The first {@link Protocol} that has this record. */
   public static final int PROTOCOL = 5;
+  /** The first that has {@link #downgraders}. */
+  public static final int DOWNGRADERS_PROTOCOL = 6;
+
+  public TypeSchemas {
+    downgraders = downgraders == null ? List.of() : downgraders; // the message of an earlier host has none
+  }
+
+  public TypeSchemas(String name, long revision, List<Value> schemas, long storedVersion) {
+    this(name, revision, schemas, storedVersion, List.of());
+  }
 
   /** Returns the record that holds, of this and another of the same name. */
   public TypeSchemas orLater(TypeSchemas other) {

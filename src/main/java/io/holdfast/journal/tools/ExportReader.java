@@ -190,7 +190,8 @@ public final class ExportReader {
     return switch (kind) {
       case "holdfast" -> header();
       case "type" -> new TypeLine(text("type"), facts());
-      case "schemas" -> new SchemasLine(new TypeSchemas(text("schemas"), 1, remembered(), number("stored_version")));
+      case "schemas" -> new SchemasLine(new TypeSchemas(text("schemas"), 1, remembered(), number("stored_version"),
+          downgraders()));
       case "session" -> new SessionLine(new SessionOpened(text("session"), secret(), number("lease_ms"), text("user")));
       case "drop" -> new DropLine(new CallNumber(text("drop"), number("call")));
       case "object" -> new ObjectLine(new Made(text("object"), number("incarnation"), text("type"), options()),
@@ -289,6 +290,16 @@ public final class ExportReader {
     } catch (IllegalArgumentException e) {
       throw wrong("secret", "base64");
     }
+  }
+
+  private List<Long> downgraders() {
+    if (field("downgraders") == null) {
+      return List.of();
+    } else if (field("downgraders") instanceof ListValue all
+        && all.items().stream().allMatch(each -> each instanceof IntValue number && number.value() >= 0)) {
+      return all.items().stream().map(each -> ((IntValue) each).value()).toList();
+    }
+    throw wrong("downgraders", "a list of whole numbers, each 0 or more");
   }
 
   private List<Value> remembered() {

@@ -88,8 +88,12 @@ public final class ExportWriter {
     } else if (line instanceof TypeLine type) {
       return List.of("type", type.name(), "facts", type.facts());
     } else if (line instanceof SchemasLine known) {
-      return List.of("schemas", known.type().name(), "stored_version", known.type().storedVersion(), "remembered",
-          known.type().schemas());
+      List<Object> parts = new ArrayList<>(List.of("schemas", known.type().name(), "stored_version",
+          known.type().storedVersion(), "remembered", known.type().schemas()));
+      if (!known.type().downgraders().isEmpty()) {
+        parts.addAll(List.of("downgraders", known.type().downgraders()));
+      }
+      return parts;
     } else if (line instanceof SessionLine session) {
       return List.of("session", session.opened().session(), "secret",
           Base64.getEncoder().encodeToString(session.opened().secret()), "lease_ms", session.opened().leaseMs(), "user",

@@ -61,6 +61,7 @@ final class RecordJson {
     } else if (record instanceof TypeSchemas type) {
       json.put("record", "schemas").put("type", type.name()).put("revision", type.revision())
           .put("stored_version", type.storedVersion()).putRawValue("remembered", raw(Value.list(type.schemas())));
+      type.downgraders().forEach(each -> json.withArray("downgraders").add(each));
     } else if (record instanceof Kept kept) {
       made(json.put("record", "kept"), kept.made());
       json.put("fact_number", kept.factNumber());

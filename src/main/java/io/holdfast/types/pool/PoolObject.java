@@ -486,7 +486,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     rules.ifPresent(ActorRules::requireFitIndexes);
     WorkerTraits traits = WorkerTraits.in(argumentOfCall(2, "described"));
     if (!traits.rejoins() && !staying(id).actors().containsKey(type) && isRollingBack(type)) {
-      return awaitHost(host -> host.admitWorker(type) // first, or this worker would count as code that still runs
+      // The admission comes first, or this worker would count as code that still runs.
+      return awaitHost(host -> host.admitWorker(type, traits.fingerprint())
           .compose(admitted -> inLaterTurn(() -> addOffer(type, id, described, rules, traits)))
           .compose(host::publish), PoolObject::requireDone);
     }

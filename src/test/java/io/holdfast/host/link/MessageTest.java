@@ -71,9 +71,9 @@ class MessageTest {
         layout.exchange(layout)
         messages.ask-floor()
         messages.floor(partition, floor)
-        migration.admit(type) (name, revision, schemas[], storedVersion)
+        migration.admit(type, fingerprint) (name, revision, schemas[], storedVersion, downgraders[])
         migration.begin(type, to)
-        migration.class(type, onlyAdmitted) (version, downgrades)
+        migration.class(type, onlyAdmitted) (version, downgrades, fingerprint)
         name.claim(name)
         name.lose(name)
         name.needed() []
@@ -91,8 +91,9 @@ class MessageTest {
         owner.decides()
         partition.move(kind, who, voters[])
         quotas.use()
-        schemas.exchange(revisions, unstored[(name, schema)]) [(name, revision, schemas[], storedVersion)]
-        schemas.stored(type(name, revision, schemas[], storedVersion))
+        schemas.exchange(revisions, unstored[(name, schema)]) \
+        [(name, revision, schemas[], storedVersion, downgraders[])]
+        schemas.stored(type(name, revision, schemas[], storedVersion, downgraders[]))
         session.attach(id, clientCLIENT)
         session.check(partition, ids[]) [(floor, isAway, clientCLIENT, silentMs)]
         session.detached(id, floor, wasConnection)

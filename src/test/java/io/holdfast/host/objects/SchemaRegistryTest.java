@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.TypeSchemas;
+import io.holdfast.journal.tools.ExportLine.SchemasLine;
+import io.holdfast.journal.tools.ExportReader;
+import io.holdfast.journal.tools.ExportWriter;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Promise;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -60,5 +66,17 @@ class SchemaRegistryTest {
     assertThat(budget.fits(typeOf("type0", 500_000))).isTrue();
     budget.put(typeOf("type0", 0));
     assertThat(budget.fits(typeOf("type" + count, 500_000))).isTrue();
+  }
+
+  @Test
+  void theFingerprintsOfARollbackAreExportedAndCountTowardsTheLimit() throws Exception {
+    SchemasLine line = new SchemasLine(new TypeSchemas("cart", 1, List.of(), 1, List.of(1L << 47)));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ExportWriter export = new ExportWriter(bytes);
+    export.write(line);
+    export.flush();
+    assertThat(new ExportReader(new ByteArrayInputStream(bytes.toByteArray())).next()).isEqualTo(line);
+    assertThat(new SchemaBudget().fits(new TypeSchemas("cart", 1, List.of(), 1, Collections.nCopies(1 << 24, 1L))))
+        .isFalse();
   }
 }

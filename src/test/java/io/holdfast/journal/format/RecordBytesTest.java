@@ -73,6 +73,8 @@ class RecordBytesTest {
         "06 01 1a 02 ac02 09 00 00 01 125b2267726f776e222c7b226279223a317d5d");
     written(RecordCodec.encode(new TypeSchemas("cart", 3, List.of(DictValue.of("version", 2)), 1)),
         "09 0463617274 03 01 0d7b2276657273696f6e223a327d 01");
+    written(RecordCodec.encode(new TypeSchemas("cart", 4, List.of(), 1, List.of(300L))),
+        "09 0463617274 04 00 01 01 ac02");
     written(RecordCodec.encode(new SessionFloor("n/1", 5)), "07 036e2f31 05");
     written(RecordCodec.encode(new Kept(made, 9, sessions, List.of(7L), List.of())),
         "10 ac02 046a6f6273 057175657565 0d7b226d617873697a65223a307d 09 01 036e2f31 05 02 02 02 07 00");

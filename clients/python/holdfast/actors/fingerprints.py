@@ -1,0 +1,72 @@
+"""Tells code that has only restarted from corrected code, which ends a rollback."""
+import ast
+import contextlib
+import functools
+import hashlib
+import importlib.util
+import pathlib
+import sys
+from collections.abc import Iterator
+from typing import Any, Optional
+
+_MOST_MODULES = 500  # the nearest ones count
+
+
+@functools.cache
+def fingerprint(kind: Any) -> Optional[int]:
+    """A hash of the modules of the class and its bases, and of those that they import from the same application.
+
+    Paths and times do not count. The first call must come at the start, because a deployment may replace the files
+    while the class still runs. None if the class has no file."""
+    if _file(kind.__module__) is None:
+        return None
+    names = list(dict.fromkeys(each.__module__ for each in kind.__mro__ if hasattr(each, "_version")))
+    homes = {_home(name) for name in names} - {None}
+    digest = hashlib.sha256(kind.__qualname__.encode())
+    names = [name for name in names if _home(name) in homes]
+    for name in names:  # which grow meanwhile
+        module: Any = sys.modules[name]
+        try:
+            source = getattr(getattr(module, "__loader__", None), "get_data", _read)(module.__file__)  # also in a zip
+        except OSError:
+            return None
+        digest.update(source)
+        for other in _imports(source, _package(name)):
+            if len(names) < _MOST_MODULES and other not in names and _home(other) in homes:
+                names.append(other)
+    return int.from_bytes(digest.digest()[:6], "big")  # which JSON keeps exactly
+
+
+def _read(file: str) -> bytes:
+    return pathlib.Path(file).read_bytes()
+
+
+def _file(module: str) -> Optional[str]:
+    return getattr(sys.modules.get(module), "__file__", None)
+
+
+def _package(module: str) -> str:
+    return getattr(sys.modules[module], "__package__", None) or ""
+
+
+def _home(module: str) -> Optional[pathlib.Path]:
+    """The directory from which its package was imported. An installed package is an application by itself."""
+    file, top = _file(module), module.partition(".")[0]
+    if file is None or top == "holdfast":
+        return None
+    root = pathlib.Path(file).absolute().parent
+    for _ in filter(None, _package(module).split(".")):
+        root = root.parent
+    return root / top if root.name in ("site-packages", "dist-packages") else root
+
+
+def _imports(source: bytes, package: str) -> Iterator[str]:
+    """The names of all that may be a module."""
+    with contextlib.suppress(SyntaxError, ValueError):  # a compiled module
+        for node in ast.walk(ast.parse(source)):
+            if isinstance(node, ast.Import):
+                yield from (each.name for each in node.names)
+            elif isinstance(node, ast.ImportFrom):
+                with contextlib.suppress(ImportError):  # a script may try a relative import
+                    base = importlib.util.resolve_name("." * node.level + (node.module or ""), package)
+                    yield from (base, *(f"{base}.{each.name}" for each in node.names))
