@@ -48,7 +48,7 @@ def taken_apart(data: Any, found: List[Tuple[Dict[Any, Any], List[str]]]) -> Any
     return record
 
 
-def _has_notes(data: Any) -> bool:
+def has_notes(data: Any) -> bool:
     try:
         return type(data) in _NESTED and IN_BYTES in marshal.dumps(data)
     except ValueError:  # it has instances, which remember their unset fields themselves
@@ -56,7 +56,7 @@ def _has_notes(data: Any) -> bool:
 
 
 def without_notes(data: Any) -> Any:
-    return taken_apart(data, []) if _has_notes(data) else data
+    return taken_apart(data, []) if has_notes(data) else data
 
 
 def without_unset(data: Any) -> Any:
@@ -71,13 +71,13 @@ def without_unset(data: Any) -> Any:
 
 def like_stored(edit: Any, stored: Any) -> Any:
     """A worker of version 0.5 refuses a note in an edit. A later one fills in what is left out."""
-    return without_unset(edit) if _has_notes(edit) and not _has_notes(stored) else edit
+    return without_unset(edit) if has_notes(edit) and not has_notes(stored) else edit
 
 
 def behind_notes(change: Callable[[Any], Any], data: Any) -> Any:
     """Lets a program change data without seeing its notes. A field that it leaves in its dict stays unset."""
     found: List[Tuple[Dict[Any, Any], List[str]]] = []
-    bare = taken_apart(data, found) if _has_notes(data) else data
+    bare = taken_apart(data, found) if has_notes(data) else data
     before = [{name: repr(record.get(name, ...)) for name in names} for record, names in found]
     result = change(bare)
     kept = [[name for name in names if repr(record.get(name, ...)) == was[name]]

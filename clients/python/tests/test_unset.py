@@ -2,6 +2,7 @@
 import itertools
 import json
 import os
+import pathlib
 import subprocess
 import sys
 import tempfile
@@ -14,11 +15,12 @@ from holdfast.actors import states, turns
 from holdfast.actors.calls import method_of
 from holdfast.actors.data import unset
 from holdfast.actors.data.state_forms import restore, state_of
+from holdfast.notes import without_unset
 from holdfast.proxy import HOST
 from holdfast.state_calls import mending
 
 from .deployments import DeployingCase
-from .host import PYTHONPATH, starts_hosts
+from .host import PACKAGES, PYTHONPATH, starts_hosts
 from .marks import needs
 from .programs import LATEST_S
 from .test_shown_results import RELEASE_0_5, HttpCase
@@ -73,6 +75,11 @@ class Box(BaseModel):
     def s(self, it) -> list[Terms]: return it
 HINT = Box"""
 AGREED = {"days": 7, "limit": None, "rate": 1}
+# Ways in which an upgrade copies the dict `it`.
+COPIES = ["dict(it)", "copy.deepcopy(it)", "json.loads(json.dumps(it))", "{**it, 'rate': it['days'] - 6}",
+          "{key: it[key] * 1 for key in it}", "{key: it[key] for key in ('rate', 'days') if key in it}",
+          "Terms(**it).model_dump(exclude_unset=True)"]
+VERSIONS = pathlib.Path(PACKAGES).parents[1] / "src/test/released/odd/versions"
 READ_BY_0_5 = """
 import json, sys, types
 from holdfast.actor_state import restore
@@ -210,6 +217,44 @@ class UnsetTest(DeployingCase):
         return state""")
         self.assert_agreed(kit.restart(new.Deal).state.kept, dict(AGREED, rate=8))
 
+    def upgraded(self, given: Any, kept: str, terms: str = TERMS) -> Any:
+        around = AROUND % ("int", "list[Terms]")
+        kit = holdfast.ActorKit(self.load(TERMS, around).Deal, 1)
+        kit.actor.keep(given)
+        return kit.restart(self.load("import copy, json", terms, around.replace("STRICT", "STRICT, version=2") + """
+    @classmethod
+    def upgrade(cls, version, state): return {"kept": %s}""" % kept).Deal).state.kept
+
+    def test_an_upgrade_may_copy_and_move_a_dict(self) -> None:
+        for copied in COPIES:
+            with self.subTest(copied):
+                given, left = self.upgraded([{"rate": 1}, {"days": 7, "rate": 1}],
+                                            "[%s for it in reversed(state['kept'])]" % copied,
+                                            TERMS.replace("= 7", "= 3"))
+                self.assert_agreed(left)
+                self.assertEqual({"days", "rate"}, given.model_fields_set)
+
+    def test_a_copy_sets_what_it_assigns_and_keeps_an_unset_none(self) -> None:
+        for copied in "{**state['kept'][0], 'rate': 1}", "{**state['kept'][0], **state['kept'][1]}":
+            self.assert_agreed(self.upgraded([{}, {"rate": 1}], "[%s]" % copied, LATER)[0])
+
+    def test_an_upgrade_may_keep_a_dict_beside_its_copy(self) -> None:
+        for each in self.upgraded([{"rate": 1}], "[*state['kept'], dict(state['kept'][0])]", LATER):
+            self.assert_agreed(each)
+
+    def test_an_upgrade_may_turn_the_fields_into_attributes(self) -> None:
+        kit = holdfast.ActorKit(self.load(TERMS, PLAIN).Deal, 1)
+        kit.actor.keep({"rate": 1})
+        kit.restart(self.load("""
+            class Deal(holdfast.Actor, type="deal", strict=True, version=2):
+                days: int = 0
+                rate: int = 0
+                limit: int = 5
+                @classmethod
+                def upgrade(cls, version, state): return {**state["kept"]}""").Deal).migrate()
+        self.assertEqual({"days": 7, "rate": 1, "limit": 5}, vars(kit.state))
+        self.assertNotIn("holdfast.unset", repr(kit._states))
+
     def test_what_fits_only_without_its_unset_fields_is_still_stored(self) -> None:
         with mock.patch.object(unset, "_MOST_BYTES", 200):
             self.assertEqual({"kept": [{"rate": 1}] * 9}, stored(self.load(TERMS, CASES[1][0]), "[T] * 9"))
@@ -236,7 +281,7 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
                      dict(m.entries("deal", 1, "all"))[1],
                      self.ask("states?prefix=deal")["states"][0]["state"]["kept"]):
             self.assertEqual({"days": 7, "rate": 1}, seen)
-        self.assertEqual("{'kept': {'days': 7, 'rate': 1}}\n", with_0_5(
+        self.assertEqual("{'kept': {'days': 7, 'rate': 1}}\n", with_0_5(  # which would otherwise take the new default
             "import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
             % (self.at["bridge"], self.key.encode())))
         self.assertEqual(AGREED, self.ask("actors/deal/1/state")["state"]["kept"])
@@ -246,3 +291,28 @@ class UnsetAtHostTest(HttpCase, DeployingCase):
         self.assertEqual({"rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
         m.mend(deal, 1, {"kept.limit": 5})
         self.assertEqual({"limit": 5, "rate": 2}, m.state(deal, 1).kept.model_dump(exclude_unset=True))
+
+    def test_a_client_of_0_5_gets_what_0_5_stored_wherever_the_model_is(self) -> None:
+        DeployingCase.setUp(self)
+        inner = "from pydantic import BaseModel\nclass Inner(BaseModel):\n    a: int = 1\n    b: Optional[int] = None"
+        more = "    inner: Inner = Inner()\n    tags: list[str] = []\n    cost: Decimal = Decimal(2)"
+        hints, values = (", ".join(each[at] for each in PLACES) for at in (0, 1))
+        module = self.load(inner, TERMS + more, AROUND % ("tuple[%s]" % hints, "tuple[%s, Box]" % hints))
+        made = "(%s, Box(It=(%s)))" % (values, values)
+        self.m.run_actors(module.Deal)
+        self.m.actor(module.Deal, 1).keep(eval(made, dict(vars(module), T=module.Terms(rate=1))))
+        said = with_0_5("import holdfast\nwith holdfast.Manager(%r, authkey=%r) as m: print(m.state('deal', 1))"
+                        % (self.at["bridge"], self.key.encode()))
+        self.assertEqual(without_unset(stored(module, made)), eval(said))
+
+    def test_a_program_of_0_5_gets_its_answers_also_with_the_client_of_0_5(self) -> None:
+        def program(step: str) -> str:
+            return "import runpy, sys\nsys.argv[1:] = %r\nrunpy.run_path(%r, run_name='__main__')" % (
+                [self.at["bridge"], step], str(VERSIONS / "versions.py"))
+
+        def run(step: str) -> str:
+            return subprocess.check_output([sys.executable, "-c", program(step)], text=True, timeout=LATEST_S)
+
+        with mock.patch.dict(os.environ, HOLDFAST_AUTHKEY=self.key, PYTHONPATH=PYTHONPATH):
+            said = run("store") + with_0_5(program("read")) + run("upgrade") + run("restart")
+        self.assertEqual((VERSIONS / "124251ae-python.txt").read_text(), said)

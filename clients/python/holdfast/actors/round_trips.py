@@ -3,7 +3,7 @@ import copy
 from functools import partial
 from typing import Any, Dict, Tuple
 
-from ..notes import behind_notes
+from .data.copied_notes import convert_with_notes
 from .data.reading import Reader
 from .data.state_forms import exact
 from .entries import declared, has_downgrade
@@ -19,14 +19,16 @@ def earlier_state(kind: Any, version: int, state: Dict[str, Any]) -> Dict[str, A
     """The downgrade of the components that the class knows."""
     unknown = unknown_in(kind, state)
     known = {name: each for name, each in state.items() if name not in unknown}
-    earlier = _plain(behind_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
+    earlier = _plain(convert_with_notes(partial(kind.downgrade, version), copy.deepcopy(known)))
     if not isinstance(earlier, dict):
         raise TypeError("downgrade() must return a dict")
     return earlier
 
 
 def earlier_entry(form: EntryForm, version: int, data: Any) -> Any:
-    return _plain(behind_notes(partial(form.downgrade, version), copy.deepcopy(data))) if form.downgrade else data
+    if form.downgrade is None:
+        return data
+    return _plain(convert_with_notes(partial(form.downgrade, version), copy.deepcopy(data)))
 
 
 def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:

@@ -4,9 +4,9 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Optional
 
 from ..errors import Unavailable
-from ..notes import behind_notes
 from . import split, turns
 from .calls import UNKNOWN, Mismatch
+from .data.copied_notes import convert_with_notes
 from .data.reading import Reader
 from .entries import declared
 from .round_trips import downgrades, trip_of_entry, trip_of_state
@@ -39,7 +39,7 @@ class Trials:
         trial.update(version=self._own, upgraded=upgrade is not None and version < self._own)
         if upgrade is not None and 1 < version < self._own:  # an upgrade that refuses a version heeds it
             trial["probes"] = self._attempt(lambda: [
-                self._read(name, self._own, behind_notes(partial(upgrade, told), copy.deepcopy(stored)))
+                self._read(name, self._own, convert_with_notes(partial(upgrade, told), copy.deepcopy(stored)))
                 for told in (version - 1, self._own)])["read"] or []
         if downgrades(self._kind):
             known = version, *(each.get("version", 1) for each in self._reader.others_at(None))

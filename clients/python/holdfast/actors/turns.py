@@ -10,10 +10,10 @@ from typing import Tuple, Type, TypeVar
 
 from ..actor_names import actor_at, class_at
 from ..errors import TooLarge
-from ..notes import behind_notes
 from . import Actor, Effects, Message, Take, is_marked_internal, split
 from .calls import Method, Mismatch, method_of, renamed_methods
 from .context import Entered
+from .data.copied_notes import convert_with_notes
 from .data.flat import flat_state
 from .data.formerly import former_names, successors
 from .data.originals import originals_of
@@ -317,7 +317,7 @@ def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Rea
             raise TypeError("this one has version %d" % actor._version)
         is_old = 0 < version < actor._version
         if is_old:
-            state = behind_notes(lambda old: actor.upgrade(version, old), state)
+            state = convert_with_notes(lambda old: actor.upgrade(version, old), state)
         read = restore(actor, state, reader, is_old)
         values = values_of(actor)  # a property may give other values than it has got
         known = {name: data for name, data in read.verbatim.items() if may_share and values[name] is read.values[name]

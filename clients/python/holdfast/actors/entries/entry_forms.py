@@ -13,7 +13,7 @@ from json.encoder import encode_basestring
 from typing import Any, Callable, NamedTuple, Optional, Tuple
 
 from ...errors import BadArguments, TooLarge, Unavailable
-from ...notes import behind_notes
+from ..data.copied_notes import convert_with_notes
 from ..data.flat import flat_record
 from ..data.forms import PLAIN, LeftOut, plain_number
 from ..data.places import section
@@ -117,7 +117,9 @@ class EntryForm(NamedTuple):
             if stored["version"] > self.version:
                 raise TypeError("this class has version %d" % self.version)
             if stored["version"] < self.version and self.upgrade is not None:
-                data = behind_notes(functools.partial(self.upgrade, stored["version"]), copy.deepcopy(data))
+                data = convert_with_notes(functools.partial(self.upgrade, stored["version"]), copy.deepcopy(data))
+            elif stored["version"] < self.version and not reader.only_looks:
+                self._warn_if_upgrade_is_gone(stored["version"], reader)
             value = reader.read(data, self.values, section("entries", self.name))
             if value is None:
                 raise TypeError("it has become None")

@@ -1,6 +1,7 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.access.Permission;
+import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
@@ -59,7 +60,6 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.model.call.ShownResults;
 import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
@@ -88,7 +88,6 @@ import io.holdfast.overview.TurnPage;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
-import io.holdfast.value.UnsetNotes;
 import io.holdfast.value.Value;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
@@ -208,7 +207,7 @@ public final class HostService implements HostOperations {
   }
 
   /** Runs a call of the host itself. */
-  static void run(Call call, HostOperations operations) {
+  static void run(Call call, HostOperations operations, ActorClasses classes) {
     OperationModel operation;
     Future<?> future;
     try {
@@ -222,10 +221,9 @@ public final class HostService implements HostOperations {
       call.fail(Call.errorOf(e));
       return;
     }
-    boolean hidesNotes = (VersionedReads.READS.contains(operation.name()) || operation.name().equals("read_as"))
-        && !call.readsNotes();
-    future.onSuccess(result -> call.succeed(!hidesNotes ? operation.resultValue(result)
-        : UnsetNotes.hidden(operation.resultValue(result), ShownResults.areWanted(call)))).onFailure(e -> {
+    NotesForClients notes = new NotesForClients(call, classes);
+    future.onSuccess(result -> call.succeed(notes.shown(operation.name(), operation.resultValue(result))));
+    future.onFailure(e -> {
       if (e == NodeLink.ELSEWHERE && call instanceof NodeCall remote) {
         remote.notHere(null); // the caller asks the next owner
       } else if (e == NodeLink.DEPOSED && call instanceof NodeCall remote) {

@@ -246,7 +246,7 @@ public final class Router implements Routes {
       return true;
     }
     if (name.isEmpty()) {
-      HostService.run(call, service);
+      HostService.run(call, service, actors().classes());
       return true;
     }
     LocalObject beingMade = objects.entry(name);
