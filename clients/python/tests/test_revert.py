@@ -5,7 +5,20 @@ import holdfast
 from holdfast import Entries
 from holdfast.errors import BadArguments, StaleToken
 
+from .deployments import DeployingCase
 from .host import starts_hosts
+
+JAR = """
+class Jar(holdfast.Actor, type="jar", version=%d):
+    coins: holdfast.Entries[int, int] %s
+    @classmethod
+    def upgrade(cls, version, state): return state
+    def coin(self, key: int):
+        self.coins[key + 1] = 3
+        return self.coins.get(key)
+"""
+IN_EUROS, IN_CENTS = JAR % (1, ""), JAR % (2, "")
+UPGRADING = JAR % (2, "= holdfast.Entries.upgrade_with(lambda version, euros: 100 * euros)")
 
 
 class Diary(holdfast.Actor, type="diary", strict=True):
@@ -43,3 +56,29 @@ class RevertTest(unittest.TestCase):
             self.assertEqual(number, m.host.actor_state("diary/1")["number"])
             self.assertEqual("rain", diary.read(0))
             self.assertRaisesRegex(BadArguments, "no journal", m.host.actor_history, ["diary/1"])
+
+
+@starts_hosts
+class RemovedUpgradeTest(DeployingCase):
+    def test_no_operator_can_bring_back_an_entry_until_its_upgrade_returns(self) -> None:
+        def revert() -> None:
+            m.host.revert_actor("jar/1", number, {"version": 2, "value": {}}, [
+                {"name": "coins", "cleared": False, "put": [{"key": 1, "version": 1, "value": 3}], "removed": []}])
+
+        with holdfast.Manager() as m:
+            for source in UPGRADING, IN_CENTS:
+                m.run_actors(self.load(source).Jar)
+                m.actor("jar", 1).coin(0)
+            number = m.host.actor_state("jar/1")["number"]
+            for act in revert, lambda: m.host.mend_entry("jar/1", number, "coins", 1, value=3, version=1):
+                self.assertRaisesRegex(BadArguments, "no longer has their upgrade", act)
+            m.run_actors(self.load(UPGRADING).Jar)
+            revert()
+            self.assertEqual(300, m.actor("jar", 1).coin(1))
+
+    def test_a_method_that_reads_such_an_entry_causes_a_warning(self) -> None:
+        kit = holdfast.ActorKit(self.load(IN_EUROS).Jar, 1)
+        kit.actor.coin(0)
+        for source, warns in (IN_CENTS, False), (UPGRADING, False), (IN_CENTS, True):
+            kit.restart(self.load(source).Jar).actor.coin(1)
+            self.assertEqual(warns, "no longer has their upgrade" in str(kit.warnings()))

@@ -41,8 +41,16 @@ class Rules:
         """Logs each risk once. @param risk: says what may be lost and what to do, and contains no data or key"""
         if (collected := _collected.get()) is not None:
             collected[risk] = None
-        elif risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
-            advice = "" if self.is_strict else " With strict=True in its class statement, %s." % if_strict
+        else:
+            self._log(risk, "" if self.is_strict else " With strict=True in its class statement, %s." % if_strict)
+
+    def advise(self, risk: str) -> None:
+        """Warns of what a strict class accepts, too, and what is no reason for a trial to fail."""
+        if _collected.get() is None:
+            self._log(risk, "")
+
+    def _log(self, risk: str, advice: str) -> None:
+        if risk not in self._warnings and len(self._warnings) < MOST_WARNINGS:
             text = "%s: %s.%s" % (self._name, risk, advice)
             if self._warnings.setdefault(risk, text) is text:  # without a lock, because the garbage collector calls it
                 tell("%s", text)

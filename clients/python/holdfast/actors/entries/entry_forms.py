@@ -129,6 +129,14 @@ class EntryForm(NamedTuple):
                               "raise the version and convert it with Entries.upgrade_with(). It is unchanged"
                               % (self.entry(stored["key"]), stored["version"], reason(error))) from error
 
+    def _warn_if_upgrade_is_gone(self, stored: int, reader: Reader) -> None:
+        """It may have become needless, so this refuses nothing. Java has the rule in ClassSchema.anyUpgrades."""
+        if any(stored < each.get("version", 1) <= self.version and self.name in each.get("entries", ())
+               and self.name not in each.get("entries_as_stored", (self.name,)) for each in reader.others_at(None)):
+            reader.rules.advise("entries '%s' of version %d were read as they are stored, because the class no longer "
+                                "has their upgrade. If they need it, put it back, and run 'holdfast migrate'"
+                                % (self.name, stored))
+
 
 def is_immutable(value: Any) -> bool:
     """False unless it is certain."""

@@ -174,6 +174,17 @@ public final class ClassSchema {
     return document.get("entries_as_stored") instanceof ListValue names && names.items().contains(Value.of(name));
   }
 
+  /** Whether one of these classes had an upgrade that took such entries from one version towards the other. */
+  public static boolean anyUpgrades(List<ClassSchema> known, String entries, long from, long to) {
+    for (ClassSchema each : known) {
+      if (each.version() > from && each.version() <= to && each.entries.containsKey(entries)
+          && !each.readsAsStored(entries) && !each.isOutline()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   public Map<String, CallSchema> operations() {
     return operations;
   }

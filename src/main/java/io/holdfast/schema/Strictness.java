@@ -75,7 +75,7 @@ public final class Strictness {
   }
 
   /** Warns of something that a strict class accepts, too. */
-  void advise(String sentence) {
+  public void advise(String sentence) {
     warnings.advise(sentence);
   }
 }

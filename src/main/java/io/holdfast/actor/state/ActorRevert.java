@@ -253,6 +253,8 @@ public final class ActorRevert {
             throw new BadArguments(refused("its class does not declare the entries '"
                 + HoldfastException.shortened(name) + "'; deploy a class that does"));
           }
+          page.get(name).forEach(entry ->
+              StateMending.requireUpgraded(home, name, entry.version(), values.state().version()));
           converted.get(name).addAll(values.entries().get(name));
           return convertEntries(state, pages);
         });
