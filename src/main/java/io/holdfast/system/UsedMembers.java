@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Reads from a class file which fields and methods a class uses. Reflection cannot tell. */
+/** Reads from a class file which fields, methods and classes a class uses. Reflection cannot tell. */
 @ApiStatus.Internal
 public final class UsedMembers {
   // The tags of the constant pool, from section 4.4 of the specification of the JVM.
@@ -26,6 +26,9 @@ public final class UsedMembers {
   private static final int METHOD_TYPE = 16;
   private static final int HEADER_BYTES = 8;
 
+  private record Uses(Set<String> members, List<String> classes) {
+  }
+
   private UsedMembers() {
   }
 
@@ -39,19 +42,26 @@ public final class UsedMembers {
   /** Returns texts such as {@code java/lang/String.charAt(I)C}; none for a class without a readable file. */
   public static Set<String> ofAllClasses(Class<?> type) {
     try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      return file == null ? Set.of() : read(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
+      return file == null ? Set.of() : read(file.readAllBytes()).members();
     } catch (IOException | IndexOutOfBoundsException unknownFormat) {
       return Set.of();
     }
   }
 
-  private static Set<String> read(DataInputStream in) throws IOException {
+  /** Returns names such as {@code java/lang/String}, in the order of the file. */
+  public static List<String> classesIn(byte[] classFile) throws IOException {
+    return read(classFile).classes();
+  }
+
+  private static Uses read(byte[] classFile) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile));
     in.skipNBytes(HEADER_BYTES);
     int count = in.readUnsignedShort();
     String[] texts = new String[count];
     int[] first = new int[count];
     int[] second = new int[count];
     List<Integer> members = new ArrayList<>();
+    List<Integer> classes = new ArrayList<>();
     for (int i = 1; i < count; i++) {
       int tag = in.readUnsignedByte();
       switch (tag) {
@@ -70,9 +80,12 @@ public final class UsedMembers {
       }
       if (tag == FIELD || tag == METHOD || tag == INTERFACE_METHOD) {
         members.add(i);
+      } else if (tag == CLASS) {
+        classes.add(i);
       }
     }
-    return members.stream().map(member -> texts[first[first[member]]] + "." + texts[first[second[member]]]
-        + texts[second[second[member]]]).collect(Collectors.toSet());
+    return new Uses(members.stream().map(member -> texts[first[first[member]]] + "." + texts[first[second[member]]]
+        + texts[second[second[member]]]).collect(Collectors.toSet()),
+        classes.stream().map(each -> texts[first[each]]).toList());
   }
 }

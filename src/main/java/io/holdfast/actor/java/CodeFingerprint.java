@@ -1,8 +1,7 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
+import io.holdfast.system.UsedMembers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -11,9 +10,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
@@ -29,7 +26,7 @@ final class CodeFingerprint {
     protected Long computeValue(Class<?> actor) {
       try {
         return hash(actor);
-      } catch (IOException | NoSuchAlgorithmException unreadable) {
+      } catch (IOException | IndexOutOfBoundsException | NoSuchAlgorithmException unreadable) {
         return null;
       }
     }
@@ -63,7 +60,7 @@ final class CodeFingerprint {
       if (file != null && roots.contains(rootOf(file, name))) {
         byte[] bytes = read(file);
         digest.update(bytes);
-        classesIn(bytes).stream().filter(seen::add).forEach(open::add);
+        UsedMembers.classesIn(bytes).stream().filter(seen::add).forEach(open::add);
         hashed++;
       }
     }
@@ -81,28 +78,5 @@ final class CodeFingerprint {
     try (InputStream in = connection.getInputStream()) {
       return in.readAllBytes();
     }
-  }
-
-  /** Reads the constant pool, as section 4.4 of the JVM's specification describes it. */
-  private static List<String> classesIn(byte[] classFile) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile));
-    in.skipNBytes(8);
-    String[] texts = new String[in.readUnsignedShort()];
-    List<Integer> names = new ArrayList<>();
-    int index = 1;
-    while (index < texts.length) {
-      int tag = in.readUnsignedByte();
-      switch (tag) {
-        case 1 -> texts[index] = in.readUTF();
-        case 7 -> names.add(in.readUnsignedShort());
-        case 8, 16, 19, 20 -> in.skipNBytes(2);
-        case 15 -> in.skipNBytes(3);
-        case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4);
-        case 5, 6 -> in.skipNBytes(8);
-        default -> throw new IOException("unknown kind of constant: " + tag);
-      }
-      index += tag == 5 || tag == 6 ? 2 : 1; // a long or a double takes two places
-    }
-    return names.stream().map(at -> texts[at]).toList();
   }
 }

@@ -151,24 +151,10 @@ public final class StateMending {
               .get(0);
           return checked("entry", mended.value(), value -> new StoredValues(data.state(), data.sorted(),
               Map.of(asked.name(), List.of(new StoredEntry(mended.key(), mended.version(), value)))),
-              its.andThen(StoredEntry::value)).compose(values -> {
-                requireUpgraded(home, asked.name(), mended.version(), its.apply(values).version());
-                return withEntry(values.state().version() == data.state().version() ? List.of()
-                    : StateEdit.factsOfState(home, values), asked.name(), its.apply(values));
-              });
+              its.andThen(StoredEntry::value)).compose(values -> withEntry(
+                  values.state().version() == data.state().version() ? List.of() : StateEdit.factsOfState(home, values),
+                  asked.name(), its.apply(values)));
         });
-  }
-
-  /**
-   * Refuses to give an entry a later version without the upgrade that its class once had. Call it after the conversion,
-   * because a class in Java tells its entries only when it has an instance.
-   */
-  static void requireUpgraded(ActorSite home, String name, long from, long to) {
-    if (from < to && home.actorClass().schema().filter(running -> running.readsAsStored(name)).isPresent()
-        && ClassSchema.anyUpgrades(home.knownSchemas(), name, from, to)) {
-      throw new BadArguments(refused(home, "one of the entries '" + name + "' has version " + from + ", and the class "
-          + "no longer has their upgrade; deploy a class that has one, even if it only returns the value"));
-    }
   }
 
   private NoSuchObject noSuchEntry(EntryMend asked) {
