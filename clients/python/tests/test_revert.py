@@ -60,7 +60,7 @@ class RevertTest(unittest.TestCase):
 
 @starts_hosts
 class RemovedUpgradeTest(DeployingCase):
-    def test_no_operator_can_bring_back_an_entry_until_its_upgrade_returns(self) -> None:
+    def test_no_revert_brings_back_an_entry_until_its_upgrade_returns(self) -> None:
         def revert() -> None:
             m.host.revert_actor("jar/1", number, {"version": 2, "value": {}}, [
                 {"name": "coins", "cleared": False, "put": [{"key": 1, "version": 1, "value": 3}], "removed": []}])
@@ -70,8 +70,11 @@ class RemovedUpgradeTest(DeployingCase):
                 m.run_actors(self.load(source).Jar)
                 m.actor("jar", 1).coin(0)
             number = m.host.actor_state("jar/1")["number"]
-            for act in revert, lambda: m.host.mend_entry("jar/1", number, "coins", 1, value=3, version=1):
-                self.assertRaisesRegex(BadArguments, "no longer has their upgrade", act)
+            with self.assertLogs("holdfast", "WARNING") as logged:
+                m.host.mend_entry("jar/1", number, "coins", 1, value=4, version=1)
+            self.assertIn("no longer has their upgrade", str(logged.output))
+            number = m.host.actor_state("jar/1")["number"]
+            self.assertRaisesRegex(BadArguments, "no longer has their upgrade", revert)
             m.run_actors(self.load(UPGRADING).Jar)
             revert()
             self.assertEqual(300, m.actor("jar", 1).coin(1))

@@ -93,16 +93,24 @@ class RemovedUpgradeTest {
   }
 
   @Test
-  void aReadWarnsAndNoOperatorCanBringItBackUntilTheUpgradeReturns() {
+  void aReadWarnsAndNoRevertBringsItBackUntilTheUpgradeReturns() {
     coinWith(UpgradingJar.class, 1);
     coinWith(CentJar.class, 1);
-    assertThat(List.<Runnable>of(this::revert, this::edit)).allSatisfy(act -> assertThatThrownBy(act::run)
-        .hasMessageContainingAll("'coins'", "no longer has their upgrade"));
+    assertThatThrownBy(this::revert).hasMessageContainingAll("'coins'", "no longer has their upgrade");
     assertThat(warnings()).anyMatch(text -> text.contains("no longer has their upgrade"));
 
     coinWith(UpgradingJar.class, 1);
     revert();
     assertThat(kept.call(JAR, "coin", 1)).isEqualTo(Value.of(300));
+  }
+
+  @Test
+  void anEditOnlyWarnsBecauseTheUpgradeMayHaveBecomeNeedless() {
+    coinWith(UpgradingJar.class, 1);
+    coinWith(CentJar.class, 5);
+    assertThat(warnings()).isEmpty();
+    edit();
+    assertThat(warnings()).anyMatch(text -> text.contains("no longer has their upgrade"));
   }
 
   @Test

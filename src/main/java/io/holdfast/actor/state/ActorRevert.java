@@ -253,11 +253,22 @@ public final class ActorRevert {
             throw new BadArguments(refused("its class does not declare the entries '"
                 + HoldfastException.shortened(name) + "'; deploy a class that does"));
           }
-          page.get(name).forEach(entry ->
-              StateMending.requireUpgraded(home, name, entry.version(), values.state().version()));
+          page.get(name).forEach(entry -> requireUpgraded(name, entry.version(), values.state().version()));
           converted.get(name).addAll(values.entries().get(name));
           return convertEntries(state, pages);
         });
+  }
+
+  /**
+   * Refuses to give an entry a later version without the upgrade that its class once had. Call it after the conversion,
+   * because a class in Java tells its entries only when it has an instance.
+   */
+  private void requireUpgraded(String name, long from, long to) {
+    if (from < to && home.actorClass().schema().filter(running -> running.readsAsStored(name)).isPresent()
+        && ClassSchema.anyUpgrades(home.knownSchemas(), name, from, to)) {
+      throw new BadArguments(refused("one of the entries '" + name + "' has version " + from + ", and the class no "
+          + "longer has their upgrade; deploy a class that has one, even if it only returns the value"));
+    }
   }
 
   private Future<StoredValues> convert(StoredValues values) {
