@@ -15,15 +15,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of this build and of 0.5 take turns in one archive, at a host of either. */
+/** The commands of this build and of 0.5 take turns in one archive, until the host is upgraded. */
 @ReleaseTest
 @Tag("lane:tools") @Tag("archive")
 class ReleasedBackupIT {
   private static final Path RELEASED = Path.of("src/test/released/124251ae/host.jar").toAbsolutePath();
+  private static final String SERVE = "serve --bridge 127.0.0.1:0 --python off --http off --declare hits=counter";
 
   @TempDir
   private Path directory;
@@ -38,24 +38,35 @@ class ReleasedBackupIT {
     return succeeded(start(isReleased, arguments).ended());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void eachVersionContinuesAndRestoresTheBackupsOfTheOther(boolean hostIsReleased) throws Exception {
-    try (CommandRun host = start(hostIsReleased,
-        "serve --bridge 127.0.0.1:0 --python off --http off --declare hits=counter")) {
+  @Test
+  void eachVersionContinuesTheBackupsOfTheOtherWhileItCanReadTheLog() throws Exception {
+    try (CommandRun host = start(true, SERVE)) {
       String at = " --at " + host.awaitBridge();
       for (boolean isReleased : new boolean[] {true, false, true, false}) {
         run(false, "call hits add 1" + at);
         assertThat(run(isReleased, "backup run archive --once" + at).err()).isEmpty();
       }
       run(false, "history account/ --since 10mago" + at);
-      assertThat(run(!hostIsReleased, "backup check archive").onlyError()).contains("no problems in 4 backups");
+      assertThat(run(true, "backup check archive").onlyError()).contains("no problems in 4 backups");
       run(false, "backup run archive --once --keep 1ms --yes" + at);
       assertThat(run(true, "backup list archive").onlyError()).contains("2 backups");
+      succeeded(host.terminate().ended());
     }
-    run(!hostIsReleased, "backup restore archive --data restored");
-    try (KeptHost restored = KeptHost.start(directory.resolve("restored"))) {
-      assertThat(restored.call("hits", "get")).isEqualTo(Value.of(4));
+    assertRestores(true, 4);
+    try (CommandRun host = start(false, SERVE)) {
+      String at = " --at " + host.awaitBridge();
+      run(false, "call hits add 1" + at);
+      assertThat(start(true, "backup run archive --once" + at).ended().onlyError()).contains("reads formats up to 5");
+      assertThat(run(false, "backup run archive --once" + at).err()).isEmpty();
+    }
+    assertThat(run(false, "backup check archive").onlyError()).contains("no problems");
+    assertRestores(false, 5);
+  }
+
+  private void assertRestores(boolean isReleased, int hits) throws Exception {
+    run(isReleased, "backup restore archive --data restored-" + hits);
+    try (KeptHost restored = KeptHost.start(directory.resolve("restored-" + hits))) {
+      assertThat(restored.call("hits", "get")).isEqualTo(Value.of(hits));
     }
   }
 }
