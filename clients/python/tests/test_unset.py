@@ -238,6 +238,12 @@ class UnsetTest(DeployingCase):
         for copied in "{**state['kept'][0], 'rate': 1}", "{**state['kept'][0], **state['kept'][1]}":
             self.assert_agreed(self.upgraded([{}, {"rate": 1}], "[%s]" % copied, LATER)[0])
 
+    def test_an_upgrade_may_make_a_model_of_a_dict(self) -> None:
+        for made in "Terms(**it)", "Terms.model_validate(it)":
+            left, given = self.upgraded([{"rate": 1}, {"days": 7, "rate": 1}], "[%s for it in state['kept']]" % made)
+            self.assert_agreed(left)
+            self.assertEqual({"days", "rate"}, given.model_fields_set)
+
     def test_an_upgrade_may_keep_a_dict_beside_its_copy(self) -> None:
         for each in self.upgraded([{"rate": 1}], "[*state['kept'], dict(state['kept'][0])]", LATER):
             self.assert_agreed(each)

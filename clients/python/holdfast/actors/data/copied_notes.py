@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any, Callable
 
 from ...notes import behind_notes, has_notes, note_in, note_of, taken_apart, without_notes, without_unset
+from .shapes import is_model
 
 Record = dict[Any, Any]
 Path = tuple[Any, ...]
@@ -34,7 +35,9 @@ def convert_with_notes(convert: Callable[[Any], Any], data: Any) -> Any:
     for index, (record, _) in enumerate(noted):
         record[_TRACER] = f"#{index}"
     by_tracer = {f"#{index}": fields for index, fields in enumerate(unset)}
-    sparse, traced = _tried(convert, copy.deepcopy(without_unset(original))), _tried(convert, with_tracers)
+    of_sparse = _tried(convert, copy.deepcopy(without_unset(original)))
+    _unset_in_models(result, of_sparse)
+    sparse, traced = dict(_records(of_sparse)), dict(_records(_tried(convert, with_tracers)))
     for path, record in bare.items():
         fields = by_tracer.get(str(traced.get(path, {}).get(_TRACER)), [])
         if path in sparse and _agree(sparse[path], record):  # it also shows an assignment of the same value
@@ -44,6 +47,23 @@ def convert_with_notes(convert: Callable[[Any], Any], data: Any) -> Any:
         if kept and note_in(record) is None:  # a dict may be in two places
             record[note_of(kept)] = None
     return result
+
+
+def _unset_in_models(result: Any, of_sparse: Any) -> None:
+    """A model that is made of a dict takes all its keys as set."""
+    if type(result) is not type(of_sparse):
+        return
+    if is_model(type(result)):
+        _unset_in_models(vars(result), vars(of_sparse))
+        same = {name for name, part in vars(of_sparse).items() if repr(part) == repr(vars(result).get(name, ...))}
+        if of_sparse.model_fields_set.intersection(vars(of_sparse)) <= same:
+            result.model_fields_set.difference_update(same - of_sparse.model_fields_set)
+    elif type(result) is dict:
+        for key, part in result.items():
+            _unset_in_models(part, of_sparse.get(key))
+    elif type(result) in (list, tuple) and len(result) == len(of_sparse):
+        for at, part in enumerate(result):
+            _unset_in_models(part, of_sparse[at])
 
 
 def _field(record: Record, name: str) -> tuple[str, str]:
@@ -61,11 +81,11 @@ def _records(data: Any, path: Path = ()) -> Iterator[tuple[Path, Record]]:
             yield from _records(part, (*path, at, len(data)))
 
 
-def _tried(convert: Callable[[Any], Any], variant: Any) -> dict[Path, Record]:
+def _tried(convert: Callable[[Any], Any], variant: Any) -> Any:
     try:
-        return dict(_records(convert(variant)))
+        return convert(variant)
     except Exception:  # it may need an unset field, or refuse an unknown one
-        return {}
+        return None
 
 
 def _agree(sparse: Record, record: Record) -> bool:
