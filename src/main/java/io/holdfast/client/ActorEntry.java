@@ -75,6 +75,6 @@ public final class ActorEntry<K, V> {
   /** All of this as one line of JSON. */
   @Override
   public String toString() {
-    return ValueJson.toText(JavaValues.toValue(stored));
+    return ValueJson.toText(JavaValues.toValue(stored()));
   }
 }

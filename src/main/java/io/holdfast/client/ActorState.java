@@ -116,6 +116,6 @@ public final class ActorState<S> {
   /** All of this as one line of JSON. */
   @Override
   public String toString() {
-    return ValueJson.toText(JavaValues.toValue(stored));
+    return ValueJson.toText(JavaValues.toValue(stored()));
   }
 }

@@ -88,8 +88,8 @@ public final class MigrateCommand implements CliCommand {
   private Future<Integer> migrate(Terminal terminal, Vertx vertx, HostOperations host, String type) {
     return host.beginMigration(type, Optional.ofNullable(to)).compose(version -> {
       if (to != null && !client.json()) { // now, because it also holds if the command is interrupted
-        terminal.say("a later class of " + type + " stores version " + to + " from now on, until its last "
-            + "host or worker stops; to keep that class instead, run 'holdfast migrate " + type + "/'");
+        terminal.say("a later class of " + type + " stores version " + to + " from now on, until other code "
+            + "replaces it; to keep that class instead, run 'holdfast migrate " + type + "/'");
       }
       TypeMigration migration = new TypeMigration(vertx, host, type, version);
       return withProgress(terminal, vertx, host, migration, migration.run()).andThen(over -> {
