@@ -89,6 +89,10 @@ class Raw(Line):
     text: pydantic.Json[list[int]]
 
 
+class File(BaseModel):
+    data: bytes
+
+
 class Other(BaseModel):
     count: int
 
@@ -110,7 +114,8 @@ CASES: dict[str, tuple[Any, Any, Any]] = {
     "raw": (Raw, Raw(cents=250, text="[1]"), {**LINE, "text": "[1]"}),
     "failing": (Failing, Failing(cents=250), {"cents": 250})}
 ONLY_RESULTS = {"wider": (Line, Wider(cents=250), LINE), "base": (Net, Line(cents=250), {"cents": 250}),
-                "row": (Line, Plain(250), LINE), "any": (Any, [Line(cents=250)], [LINE])}
+                "row": (Line, Plain(250), LINE), "any": (Any, [Line(cents=250)], [LINE]),
+                "binary": (File, File(data=b"\x01\x02\xff"), {"data": {"$bytes": "AQL/"}})}
 
 for kind, shown in KINDS.items():
     name, value = kind.__name__, kind(cents=250)

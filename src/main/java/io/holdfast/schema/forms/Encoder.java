@@ -20,6 +20,7 @@ import io.holdfast.value.TupleValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +113,17 @@ public final class Encoder extends Walk {
     if (!keepsTags() && value instanceof IntValue count && type instanceof Scalar scalar && scalar.isCounted()) {
       return Value.of(scalar.read(count).toString());
     }
-    return within == Within.PICKLED_MODEL ? Pickles.asJsonOfModel(value) : value;
+    return within == Within.PICKLED_MODEL ? ofPickledModel(value) : value;
+  }
+
+  /** Bytes are text in a model. Those that are no UTF-8 keep their tag, because text would lose some of them. */
+  private Value ofPickledModel(Value value) {
+    Value shown = Pickles.asJsonOfModel(value);
+    if (value instanceof BytesValue bytes
+        && !Arrays.equals(bytes.value(), ValueParts.text(shown).getBytes(StandardCharsets.UTF_8))) {
+      return isTagged ? value : DictValue.of("$bytes", UntaggedJson.write(value));
+    }
+    return shown;
   }
 
   @Override
