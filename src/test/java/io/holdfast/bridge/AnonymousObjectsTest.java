@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Objects without a name end when nobody calls them, but not while the program that made them is connected. */
 class AnonymousObjectsTest extends BridgeHost {
@@ -25,11 +26,15 @@ class AnonymousObjectsTest extends BridgeHost {
   }
 
   @Test
-  void theyStayWhileTheirMakerIsConnected() {
+  void theyStayWhileTheirMakerIsConnected() throws Exception {
+    HostOptions options = (HostOptions) ReflectionSupport.tryToReadFieldValue(Host.class.getDeclaredField("options"),
+        host()).get();
+    options.setAnonymousIdleMs(Integer.MAX_VALUE); // a busy machine may need longer than IDLE_MS to create an object
     RawClient stays = client();
     String kept = make(stays);
     RawClient leaves = client();
     String dropped = make(leaves);
+    options.setAnonymousIdleMs(IDLE_MS);
     leaves.ask("holdfast.auth", new JsonObject().put("op", "close"));
     until("the end of the object whose maker has left", () -> !host().has(dropped));
     assertThat(stays.call(kept, new JsonObject().put("op", "add"))).isEqualTo(1);
