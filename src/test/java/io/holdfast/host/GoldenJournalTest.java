@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.JournalOptions;
+import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.tools.JournalCheck;
 import io.holdfast.journal.tools.JournalInspection;
@@ -121,6 +122,11 @@ class GoldenJournalTest {
       assertThat(host.call("counter", "get")).isEqualTo(Value.of(44));
       assertThat(host.call("long", "get", 0)).isEqualTo(Value.of("x".repeat(LONG)));
       assertThat(host.call("shown", "get")).isEqualTo(Value.of(1));
+    }
+    if (!Set.of("25e2062", "970a4f76").contains(version)) { // 0.1 has no rolling upgrades
+      var recorded = SchemaFile.of(directory.resolve("data/journal"));
+      SchemaFile.of(GOLDEN.resolve(version).resolve("host/journal")).forEach((type, facts) ->
+          assertThat(recorded.get(type)).as("what a host finds that goes back").containsAllEntriesOf(facts));
     }
   }
 

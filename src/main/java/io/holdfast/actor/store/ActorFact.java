@@ -165,7 +165,8 @@ public sealed interface ActorFact {
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
   record OutcomeExpected(long number, Optional<Continuation> then, Optional<Continuation> orElse,
-      Optional<TaskTerms> task, String name, boolean dropped, @AbsentIfEmpty Optional<Fallback> fallback)
+      Optional<TaskTerms> task, String name, boolean dropped,
+      @SinceProtocol(PROTOCOL_OF_FALLBACKS) @AbsentIfEmpty Optional<Fallback> fallback)
       implements ActorFact, Bookkeeping {
     @Override
     public OutcomeExpected forWatchers() {

@@ -42,7 +42,7 @@ public final class SchemaFile {
     Map<String, Map<String, Map<String, String>>> written = of(directory);
     requireReadable(directory, types);
     Map<String, Map<String, Map<String, String>>> now = new TreeMap<>(written);
-    types.forEach((type, codec) -> now.put(type, codec.schema()));
+    types.forEach((type, codec) -> now.put(type, codec.recordedSchema()));
     if (!now.equals(written)) {
       write(directory, now);
     }

@@ -8,6 +8,7 @@ import io.holdfast.value.MalformedValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -126,6 +127,23 @@ public final class FactCodec {
       components.putAll(state.components());
       schema.put(STATE, components);
     }
+    return schema;
+  }
+
+  /**
+   * The schema without the components that a later protocol has added. A host that goes back to its earlier version
+   * would refuse to start if it found them in the journal's directory.
+   */
+  public Map<String, Map<String, String>> recordedSchema() {
+    Map<String, Map<String, String>> schema = schema();
+    byClass.forEach((fact, named) -> {
+      RecordComponent[] components = fact.getRecordComponents();
+      for (int i = 0; i < components.length; i++) {
+        if (components[i].isAnnotationPresent(SinceProtocol.class)) {
+          schema.get(named.name.value()).remove(named.shape.names().get(i));
+        }
+      }
+    });
     return schema;
   }
 

@@ -151,7 +151,7 @@ public final class JournalBuilder implements Closeable {
 
   /** The form of the facts of a type. */
   public static Map<String, Map<String, String>> schemaOf(FactCodec type) {
-    return type.schema();
+    return type.recordedSchema();
   }
 
   /** Adds a session or its end, the schemas of a type, or a call that dropped an object. */
