@@ -14,7 +14,8 @@ record PairConversion(Class<?> type, Conversion first, Conversion second) implem
   /** An entry class of a user or a library is left to Jackson. */
   static boolean converts(Class<?> type, boolean reads) {
     return reads ? type == Map.Entry.class || type == SimpleEntry.class || type == SimpleImmutableEntry.class
-        : Map.Entry.class.isAssignableFrom(type) && type.getName().startsWith("java.");
+        : Map.Entry.class.isAssignableFrom(type)
+            && (type.getName().startsWith("java.") || type.getName().startsWith("jdk."));
   }
 
   @Override
