@@ -678,6 +678,14 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Vert.x brings it if Maven runs on Java 21 or later. -->
+                  <artifact>tools.jackson.core:jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/FastDoubleParser-*LICENSE</exclude>
+                    <exclude>META-INF/Schubfach-LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>io.netty:netty-transport-native-epoll:*:linux-aarch_64</artifact>
                   <excludes>
                     <exclude>META-INF/maven/**</exclude>
