@@ -9,6 +9,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.format.LogHead;
 import io.holdfast.kit.LongTest;
@@ -84,9 +85,9 @@ class DiskJournalTest extends JournalOnDisk {
   // ---------------------------------------------------------------- snapshots
 
   private void untilASnapshot() {
-    until("a snapshot", () -> {
+    until("exactly one snapshot", () -> {
       try {
-        return !files("snapshot\\.\\d+_\\d+").isEmpty() && files(".*unfinished").isEmpty();
+        return files("snapshot\\.\\d+_\\d+").size() == 1 && files(".*unfinished").isEmpty();
       } catch (IOException e) {
         return false;
       }
@@ -103,7 +104,6 @@ class DiskJournalTest extends JournalOnDisk {
     }
     untilASnapshot();
     stop(journal);
-    assertThat(files("snapshot\\..*")).as("snapshots").hasSize(1);
     assertThat(files(".*unfinished")).isEmpty();
     MemoryReplica back = new MemoryReplica();
     journal = start(small, back);
@@ -204,7 +204,7 @@ class DiskJournalTest extends JournalOnDisk {
     fill(journal, replica, "ann", 1, 5_000);
     untilASnapshot();
     stop(journal);
-    Path snapshot = files("snapshot\\..*").get(0);
+    Path snapshot = new LogFiles(directory).snapshot(); // a stop may leave the one before, which no start reads
     byte[] bytes = Files.readAllBytes(snapshot);
     bytes[bytes.length / 2] ^= 4;
     Files.write(snapshot, bytes);
