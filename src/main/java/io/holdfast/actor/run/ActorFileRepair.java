@@ -15,7 +15,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Rebuilds the {@link ActorFile} of a running table, after damage or for an erasure. All methods block. */
+/**
+ * Rebuilds the {@link ActorFile} of a running table from the journal, after damage or for an erasure. All methods
+ * block.
+ *
+ * <p>An actor or an entry that changes meanwhile is either still in the heap, which takes precedence over the file, or
+ * in a flush that the new file repeats. For everything else, the journal has what the old file had.
+ */
 @ApiStatus.Internal
 public final class ActorFileRepair {
   private static final long LONGEST_TURN_SECONDS = 30;
@@ -23,29 +29,27 @@ public final class ActorFileRepair {
   private ActorFileRepair() {
   }
 
-  /**
-   * Makes the file anew from the journal, if it is damaged. The actors go on meanwhile, as with a slow disk.
-   *
-   * <p>No flush runs during the rebuild. So an actor that changes stays in the heap, and the heap keeps each change of
-   * an entry. Both take precedence over the file. For everything else, the journal has what the file had.
-   */
+  /** Rebuilds a damaged file. Flushes to it could fail, so they wait, and the actors run as with a slow disk. */
   public static void rebuild(ActorTable table, Replica.StoredRecords journal) {
     if (table.file.isLost()) {
-      replace(table, journal);
+      table.file.whileUnchanged(() -> replace(table, journal));
     }
   }
 
-  /** As {@link #rebuild}, also for an intact file: its free blocks and its outdated actors have removed data. */
+  /** Also rebuilds an intact file, whose free blocks and outdated actors have removed data. Its flushes continue. */
   public static void rewrite(ActorTable table, Replica.StoredRecords journal) {
     table.indexes.whenCurrent(Future::succeededFuture); // the heap, too, lets go of the rows of removed states
-    if (table.file.isLost() || table.file.flushIfBegun()) {
+    if (table.file.isLost()) {
+      rebuild(table, journal);
+    } else if (table.file.flushIfBegun()) {
       replace(table, journal);
     }
   }
 
   private static void replace(ActorTable table, Replica.StoredRecords journal) {
     ActorFile file = table.file;
-    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk(), Map.of());
+    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk().withOwnWriter(),
+        Map.of());
     copy.file.indexes.follow(table.classes::whenSchemasChange);
     try {
       file.replace(() -> {
@@ -62,7 +66,7 @@ public final class ActorFileRepair {
       });
       table.isReadableAgain();
     } finally {
-      copy.close();
+      copy.close().toCompletionStage().toCompletableFuture().join();
     }
   }
 

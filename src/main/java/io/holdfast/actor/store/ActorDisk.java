@@ -118,6 +118,12 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
         scratch.spillBytes() < JournalOptions.DEFAULT_SPILL_BYTES ? () -> 0 : new SpareHeap());
   }
 
+  /** Returns this disk for a file that is being rebuilt. Its writes must not delay those that calls wait for. */
+  public ActorDisk withOwnWriter() {
+    return new ActorDisk(space, idleBytes, mostLoaded, reader, thread("actor-rebuild"), never -> { }, heapBytes,
+        spareBytes);
+  }
+
   private static Executor thread(String name) {
     return new ThreadPoolExecutor(0, 1, THREAD_IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         JournalThreads.named(name));

@@ -77,7 +77,7 @@ public final class ActorFile {
   }
 
   /** @param after null if the actor was removed */
-  private record Change(String name, long incarnation, IdleActor after) {
+  record Change(String name, long incarnation, IdleActor after) {
   }
 
   public final IndexRows indexes = new IndexRows(this);
@@ -90,6 +90,7 @@ public final class ActorFile {
   private final Object flushing = new Object();
   private final AtomicBoolean isUpkeepPlanned = new AtomicBoolean();
   private final Set<String> endedReminders = new HashSet<>(); // keys that the file may still have; guarded by flushing
+  private FlushLog flushLog; // null unless a replacement is being built; guarded by flushing
   private long dataBytes; // as the disk was told; this and the next: guarded by flushing
   private boolean isBusy; // whether there was a flush since upkeep began last
   private volatile Path path; // this and the next two: changed under opening; null until they are needed
@@ -198,6 +199,9 @@ public final class ActorFile {
         failed(e);
         ofEntries.end(false);
         throw e;
+      }
+      if (flushLog != null) {
+        flushLog.append(batch, ofEntries);
       }
       written(batch);
       ofEntries.end(true);
@@ -405,15 +409,27 @@ public final class ActorFile {
     return mayHaveAll;
   }
 
-  /** Replaces the file with one that is made while no flush runs. See {@code ActorFileRepair.rebuild}. */
+  /** Replaces the file with a rebuilt one, which also gets what is flushed meanwhile. See {@code ActorFileRepair}. */
   public void replace(Supplier<ActorFile> rebuild) {
-    synchronized (flushing) {
-      mayHaveAll = true;
-      entries.takeOver(true);
-      ActorFile rebuilt = rebuild.get();
-      rebuilt.whileUnchanged(() -> afterReads(() -> exchange(rebuilt)));
-      flush();
+    try (FlushLog meanwhile = new FlushLog(this)) {
+      whileUnchanged(() -> {
+        mayHaveAll = true;
+        entries.takeOver(true);
+        flushLog = meanwhile;
+      });
+      try {
+        ActorFile rebuilt = rebuild.get();
+        meanwhile.catchUp(rebuilt, () -> rebuilt.whileUnchanged(() -> {
+          afterReads(() -> exchange(rebuilt));
+          rebuilt.entries.forgotten().forEach(entries::forget);
+        }));
+      } finally {
+        whileUnchanged(() -> flushLog = null);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
     }
+    flush();
   }
 
   /** Writes all changes so far, if there is a file or will be one. Returns whether there is. */

@@ -332,6 +332,15 @@ public final class EntryStore {
       this.toPurge = toPurge;
     }
 
+    Map<Space, SpaceChanges> changes() {
+      return changes;
+    }
+
+    /** Returns the spaces of which {@link #write} has removed the last entries. */
+    List<Space> purged() {
+      return toPurge.subList(0, purged);
+    }
+
     /** Blocks. @param setter of a key in the file, to null to remove it */
     void write(ActorMaps open, BiConsumer<byte[], byte[]> setter) {
       new TreeMap<>(changes).forEach((space, own) -> {
