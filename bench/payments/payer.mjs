@@ -1,5 +1,5 @@
 // The client of payments.py: payer.mjs holdfast HOST:PORT KEY, postgres URL MODULES, or floor PORT.
-// Each line of its input is a round, or asks for the books. It answers each with a line. All lines are JSON.
+// Each line of its input is a round, fills the ledgers, or asks for the books. It answers each with a line of JSON.
 import { randomUUID } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createConnection } from 'node:net';
@@ -15,6 +15,12 @@ async function holdfast(address, key) {
   return {
     pay: (account, idempotencyKey, merchant, cents, note, isBooked) =>
       host.actor('account', account).with({ idempotencyKey })[isBooked ? 'order' : 'pay'](merchant, cents, note),
+    async fill(accounts, lines) {
+      let next = 0;
+      await Promise.all(Array.from({ length: 64 }, async () => {
+        while (next < accounts) await host.actor('account', `a${next++}`).fill(lines);
+      }));
+    },
     async received() {
       let cents = 0;
       for await (const { state } of host.states('merchant')) cents += state.cents;
@@ -34,10 +40,14 @@ async function holdfast(address, key) {
 function postgres(connectionString, modules) {
   const { Pool } = createRequire(`${modules}/`)('pg');
   const pool = new Pool({ connectionString, max: CONNECTIONS, idleTimeoutMillis: 0 });
+  pool.on('error', () => {}); // a killed server drops the idle connections
   const number = async (text) => Number((await pool.query({ text, rowMode: 'array' })).rows[0][0]);
   return {
     pay: (account, key, merchant, cents, note) =>
       pool.query({ name: 'pay', text: 'SELECT pay($1, $2, $3, $4, $5)' }, [account, key, merchant, cents, note]),
+    fill: (accounts, lines) => pool.query(`
+      INSERT INTO account SELECT 'a' || n, 0, ${lines} FROM generate_series(0, ${accounts - 1}) n;
+      INSERT INTO ledger SELECT id, generate_series(1, lines), 'm0', 0, gen_random_uuid() FROM account`),
     received: () => number('SELECT sum(cents) FROM merchant'),
     spent: async () => ({
       cents: await number('SELECT sum(spent) FROM account'),
@@ -86,12 +96,19 @@ async function round({ inFlight, accounts, merchants, seconds, payments }) {
     if (performance.now() - end > PATIENCE_MS) throw new Error('the merchants do not have what the accounts have paid');
   }
   const took = (performance.now() - start) / 1_000;
-  const p99 = Float64Array.from(latencies).sort()[Math.floor(latencies.length * 0.99)];
-  return { payments: latencies.length, seconds: took, p99 };
+  const sorted = Float64Array.from(latencies).sort();
+  const p99 = sorted[Math.floor(sorted.length * 0.99)];
+  return { payments: sorted.length, seconds: took, p99, longest: sorted.at(-1) };
+}
+
+async function fill({ accounts, lines }) {
+  await bank.fill(accounts, lines);
+  return acknowledged.payments += accounts * lines;
 }
 
 for await (const line of createInterface({ input: process.stdin })) {
   const asked = JSON.parse(line);
-  console.log(JSON.stringify(asked === 'books' ? { acknowledged, spent: await bank.spent() } : await round(asked)));
+  console.log(JSON.stringify(asked === 'books' ? { acknowledged, spent: await bank.spent() }
+    : await (asked.lines ? fill : round)(asked)));
 }
 process.exit();

@@ -21,6 +21,7 @@ class Round(NamedTuple):
     p99_ms: float
     processor_us: float  # this and the next: of the servers, for each payment
     written_bytes: float
+    longest_ms: float
 
 
 class Side:
@@ -34,6 +35,10 @@ class Side:
         print(json.dumps(request), file=self._client.stdin, flush=True)
         return json.loads(self._client.stdout.readline() or sys.exit("the client of %s has failed" % self.name))
 
+    def fill(self, lines: int) -> None:
+        """Gives each account a past."""
+        self._ask({"accounts": self._accounts, "lines": lines})
+
     def round(self, in_flight: int = IN_FLIGHT, merchants: int = MERCHANTS, **length: float) -> Round:
         """Its length is given in seconds or in payments."""
         processor_s, written = self.server.processor_s(), self.server.written_bytes()
@@ -41,8 +46,8 @@ class Side:
         count = done["payments"]
         self.payments += count
         made = Round(count / done["seconds"], done["p99"], (self.server.processor_s() - processor_s) * 1e6 / count,
-                     (self.server.written_bytes() - written) / count)
-        print("%-12s %2d in flight, up to payment %7d: %6.0f/s, p99 %5.1f ms, %4.0f µs, %5.0f bytes"
+                     (self.server.written_bytes() - written) / count, done["longest"])
+        print("%-12s %2d in flight, up to payment %7d: %6.0f/s, p99 %5.1f ms, %4.0f µs, %5.0f bytes, longest %.0f ms"
               % (self.name, in_flight, self.payments, *made), file=sys.stderr)
         return made
 

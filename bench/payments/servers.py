@@ -12,7 +12,7 @@ import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import Any, Iterator, NamedTuple, Optional
+from typing import Any, Callable, Iterator, NamedTuple, Optional
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
@@ -23,6 +23,19 @@ JAVA_ACTORS = ["--classpath", str(ROOT / "target/bench"), "--actors", "io.holdfa
 class Server(NamedTuple):
     address: list[str]  # the arguments of payer.mjs
     pids: list[int]
+    start_again: Optional[Callable[[], int]] = None  # of a single server: waits until it is ready, and gives its pid
+
+    def kill_and_start(self) -> float:
+        """Returns the seconds of the start."""
+        assert self.start_again
+        for stat in list(self._read("stat")):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(int(stat.split()[0]), signal.SIGKILL)
+        os.waitpid(self.pids[0], 0)
+        time.sleep(1)  # PostgreSQL refuses to start while a child still has its shared memory
+        began = time.monotonic()
+        self.pids[:] = [self.start_again()]
+        return time.monotonic() - began
 
     def processor_s(self) -> float:
         return sum(int(ticks) for stat in self._read("stat")
@@ -71,7 +84,7 @@ def _log(stack: contextlib.ExitStack) -> Any:
 
 
 def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[str]] = JAVA_ACTORS,
-             heap: str = "1g", build: Path = ROOT) -> Server:
+             heap: str = "1g", build: Path = ROOT, partitions: int = 1) -> Server:
     """Without actors, one worker process runs those in Python. The address is the leader's."""
     data, key = _directory(stack), secrets.token_hex()
     env = dict(os.environ, HOLDFAST_AUTHKEY=key, PYTHONPATH=str(build / "clients/python"),
@@ -80,9 +93,10 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
     (data / "secret").write_text(secrets.token_hex())
     processes = []
     for number, member in enumerate(members):
-        cluster = [] if hosts == 1 else [
+        cluster = [] if hosts == partitions == 1 else [
             "--cluster", member, "--join", ",".join(members), "--expect", hosts, "--cluster-secret-file",
-            data / "secret", "--cluster-event-bus-port", _free_port(), "--cluster-log-port", _free_port()]
+            data / "secret", "--cluster-event-bus-port", _free_port(), "--cluster-log-port", _free_port(),
+            "--partitions", partitions]
         processes.append(start(stack, [build / "holdfast", "serve", "--data", data / str(number), "--http", "off",
                                        "--bridge", "127.0.0.1:0", "--python", "127.0.0.1:0", *(actors or []), *cluster],
                                env=env, stderr=_log(stack)))
@@ -95,7 +109,15 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
         processes.append(start(stack, [build / "holdfast", "worker", "payment_actors", "--bridge", "--at", leader,
                                        "--processes", 1], signal.SIGTERM, env=env, cwd=HERE, stderr=_log(stack)))
         _ready(processes[-1])
-    return Server(["holdfast", leader, key], [process.pid for process in processes])
+
+    def start_again() -> int:
+        command = list(processes[0].args)
+        command[command.index("--bridge") + 1] = leader
+        process = start(stack, command, env=env, stderr=_log(stack))
+        _ready(process)
+        return int(process.pid)
+
+    return Server(["holdfast", leader, key], [process.pid for process in processes], start_again)
 
 
 def floor(stack: contextlib.ExitStack) -> Server:
@@ -118,13 +140,14 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
     if os.getuid() == 0:  # PostgreSQL does not run as root
         options["user"] = "nobody"
         shutil.chown(data, "nobody")
-    pids = []
+    pids: list[int] = []
+    ports: dict[str, int] = {}
 
     def run(program: str, *arguments: Any, **more: Any) -> str:
         return str(subprocess.check_output([programs / program, *arguments], text=True, **options, **more))
 
     def serve(name: str, *settings: str) -> str:
-        port = _free_port()
+        port = ports.setdefault(name, _free_port())
         server = start(stack, [programs / "postgres", "-D", name, "-h", "127.0.0.1", "-p", port, "-k", "",
                                "--shared_buffers=256MB", *settings], signal.SIGQUIT, **options)
         pids.append(server.pid)
@@ -135,6 +158,10 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
             time.sleep(0.1)
         return url
 
+    def start_again() -> int:
+        serve("primary")
+        return pids[-1]
+
     (data / "password").write_text(password)
     run("initdb", "-D", "primary", "-U", "bench", "--pwfile=password", "-A", "scram-sha-256", "--no-locale",
         "--no-sync")
@@ -143,4 +170,4 @@ def postgres(stack: contextlib.ExitStack, standbys: int = 0, tables: Path = HERE
         run("pg_basebackup", "-d", primary, "-D", "standby%d" % number, "--write-recovery-conf", "--checkpoint=fast")
         serve("standby%d" % number)
     run("psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", primary, input=tables.read_text())
-    return Server(["postgres", primary, str(modules)], pids)
+    return Server(["postgres", primary, str(modules)], pids, start_again)

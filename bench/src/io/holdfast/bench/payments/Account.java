@@ -10,4 +10,7 @@ public interface Account {
 
   /** The merchant also {@linkplain Merchant#book books} this payment. */
   Future<Long> order(String merchant, long cents, String note);
+
+  /** Appends so many lines without an amount. */
+  Future<Long> fill(int lines);
 }

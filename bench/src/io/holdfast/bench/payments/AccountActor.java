@@ -4,6 +4,7 @@ import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
 import io.holdfast.actor.Strict;
 import io.vertx.core.Future;
+import java.util.UUID;
 
 /** A payment changes the state, appends an entry and sends a message. */
 @Strict
@@ -31,6 +32,15 @@ public class AccountActor extends Actor<AccountActor.State> implements Account {
   public Future<Long> order(String merchant, long cents, String note) {
     send(Merchant.class, merchant, Merchant::book, "today", cents);
     return spend(new Line(merchant, cents, note));
+  }
+
+  @Override
+  public Future<Long> fill(int lines) {
+    for (long line = state().lines() + 1; line <= state().lines() + lines; line++) {
+      ledger.put(line, new Line("m0", 0, UUID.randomUUID().toString()));
+    }
+    setState(new State(state().spent(), state().lines() + lines));
+    return Future.succeededFuture(state().spent());
   }
 
   private Future<Long> spend(Line line) {
