@@ -38,6 +38,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directory of a node in a cluster, and the entry to its core. The core has one state for each partition, the
@@ -46,7 +48,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class ClusterDirectory implements Directory {
+  private static final Logger logger = LoggerFactory.getLogger(ClusterDirectory.class);
   private static final long LOOK_WHILE_STARTING_MS = 50;
+  private static final long WARN_WHILE_STARTING_MS = 60_000;
 
   private final ReplicatedLog log; // of partition 0; null if this node cannot vote
   private final Membership members;
@@ -68,6 +72,7 @@ public final class ClusterDirectory implements Directory {
   private final Balancer balancer;
   private final ClusterControl control;
   private final ClusterBackups backups;
+  private long obstructedLooks;
 
   /** Gives the sender's anonymous objects that those of the receiver, or its clients, refer to. */
   @Message.Topic("name.needed")
@@ -167,8 +172,7 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
     division.look();
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
-    if (leadership.leader() != null && peers.haveMet() && firstVoters.isUpToDate() && division.hasBegun()
-        && layouts.isLatest() && hasPartitions()) {
+    if (leadership.leader() != null && peers.haveMet() && warnIfLasting(obstacle()).isEmpty()) {
       classes.started();
       firstVoters.started();
       ready.tryComplete();
@@ -177,14 +181,32 @@ public final class ClusterDirectory implements Directory {
     }
   }
 
-  /** The next step of a rolling restart relies on this host, so it also waits for copies that are missing. */
-  private boolean hasPartitions() {
-    if (!cores.incomplete(balancer.placement()).isEmpty()) {
-      return false;
+  /**
+   * What keeps a node that has found its cluster from being ready. The next step of a rolling restart relies on this
+   * host, so it also waits for copies that are missing.
+   */
+  private Optional<String> obstacle() {
+    if (!firstVoters.isUpToDate()) {
+      return Optional.of("it has not caught up with " + cores.describe(List.of(0)));
+    } else if (!division.hasBegun() || !layouts.isLatest()) {
+      return Optional.of("the leader has not told it how the cluster is divided");
+    }
+    List<Integer> incomplete = cores.incomplete(balancer.placement());
+    if (!incomplete.isEmpty()) {
+      return Optional.of("it has not caught up with " + cores.describe(incomplete));
     }
     cores.caughtUp();
     boolean movesNothing = cores.hasFormerBalancer() || !layout().founders().isEmpty() && peers.hasWaitedLongEnough();
-    return movesNothing || balancer.placement().comingTo(peers.self().voter()).isEmpty();
+    List<Integer> coming = movesNothing ? List.of() : balancer.placement().comingTo(peers.self().voter());
+    return coming.isEmpty() ? Optional.empty() : Optional.of("it is about to get copies of the partitions " + coming);
+  }
+
+  private Optional<String> warnIfLasting(Optional<String> obstacle) {
+    if (obstacle.isPresent() && ++obstructedLooks % (WARN_WHILE_STARTING_MS / LOOK_WHILE_STARTING_MS) == 0) {
+      logger.warn("this host is not ready, because {}. If that does not change, check the links to the leaders that "
+          + "'holdfast cluster status' names", obstacle.get());
+    }
+    return obstacle;
   }
 
   /** While this node starts: says how far it has read its copies. Empty if it waits for others. On any thread. */

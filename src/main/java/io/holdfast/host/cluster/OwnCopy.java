@@ -55,6 +55,20 @@ final class OwnCopy {
     return now != null ? OptionalInt.of(now.percentRead()) : isChanging() ? OptionalInt.of(0) : OptionalInt.empty();
   }
 
+  /** How far the copy is, for an operator. */
+  String position() {
+    ReplicatedLog now = log;
+    if (isChanging() || now == null) {
+      return isChanging() ? "its copy is being opened" : "it has no copy";
+    }
+    List<ReplicatedLog.Voter> voters = now.voters();
+    return voters.stream().filter(voter -> voter.id().equals(now.id())).findAny()
+        .map(own -> voters.stream().filter(ReplicatedLog.Voter::owns).findAny()
+            .map(leader -> "its commit index is " + own.index() + ", and the leader's is " + leader.index())
+            .orElse("it hears from no leader"))
+        .orElse("it has no vote yet");
+  }
+
   Optional<String> problem() {
     ReplicatedLog now = log;
     return now != null && now.isVoter() ? now.problem() : Optional.ofNullable(failure);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ final class PartitionCores implements Peers.Own {
   private static final long RETURN_MS = 200;
   /** A host that has handed over is mostly about to stop, so it is given no work for this long. */
   private static final long REST_MS = 30_000;
+  private static final int MOST_DESCRIBED = 3;
 
   private final PartitionCore.Node node;
   private final BooleanSupplier hasStarted;
@@ -86,6 +88,13 @@ final class PartitionCores implements Peers.Own {
       return core.copy.isChanging()
           || (node.peers().hasWaitedLongEnough() ? isBehind && group.spare() >= 0 : isBehind || !isLed);
     }).map(core -> core.index).toList();
+  }
+
+  /** Names the first few of these partitions, and says how far their copies here are. */
+  String describe(List<Integer> partitions) {
+    return partitions.stream().limit(MOST_DESCRIBED)
+        .map(partition -> "partition " + partition + " (" + get(partition).copy.position() + ")")
+        .collect(Collectors.joining(", ", "", partitions.size() > MOST_DESCRIBED ? " and others" : ""));
   }
 
   /** Whether a version leads partition 0 that knows neither of classes, nor of hosts that stand in. */
