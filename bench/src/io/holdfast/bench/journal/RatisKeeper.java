@@ -1,6 +1,5 @@
 package io.holdfast.bench.journal;
 
-import io.holdfast.journal.single.LoneMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

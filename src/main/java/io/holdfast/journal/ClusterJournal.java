@@ -4,12 +4,16 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.MissingDependency;
 import io.holdfast.journal.DiskJournal.Surroundings;
 import io.holdfast.journal.files.CommittedEntries;
+import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.LogHeap;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
+import io.holdfast.journal.files.SegmentFile;
+import io.holdfast.journal.files.VoterFiles;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.PastEntries;
@@ -21,8 +25,11 @@ import io.holdfast.journal.raft.VoterAddresses;
 import io.holdfast.journal.raft.VoterLog;
 import io.holdfast.journal.raft.VoterRepairs;
 import io.holdfast.journal.raft.VoterServer;
+import io.holdfast.journal.single.LogShortener;
+import io.holdfast.journal.single.LoneLog;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.Eraser;
+import io.holdfast.journal.snapshot.FollowerSnapshots;
 import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Shrinkage;
 import io.holdfast.journal.write.JournalThreads;
@@ -46,6 +53,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -72,6 +80,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   private static final long MEASURE_EVERY_MS = 3_000;
 
   private final JournalDisk disk;
+  private final LogHeap heap; // of all partitions
   private final JournalLock lock;
   private final String host;
   /** Opens and closes the log. */
@@ -94,12 +103,18 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
 
   ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
       JournalDirectory directory) {
-    this(options, surroundings, host, directory, null,
-        disk -> new VoterServer(disk, new InetSocketAddress(host, port), identity));
+    this(options, surroundings, host, port, identity, directory, new LogHeap(Runtime.getRuntime().maxMemory()));
+  }
+
+  ClusterJournal(JournalOptions options, Surroundings surroundings, String host, int port, ClusterIdentity identity,
+      JournalDirectory directory, LogHeap heap) {
+    this(options, surroundings, host, directory, null, heap,
+        disk -> new VoterServer(disk, heap.open(), new InetSocketAddress(host, port), identity));
   }
 
   private ClusterJournal(JournalOptions options, Surroundings surroundings, String host, JournalDirectory directory,
-      ClusterJournal first, Function<JournalDisk, VoterServer> voter) {
+      ClusterJournal first, LogHeap heap, Function<JournalDisk, VoterServer> voter) {
+    this.heap = heap;
     this.host = host;
     this.first = first;
     disk = surroundings.disk(options, Protocol.OWN.least());
@@ -111,8 +126,8 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
     checkpoints = new Checkpoints(disk, () -> Checkpoints.writerOf(file, true));
     disk.scratch().whenLost(repair::lostScratch);
     partitions = new PartitionJournals(disk.options(), other -> new ClusterJournal(
-        new JournalOptions(disk.options(), other.path()), surroundings, host, other, this,
-        its -> new VoterServer(its, server)));
+        new JournalOptions(disk.options(), other.path()), surroundings, host, other, this, heap,
+        its -> new VoterServer(its, heap.open(), server)));
   }
 
   /** As {@link #open(JournalOptions, Surroundings, String, int, ClusterIdentity)}, at any free port. */
@@ -161,6 +176,10 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
             : List.of());
       }
       partitions.lookAtDisk();
+      if (first == null) {
+        heap.expect(1 + partitions.stored().size());
+        shortenLoneLog();
+      }
       measure();
       port = server.start(id(), forgetter -> new VoterLog(disk, replica, server, handOver, repair, checkpoints,
           forgetter, this::noteVote));
@@ -178,6 +197,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
         } else if (shrinkage.callsForSnapshot() && server.info().isPresent()) {
           server.shorten();
         } else {
+          server.snapshotIfDue();
           checkpoints.makeWay();
           server.following().ifPresent(checkpoints::writeIfDue);
         }
@@ -215,6 +235,30 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
     } else {
       DurableFiles.createDirectories(files.directory().getParent());
     }
+  }
+
+  /** A host that was alone may have more entries than Ratis can index in the heap. Replaces them with a snapshot. */
+  private void shortenLoneLog() throws IOException {
+    LogFiles files = disk.files();
+    List<SegmentFile> segments = files.segments();
+    if (segments.isEmpty() || segments.get(segments.size() - 1).first() - segments.get(0).first() <= heap.mostEntries()
+        || !new VoterFiles(files).latestVoters().equals(List.of(id()))) { // else some may not be committed
+      return;
+    }
+    log.info("the log in {} is too long for the heap of a voter, so a snapshot is written first", files.directory());
+    replica.begin();
+    EntryReplay replay = new EntryReplay(files, replica::replay, read -> { });
+    replay.snapshot();
+    LoneLog.replayRest(replay);
+    try {
+      new FollowerSnapshots(disk, LogHeap.unlimited(), replica, replay, checkpoints, () -> false).write();
+    } catch (IOException e) {
+      log.warn("that snapshot failed ({}), so this host may need a larger heap (-Xmx)", String.valueOf(e.getCause()));
+      return;
+    }
+    CompletableFuture<Void> shortened = new CompletableFuture<>();
+    new LogShortener(files, disk.snapshotter()).run(() -> shortened.complete(null));
+    shortened.join();
   }
 
   @Override

@@ -8,28 +8,26 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.JournalLock;
-import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.LogHeap;
 import io.holdfast.journal.files.PartitionFiles;
 import io.holdfast.journal.files.SchemaFile;
 import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.files.SegmentWriter;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.LogHead;
-import io.holdfast.journal.format.MalformedRecord;
 import io.holdfast.journal.format.PastEntries;
 import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.RecordCodec;
-import io.holdfast.journal.single.LogReplay;
 import io.holdfast.journal.single.LogShortener;
 import io.holdfast.journal.single.LogWriter;
+import io.holdfast.journal.single.LoneLog;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.snapshot.Scrubber;
 import io.holdfast.journal.snapshot.Snapshots;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.RecordQueue;
-import io.holdfast.system.DurableFiles;
 import io.holdfast.system.LogBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -62,8 +60,6 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private static final Logger log = LoggerFactory.getLogger(DiskJournal.class);
   private static final long TELL_PROGRESS_MS = 1_000;
   private static final long LONGEST_CLOSE_MS = 5_000;
-  private static final long ROOMY_HEAP_BYTES = 768L << 20;
-  private static final int MOST_HEAP_FOR_EACH_BYTE = 16;
 
   private final JournalDisk disk;
   private final JournalLock lock;
@@ -79,7 +75,6 @@ public class DiskJournal implements Journal, Eraser.Provider {
   private volatile Scrubber scrubber; // likewise
   private volatile Eraser eraser; // likewise
   private LogWriter writer; // null until the journal has been read; used by the starting thread
-  private LogReplay reading; // null once Ratis is closed; used by the starting thread
 
   /**
    * The environment of a journal.
@@ -159,31 +154,24 @@ public class DiskJournal implements Journal, Eraser.Provider {
     };
     try {
       if (!readCheckpoint(replica, read)) {
-        readAll(replica, read, isTight(bytes, Runtime.getRuntime().maxMemory()));
+        readAll(replica, read);
       }
     } finally {
       telling.cancel(false);
-      starter.execute(this::closeRatis); // meanwhile, the host already serves calls
     }
     file.begin(disk.options().getDirectory());
     replica.own();
   }
 
-  /** Ratis would read the whole log. Nobody else has written since, so the host goes on in the same term without it. */
+  /** Nobody else has written since the checkpoint, so the host continues in the same term. */
   private boolean readCheckpoint(Replica replica, LongConsumer read) throws IOException {
     EntryReplay replay = new EntryReplay(disk.files(), replica::replay, read);
     TermIndex[] last = {null};
     if (checkpoints.restore(replica, replay, false, found -> last[0] = lastAfter(found)) == null) {
       return false;
     }
-    try {
-      replay.rest();
-    } catch (MalformedRecord e) {
-      throw new BadJournal("entry " + (replay.last() + 1) + " of the log cannot be read: " + e.getMessage()
-          + ". Run 'holdfast journal check'", e);
-    }
-    writer = new LogWriter(SegmentWriter.after(last[0].getIndex(), disk.files()), last[0].getTerm(), new Written());
-    continueLog(last[0].getTerm(), replay, replica);
+    LoneLog.replayRest(replay);
+    continueLog(last[0], replay, replica);
     return true;
   }
 
@@ -202,37 +190,18 @@ public class DiskJournal implements Journal, Eraser.Provider {
     return last;
   }
 
-  private void readAll(Replica replica, LongConsumer read, boolean twice) throws IOException, InterruptedException {
+  private void readAll(Replica replica, LongConsumer read) throws IOException {
     disk.files().prepare(file.begun());
     disk.room().look();
-    reading = twice ? new LogReplay(disk.files(), record -> { }, more -> { })
-        : new LogReplay(disk.files(), replica::replay, read);
-    long term = reading.run();
-    long last = reading.getLastAppliedTermIndex().getIndex();
-    EntryReplay replayed = reading.replayed();
-    if (!DurableFiles.canMoveOpenFiles(disk.files().directory())) {
-      closeRatis(); // the writer replaces the segment that Ratis has open
-    }
-    writer = new LogWriter(SegmentWriter.after(last, disk.files()), term, new Written());
-    if (twice) {
-      closeRatis();
-      JournalWalk.replay(disk.files(), last, entry -> { }, replica::replay, read);
-    }
-    continueLog(term, replayed, replica);
+    EntryReplay replay = new EntryReplay(disk.files(), replica::replay, read);
+    continueLog(LoneLog.open(disk.files(), replay), replay, replica);
   }
 
-  /**
-   * Ratis keeps three segments of the log in the heap, which a running host has for its objects. Where that may matter,
-   * they are restored only after Ratis is closed.
-   */
-  private static boolean isTight(long journalBytes, long heapBytes) {
-    return heapBytes < ROOMY_HEAP_BYTES && journalBytes > heapBytes / MOST_HEAP_FOR_EACH_BYTE;
-  }
-
-  private void continueLog(long term, EntryReplay replayed, Replica replica) throws IOException {
+  private void continueLog(TermIndex last, EntryReplay replayed, Replica replica) throws IOException {
+    writer = new LogWriter(SegmentWriter.after(last.getIndex(), disk.files()), last.getTerm(), new Written());
     disk.head().follow(replayed.protocol(), replayed.numbers());
-    RecordQueue waiting = disk.queue(term, writer);
-    snapshots = new Snapshots(disk, replayed, replica, waiting, checkpoints,
+    RecordQueue waiting = disk.queue(last.getTerm(), writer);
+    snapshots = new Snapshots(disk, LogHeap.unlimited(), replayed, replica, waiting, checkpoints,
         new LogShortener(disk.files(), disk.snapshotter())::run);
     scrubber = new Scrubber(disk, replica, new LoneRepairs());
     eraser = new Eraser(disk, replica, new LoneRepairs(), checkpoints);
@@ -310,13 +279,6 @@ public class DiskJournal implements Journal, Eraser.Provider {
           + "changes are safe")) {
         log.error("the journal accepts no more writes", why);
       }
-    }
-  }
-
-  private void closeRatis() {
-    if (reading != null) {
-      reading.closeRatis();
-      reading = null; // frees its memory
     }
   }
 
@@ -464,7 +426,6 @@ public class DiskJournal implements Journal, Eraser.Provider {
     }
     disk.stop();
     checkpoints.close();
-    closeRatis();
     boolean ended = disk.snapshotter().awaitTermination(LONGEST_CLOSE_MS, TimeUnit.MILLISECONDS);
     if (writer != null && !writer.close(LONGEST_CLOSE_MS) || !ended) {
       throw new IOException("the disk of " + disk.options().getDirectory()

@@ -14,6 +14,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.journal.MemoryReplica.Diary;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.LogHeap;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.Protocol;
@@ -23,6 +24,7 @@ import io.holdfast.journal.raft.SlowLink;
 import io.holdfast.journal.raft.VoterServer;
 import io.holdfast.journal.raft.VoterSettings;
 import io.holdfast.journal.write.ReplicatedLog.Phase;
+import io.holdfast.journal.write.VoterIds;
 import io.holdfast.kit.BitFlips;
 import io.holdfast.kit.Filler;
 import io.holdfast.kit.LogLines;
@@ -39,13 +41,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
@@ -76,12 +82,14 @@ class ClusterJournalTest {
   private final List<Path> disks = new ArrayList<>();
   private long said;
   private long snapshotBytes = 64 << 20;
+  private long heapBytes = 1 << 30;
 
   @TempDir
   Path directory;
 
   private final class Voter {
     private final MemoryReplica replica = new MemoryReplica();
+    private final LogHeap heap = new LogHeap(heapBytes);
     private final Path disk;
     private final ClusterJournal journal;
     private volatile long believedRoom = -1; // what it takes for the room on its disk; negative for the truth
@@ -94,9 +102,10 @@ class ClusterJournalTest {
       this.disk = disk;
       JournalOptions options = new JournalOptions(disk.resolve("journal")).setReserveBytes(1_000)
           .setSnapshotBytes(snapshotBytes);
-      journal = ClusterJournal.open(options, new DiskJournal.Surroundings(
+      journal = new ClusterJournal(options, new DiskJournal.Surroundings(
           System::currentTimeMillis, () -> believedRoom < 0 ? disk.toFile().getUsableSpace() : believedRoom,
-          Runnable::run, progress -> { }), "127.0.0.1", port, identity);
+          Runnable::run, progress -> { }), "127.0.0.1", port, identity, JournalDirectory.open(options.getDirectory()),
+          heap);
       voters.add(this);
       await(journal.start(replica), "a start");
     }
@@ -162,9 +171,13 @@ class ClusterJournalTest {
 
   /** At whichever voter owns the log, again if that changes. */
   private void append(JournalRecord record) {
+    append(() -> owner().journal.current(), record);
+  }
+
+  private void append(Supplier<Journal> leader, JournalRecord record) {
     CompletableFuture<Void> stored = new CompletableFuture<>();
     while (!stored.isDone()) {
-      Future<Void> attempt = owner().journal.current().append(record, Runnable::run);
+      Future<Void> attempt = leader.get().append(record, Runnable::run);
       if (attempt.toCompletionStage().toCompletableFuture().handle((done, failure) -> failure == null)
           .orTimeout(DEADLINE_S, TimeUnit.SECONDS).join()) {
         stored.complete(null);
@@ -233,6 +246,92 @@ class ClusterJournalTest {
     await(former.journal.begin("the cluster", List.of()), "its log, once more");
     say(1);
     awaitCopy(former);
+  }
+
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void oneFollowerAtATimeWritesASnapshotAndTheLeaderSeesItLag() throws Exception {
+    snapshotBytes = 100_000;
+    start(3);
+    List<Voter> followers = voters.stream().filter(voter -> !voter.owns()).toList();
+    followers.forEach(voter -> voter.replica.stalls = true);
+    say(100);
+    until("a snapshot that does not end", () -> followers.stream().anyMatch(voter -> voter.replica.hasStalled));
+    Voter writing = followers.get(followers.get(0).replica.hasStalled ? 0 : 1);
+    Voter waiting = followers.get(1 - followers.indexOf(writing));
+    say(10);
+    sayUntilCommittedAt(writing);
+    assertThat(waiting.replica.hasStalled).isFalse();
+    until("the lag of only one", () -> lag(writing) >= 13 && lag(waiting) == 0);
+    waiting.replica.stalls = false;
+    writing.replica.stalled.fail("the test ends this snapshot");
+    until("the other's snapshot, without a further entry", () -> hasSnapshot(waiting) && lag(writing) == 0);
+  }
+
+  private long lag(Voter follower) {
+    Map<String, Long> indexes = new HashMap<>();
+    owner().journal.voters().forEach(voter -> indexes.put(voter.id(), voter.index()));
+    return Collections.max(indexes.values()) - indexes.get(follower.journal.id());
+  }
+
+  /** Each entry has one record, as in a calm service. No log alone exceeds the budget. */
+  @Test
+  @StartsCluster(electionTimeoutMs = 1_500)
+  void allLogsOfAHostShareOneBudgetThoughAVoterAndABackupAreAway() throws Exception {
+    heapBytes = 1 << 20;
+    List<Voter> hosts = List.of(new Voter(Files.createDirectory(directory.resolve("a"))),
+        new Voter(Files.createDirectory(directory.resolve("b"))));
+    List<List<ClusterJournal>> partitions = IntStream.rangeClosed(1, 4).mapToObj(this::beginWithAbsentVoter).toList();
+    long most = hosts.get(0).heap.mostEntries();
+    for (List<ClusterJournal> copies : partitions) {
+      for (int i = 0; i < most / 2; i++) {
+        append(() -> {
+          until("a leader", () -> copies.stream().anyMatch(copy -> copy.ownTerm().isPresent()));
+          return copies.get(copies.get(0).ownTerm().isPresent() ? 0 : 1);
+        }, Records.said("nobody", 2, 1, "w".repeat(10_000)));
+      }
+    }
+    for (Voter host : hosts) {
+      until("short indexes, and few cached segments", () -> {
+        long entries = 0;
+        long segments = 0;
+        for (List<ClusterJournal> copies : partitions) {
+          entries += RatisHeap.indexedEntries(copies.get(hosts.indexOf(host)));
+          segments += RatisHeap.cachedSegments(copies.get(hosts.indexOf(host)));
+        }
+        return entries <= most && segments <= 2L * partitions.size();
+      });
+    }
+  }
+
+  private List<ClusterJournal> beginWithAbsentVoter(int partition) {
+    List<String> ids = Stream.concat(voters.stream().map(host -> host.journal.id()), Stream.of("absent"))
+        .map(host -> VoterIds.ofFounder(host, partition)).toList();
+    return voters.stream().map(host -> {
+      ClusterJournal copy = (ClusterJournal) await(host.journal.openPartition(partition, "the cluster",
+          ids.get(voters.indexOf(host))), "a partition");
+      await(copy.start(new MemoryReplica()).compose(started -> copy.begin("the cluster", ids)), "its log");
+      copy.retention().orElseThrow().keepFrom(0);
+      return copy;
+    }).toList();
+  }
+
+  @Test
+  void theLongLogOfASingleHostIsShortenedBeforeRatisReadsIt() throws Exception {
+    heapBytes = 64 << 10;
+    for (int run = 0; run < 2; run++) { // the second closes the segment
+      DiskJournal alone = DiskJournal.open(new JournalOptions(directory.resolve("journal")),
+          DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { }));
+      await(alone.start(new MemoryReplica()), "a start");
+      append(() -> alone, Records.made("ann", 1));
+      while (said < 100) {
+        append(() -> alone, Records.said("ann", 1, ++said, "hello"));
+      }
+      await(alone.close(), "the end");
+    }
+    Voter first = new Voter(directory);
+    assertThat(RatisHeap.indexedEntries(first.journal)).isLessThan(10);
+    assertThat(owner().diary()).hasSize(100);
   }
 
   private void sayUntilCommittedAt(Voter follower) {

@@ -38,6 +38,7 @@ public final class MemoryReplica implements Replica {
   volatile long captured; // facts, by all snapshots together
   volatile boolean stalls; // a snapshot that begins now never gets an object
   volatile boolean hasStalled;
+  final Promise<Optional<Captured>> stalled = Promise.promise(); // what such a snapshot waits for
   volatile boolean owned; // whether its host decides
 
   public MemoryReplica() {
@@ -117,7 +118,7 @@ public final class MemoryReplica implements Replica {
   public synchronized Capture capture() {
     if (stalls) {
       hasStalled = true;
-      return () -> Promise.<Optional<Captured>>promise().future();
+      return stalled::future;
     }
     Iterator<Diary> all = List.copyOf(diaries.values()).iterator();
     return () -> Future.succeededFuture(all.hasNext() ? Optional.of(captured(all.next())) : Optional.empty());

@@ -67,7 +67,7 @@ public final class EntryReplay {
   public void rest() throws IOException {
     for (SegmentFile segment : files.segments()) {
       if (segment.isOpen() || segment.last() > whole.getIndex()) {
-        segment.read(entry -> {
+        long read = segment.read(entry -> {
           TermIndex at = TermIndex.valueOf(entry.term(), entry.index());
           if (entry.records() == null) {
             passed(at);
@@ -75,6 +75,9 @@ public final class EntryReplay {
             entry(at, entry::records);
           }
         });
+        if (read < segment.last()) {
+          throw new MalformedRecord(segment.path() + " is damaged");
+        }
       }
     }
   }

@@ -33,6 +33,7 @@ public final class LogFiles {
 
   private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
+  private static final Pattern ANY_GROUP = Pattern.compile("\\p{XDigit}+(-\\p{XDigit}+){4}");
   private static final String UNFINISHED = ".unfinished";
   private static final int ATTEMPT_BYTES = 64 << 10;
 
@@ -237,7 +238,16 @@ public final class LogFiles {
       repairTornTail(from);
       new VoterFiles(this).repair();
     } else if (Files.isDirectory(directory)) {
-      deleteAll(directory); // Ratis could not read an incomplete log; it creates a new one
+      deleteAll(directory); // the log may be incomplete, so a new one is created
+    }
+  }
+
+  /** Refuses the log of another Raft group beside this one, because its data would be missing. */
+  public void requireNoOtherLog() throws IOException {
+    for (Path other : list(directory.getParent())) {
+      if (!other.equals(directory) && Files.isDirectory(other) && ANY_GROUP.matcher(name(other)).matches()) {
+        throw new IOException("there is an unknown log, " + other + "; Holdfast did not write it. Move it away");
+      }
     }
   }
 

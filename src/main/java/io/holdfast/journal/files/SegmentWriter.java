@@ -19,7 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Continues a log that Ratis has begun, in the format of Ratis ({@link SegmentFile}). An appended entry is on the disk
+ * Continues a log in the format of Ratis ({@link SegmentFile}). An appended entry is on the disk
  * when the call returns. Use it from one thread, and never again after a failure, because the contents of the disk are
  * then unknown.
  *
@@ -71,9 +71,8 @@ public final class SegmentWriter implements Closeable {
   }
 
   /**
-   * Continues after the last entry, with which Ratis began the owner's term and a new segment. Closing Ratis takes a
-   * second, and it then truncates the file that it has open. So this class copies the segment and replaces the original
-   * with the copy.
+   * Continues after the last entry, in a copy of the open segment that replaces the original. After a failed fsync, the
+   * system may show entries that it will never write, and copying writes them.
    *
    * @param last the index of that entry
    * @throws BadJournal if the log does not end with it

@@ -1,18 +1,20 @@
 package io.holdfast.journal.files;
 
 import io.holdfast.journal.BadJournal;
-import io.holdfast.journal.files.SegmentFile.Frame;
 import io.holdfast.journal.files.SegmentFile.RaftEntry;
 import io.holdfast.system.DurableFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The two small files that Ratis keeps beside the log: {@code raft-meta} has the term that a voter knows and its vote
  * in that term, {@code raft-meta.conf} has the voters. If the disk is full when one of them changes, Ratis replaces the
- * good file by an empty one. This class gives such files contents again, and writes those of an import.
+ * good file by an empty one. This class gives such files contents again, and writes them where Ratis does not run.
  */
 @ApiStatus.Internal
 public final class VoterFiles {
@@ -51,14 +53,79 @@ public final class VoterFiles {
    * @return that entry
    */
   public TermIndex begin(List<String> names) throws IOException {
-    LogEntryProto first = LogEntryProto.newBuilder().setTerm(1).setIndex(0).setConfigurationEntry(
-        RaftConfigurationProto.newBuilder().addAllPeers(names.stream()
+    DurableFiles.createDirectories(files.directory().resolve("sm"));
+    return beginAt(TermIndex.valueOf(1, 0), names);
+  }
+
+  /**
+   * Leaves the files as Ratis does after an election: a new segment begins with an entry of a new term, which names the
+   * voters. Creates the log if there is none. After a crash between any two steps, the log is intact.
+   *
+   * @return that entry
+   */
+  public TermIndex beginTerm(List<String> names) throws IOException {
+    TermIndex last = files.last();
+    if (last == null) {
+      return begin(names);
+    }
+    if (closeLastSegment() < last.getIndex()) { // the snapshot is ahead, and a log must have no gap
+      for (SegmentFile replaced : files.segments()) {
+        delete(replaced);
+      }
+    }
+    return beginAt(TermIndex.valueOf(Math.max(last.getTerm(), votedTerm().orElse(0)) + 1, last.getIndex() + 1), names);
+  }
+
+  /** Returns the index of the last entry in the segments. */
+  private long closeLastSegment() throws IOException {
+    List<SegmentFile> segments = files.segments();
+    if (segments.isEmpty()) {
+      return -1;
+    }
+    SegmentFile segment = segments.get(segments.size() - 1);
+    if (!segment.isOpen()) {
+      return segment.last();
+    }
+    long[] end = {0};
+    long last = segment.read(entry -> end[0] = entry.end());
+    if (Files.size(segment.path()) > 0 && !segment.verify(Long.MAX_VALUE).equals(OptionalLong.of(last))) {
+      throw BadJournal.ofDamage(segment.path() + " cannot be read after entry " + last); // only zeros may be cut off
+    } else if (last < segment.first()) {
+      delete(segment);
+    } else {
+      LogFiles.truncate(segment.path(), end[0]);
+      DurableFiles.rename(segment.path(), segment.path().resolveSibling(SegmentFile.closedName(segment.first(), last)));
+    }
+    return last;
+  }
+
+  private static void delete(SegmentFile segment) throws IOException {
+    Files.delete(segment.path());
+    LogFiles.sync(segment.path().getParent());
+  }
+
+  private TermIndex beginAt(TermIndex at, List<String> names) throws IOException {
+    LogEntryProto first = LogEntryProto.newBuilder().setTerm(at.getTerm()).setIndex(at.getIndex())
+        .setConfigurationEntry(RaftConfigurationProto.newBuilder().addAllPeers(names.stream()
             .map(name -> RaftPeer.newBuilder().setId(name).build().getRaftPeerProto()).toList())).build();
     DurableFiles.createDirectories(vote.getParent());
-    write(vote.resolveSibling(SegmentFile.openName(0)), SegmentFile.withOnly(first));
+    writeVote(at.getTerm());
+    write(vote.resolveSibling(SegmentFile.openName(at.getIndex())), SegmentFile.withOnly(first));
     write(voters, first.toByteArray());
-    writeVote(first.getTerm());
-    return TermIndex.valueOf(first);
+    return at;
+  }
+
+  /**
+   * Returns all who have a vote. Unlike {@link LogFiles#voters}, this includes both sides of a change that is under
+   * way, and a change that the log has but that was not applied. Empty if there is no log.
+   */
+  public List<String> latestVoters() throws IOException {
+    LogEntryProto applied = LogEntryProto.parseFrom(Files.exists(voters) ? Files.readAllBytes(voters) : new byte[0]);
+    LogEntryProto logged = votersInLog();
+    RaftConfigurationProto latest = (logged != null && logged.getIndex() > applied.getIndex() ? logged : applied)
+        .getConfigurationEntry();
+    return Stream.concat(latest.getPeersList().stream(), latest.getOldPeersList().stream())
+        .map(peer -> peer.getId().toStringUtf8()).distinct().toList();
   }
 
   private void writeVote(long term) throws IOException {
@@ -66,7 +133,7 @@ public final class VoterFiles {
   }
 
   public void repair() throws IOException {
-    if (!hasVote()) {
+    if (votedTerm().isEmpty()) {
       repairVote();
     }
     if (Files.size(voters) == 0) {
@@ -74,12 +141,13 @@ public final class VoterFiles {
     }
   }
 
-  private boolean hasVote() throws IOException {
+  private OptionalLong votedTerm() throws IOException {
     Properties contents = new Properties();
     try (Reader reader = Files.newBufferedReader(vote, StandardCharsets.UTF_8)) {
       contents.load(reader);
     }
-    return contents.getProperty(TERM, "").matches("\\d{1,18}") && contents.containsKey(VOTE);
+    return contents.getProperty(TERM, "").matches("\\d{1,18}") && contents.containsKey(VOTE)
+        ? OptionalLong.of(Long.parseLong(contents.getProperty(TERM))) : OptionalLong.empty();
   }
 
   /**
@@ -100,39 +168,37 @@ public final class VoterFiles {
 
   /** Ratis writes the voters down when it applies the entry that names them, so the log still has that entry. */
   private void repairVoters() throws IOException {
-    List<SegmentFile> segments = files.segments();
-    byte[] latest = null;
-    for (int i = segments.size() - 1; i >= 0 && latest == null; i--) {
-      latest = latestVoters(segments.get(i));
-    }
+    LogEntryProto latest = votersInLog();
     if (latest == null) {
       throw new BadJournal(voters + " has lost its contents, and the log does not say who votes. Nothing was changed; "
           + "restore the file from a backup, or remove this host from the cluster and add it again with an empty data "
           + "directory");
     }
-    write(voters, latest);
+    write(voters, latest.toByteArray());
     log.warn("{} had lost its contents, because the disk was full; they were taken from the log", voters);
   }
 
-  private static byte[] latestVoters(SegmentFile segment) throws IOException {
-    byte[] bytes = Files.readAllBytes(segment.path());
-    byte[][] latest = {null};
-    segment.scan(entry -> {
-      LogEntryProto own = entry.records() == null ? raftEntry(bytes, entry) : LogEntryProto.getDefaultInstance();
-      if (own.hasConfigurationEntry()) {
-        latest[0] = own.toByteArray();
+  /** The last entry of the log that names the voters; null if there is none. */
+  private LogEntryProto votersInLog() throws IOException {
+    List<SegmentFile> segments = files.segments();
+    for (int i = segments.size() - 1; i >= 0; i--) {
+      Deque<RaftEntry> latestFirst = new ArrayDeque<>();
+      segments.get(i).read(entry -> {
+        if (entry.records() == null) {
+          latestFirst.push(entry);
+        }
+      });
+      for (RaftEntry entry : latestFirst) {
+        try (InputStream in = Files.newInputStream(segments.get(i).path())) {
+          in.skipNBytes(entry.at());
+          LogEntryProto ofRaft = LogEntryProto.parseDelimitedFrom(in);
+          if (ofRaft.hasConfigurationEntry()) {
+            return ofRaft;
+          }
+        }
       }
-    });
-    return latest[0];
-  }
-
-  private static LogEntryProto raftEntry(byte[] segment, RaftEntry entry) {
-    Frame frame = Frame.at(segment, Math.toIntExact(entry.at()));
-    try {
-      return LogEntryProto.parseFrom(ByteBuffer.wrap(segment, frame.from(), frame.length()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("an entry was readable a moment ago", e);
     }
+    return null;
   }
 
   private static void write(Path file, byte[] contents) throws IOException {

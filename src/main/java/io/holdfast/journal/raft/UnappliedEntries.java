@@ -20,9 +20,14 @@ import org.slf4j.LoggerFactory;
 final class UnappliedEntries {
   private static final Logger log = LoggerFactory.getLogger(UnappliedEntries.class);
   /** By itself Ratis looks at its cache once for each segment, and then evicts at most one that is not applied. */
-  private static final long EVICT_EVERY_BYTES = 1 << 20;
+  private static final int EVICTIONS_PER_SEGMENT = 8;
 
   private final AtomicLong bytes = new AtomicLong();
+  private final long evictEveryBytes;
+
+  UnappliedEntries(long segmentBytes) {
+    evictEveryBytes = segmentBytes / EVICTIONS_PER_SEGMENT;
+  }
 
   /** Does not block. */
   void forget(RaftServer.Division own, LogEntryProto entry) {
@@ -37,10 +42,10 @@ final class UnappliedEntries {
   /**
    * After a start, Ratis evicts no segment behind the snapshot until it has closed another one, so a replay would keep
    * the whole log in the heap. But a committed entry is on this disk, and the segments before it are closed there. Does
-   * not block.
+   * not block. A leader needs this, too, or it would keep each full segment until the next one is full.
    */
   void evictAfter(RaftLog entries, LogEntryProto entry) {
-    if (bytes.addAndGet(entry.getSerializedSize()) >= EVICT_EVERY_BYTES) {
+    if (bytes.addAndGet(entry.getSerializedSize()) >= evictEveryBytes) {
       bytes.set(0);
       try {
         ((RaftLogIndex) field(field(entries, "fileLogWorker"), "safeCacheEvictIndex"))

@@ -68,14 +68,14 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   private final Executor worker;
   private final Runnable whenVoter;
   private final AtomicBoolean hasFailed = new AtomicBoolean(); // Ratis reports each write after the first, too
-  private final UnappliedEntries unapplied = new UnappliedEntries();
+  private final UnappliedEntries unapplied;
   private final AtomicLong bytesReplayed = new AtomicLong();
   private final Object replaying = new Object(); // a checkpoint of a follower has it, too
   private final AtomicReference<CompletableFuture<Boolean>> askedReplay = new AtomicReference<>();
   private EntryReplay replay;
-  private FollowerSnapshots snapshots;
+  private volatile FollowerSnapshots snapshots; // null before the first replay
   private boolean unreadable;
-  private boolean hasOwned; // since the replay began, so that the replica is not what was replayed
+  private volatile boolean hasOwned; // since the replay began, so that the replica is not what was replayed
   private volatile boolean isClosed;
   private volatile RaftLog entries; // null until it is needed
   private volatile SnapshotInfo latest; // null if there is none
@@ -93,6 +93,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     files = disk.files();
     this.replica = replica;
     this.server = server;
+    unapplied = new UnappliedEntries(server.heap().segmentBytes());
     this.handOver = handOver;
     this.repair = repair;
     this.checkpoints = checkpoints;
@@ -136,9 +137,11 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
       bytesReplayed.addAndGet(more);
       checkpoints.count(more);
     });
-    snapshots = new FollowerSnapshots(disk, replica, replay, checkpoints, server.transport().candidacy()::mayLead);
+    snapshots = new FollowerSnapshots(disk, server.heap(), replica, replay, checkpoints,
+        server.transport().candidacy()::mayLead);
     if (checkpoints.restore(replica, replay, isSameLog, any -> { }) == null) {
       replay.snapshot();
+      snapshots.count();
     }
   }
 
@@ -255,15 +258,36 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
         now.snapshots().written(own, TermIndex.valueOf(entry));
       } else {
         replay.entry(entry);
-        if (lastOnDisk() != RaftLog.INVALID_LOG_INDEX) { // else the log is being closed
-          unapplied.evictAfter(entries, entry);
-        }
-        if (!isAhead() && snapshots.isDue()) {
-          server.shorten();
-        }
+        countForSnapshot();
+      }
+      if (lastOnDisk() != RaftLog.INVALID_LOG_INDEX) { // else the log is being closed
+        unapplied.evictAfter(entries, entry);
       }
     });
     return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  private void countForSnapshot() {
+    if (!isAhead()) {
+      snapshots.count();
+      snapshotIfDue();
+    }
+  }
+
+  /** Has a follower write a snapshot soon, if it is time for one. Callable from any thread. */
+  void snapshotIfDue() {
+    if (follows() && snapshots.isDue(server.transport().reports().hasPermit())) {
+      server.shorten();
+    }
+  }
+
+  /** See {@link FollowerReports}. Callable from any thread. */
+  boolean wantsPermit() {
+    return follows() && snapshots.wantsPermit();
+  }
+
+  private boolean follows() {
+    return snapshots != null && !hasOwned && !isClosed;
   }
 
   /** Never throws: Ratis would close the log without telling anybody, or spin for ever if it is being closed. */
@@ -294,6 +318,8 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
           replica.disown();
           replica.begin();
         }
+      } else if (!hasOwned) {
+        countForSnapshot();
       }
     });
   }
@@ -312,7 +338,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
     hasOwned = true;
     disk.head().follow(replay.protocol(), replay.numbers());
     owner = new Ownership(division(), new ReplicatedLog.Term(newTerm, server.transport().candidacy().phases()), disk,
-        handOver, queue -> new Snapshots(disk, replay, replica, queue, checkpoints, done -> {
+        handOver, queue -> new Snapshots(disk, server.heap(), replay, replica, queue, checkpoints, done -> {
           server.shorten();
           done.run();
         }));
@@ -331,6 +357,7 @@ public final class VoterLog extends BaseStateMachine implements StateMachineStor
   @Override
   public void close() throws IOException {
     isClosed = true;
+    server.heap().setEntries(0);
     Optional.ofNullable(askedReplay.get()).ifPresent(asked -> asked.complete(false));
     replica.logClosed();
     super.close();

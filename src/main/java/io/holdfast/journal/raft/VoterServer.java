@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.files.CacheEviction;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.LogHeap;
 import io.holdfast.journal.snapshot.Checkpoints;
 import io.holdfast.journal.write.JournalThreads;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
@@ -51,6 +52,7 @@ public final class VoterServer {
   private static final long LONGEST_CLOSE_MS = 15_000;
 
   private final JournalDisk disk;
+  private final LogHeap.Account heap;
   private final VoteGuard guard = new VoteGuard(VoterSettings.leastElectionMs(), System::nanoTime, this::lastOnDisk);
   private final ArrivingSnapshot arriving;
   private final VoterTransport transport;
@@ -62,15 +64,17 @@ public final class VoterServer {
   private volatile boolean isClosing;
 
   /** @param address where this voter listens; with port 0 at any free one */
-  public VoterServer(JournalDisk disk, InetSocketAddress address, ClusterIdentity identity) {
+  public VoterServer(JournalDisk disk, LogHeap.Account heap, InetSocketAddress address, ClusterIdentity identity) {
     this.disk = disk;
+    this.heap = heap;
     arriving = new ArrivingSnapshot(disk.files(), disk.room(), this::replaysSnapshot, System::nanoTime);
     transport = new VoterTransport(address, identity, guard, arriving, VoterAddresses::of);
   }
 
   /** For another partition, at the port of partition 0. */
-  public VoterServer(JournalDisk disk, VoterServer first) {
+  public VoterServer(JournalDisk disk, LogHeap.Account heap, VoterServer first) {
     this.disk = disk;
+    this.heap = heap;
     arriving = new ArrivingSnapshot(disk.files(), disk.room(), this::replaysSnapshot, System::nanoTime);
     transport = new VoterTransport(first.transport, guard, arriving);
   }
@@ -82,7 +86,7 @@ public final class VoterServer {
    * @return the port
    */
   public int start(String id, Function<Executor, VoterLog> logs) throws IOException {
-    server = VoterSettings.voter(id, disk.files().directory().getParent(), transport, group -> {
+    server = VoterSettings.voter(id, disk.files().directory().getParent(), heap.segmentBytes(), transport, group -> {
       voterLog = logs.apply(forgetter);
       return voterLog;
     });
@@ -93,6 +97,10 @@ public final class VoterServer {
 
   public VoterTransport transport() {
     return transport;
+  }
+
+  LogHeap.Account heap() {
+    return heap;
   }
 
   public VoteGuard guard() {
@@ -149,6 +157,7 @@ public final class VoterServer {
       Map<String, Long> indexes = new HashMap<>();
       division.getCommitInfos().forEach(commit ->
           indexes.put(commit.getServer().getId().toStringUtf8(), commit.getCommitIndex()));
+      indexes.replaceAll(transport.reports()::applied);
       return division.getRaftConf().getAllPeers().stream().map(RaftPeer::getId).map(id ->
           new Voter(id.toString(), id.equals(owner), indexes.getOrDefault(id.toString(), -1L))).toList();
     }).orElse(List.of());
@@ -209,6 +218,13 @@ public final class VoterServer {
     return Optional.ofNullable(voterLog).map(VoterLog::following);
   }
 
+  /** Called regularly, because a follower's snapshot may become due, or be permitted, while no entries come. */
+  public void snapshotIfDue() {
+    if (info().isPresent()) {
+      voterLog.snapshotIfDue();
+    }
+  }
+
   /** Has Ratis ask {@link VoterLog#takeSnapshot} for the latest snapshot, and delete what it replaces. */
   public void shorten() {
     reply(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(self, server.getId(), GROUP,
@@ -243,6 +259,7 @@ public final class VoterServer {
 
   /** Ratis waits for ever for a disk that hangs. It may still write then, so the directory stays locked. */
   public void close() throws IOException, InterruptedException {
+    heap.close();
     if (server == null) {
       return;
     }

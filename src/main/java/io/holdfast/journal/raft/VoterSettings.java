@@ -33,8 +33,6 @@ public final class VoterSettings {
   private static final TimeDuration LONGEST_ARRIVAL = TimeDuration.valueOf(60, TimeUnit.SECONDS);
   /** Both sides have several copies of a part in the heap, and Ratis would send 16 MiB at once. */
   private static final SizeInBytes PART_OF_SNAPSHOT = SizeInBytes.valueOf("256KB");
-  /** Ratis keeps the latest segments in the heap, and a host may have dozens of partitions. */
-  private static final SizeInBytes SEGMENT_OF_PARTITION = SizeInBytes.valueOf("2MB");
 
   private VoterSettings() {
   }
@@ -56,13 +54,9 @@ public final class VoterSettings {
    * steps down. That is never needed: the others depose an owner that is away, and its lease ends by the clock. Each
    * log reads it again, as the time for which a former owner asks for no votes. That must be short.
    */
-  static RaftServer voter(String id, Path directory, VoterTransport transport, StateMachine.Registry logs)
-      throws IOException {
-    RaftProperties settings = voter(directory);
-    if (!transport.isOfFirstPartition()) {
-      RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SEGMENT_OF_PARTITION);
-      RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, SEGMENT_OF_PARTITION);
-    }
+  static RaftServer voter(String id, Path directory, long segmentBytes, VoterTransport transport,
+      StateMachine.Registry logs) throws IOException {
+    RaftProperties settings = voter(directory, segmentBytes);
     return RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(id)).setProperties(settings)
         .setParameters(transport.parameters()).setStateMachineRegistry(group -> {
           RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings,
@@ -71,8 +65,8 @@ public final class VoterSettings {
         }).build();
   }
 
-  static RaftProperties voter(Path directory) {
-    RaftProperties settings = RatisSettings.common(directory);
+  static RaftProperties voter(Path directory, long segmentBytes) {
+    RaftProperties settings = RatisSettings.of(directory, segmentBytes);
     settings.set(RaftConfigKeys.Rpc.TYPE_KEY, VoterTransport.OfVoters.class.getName());
     int leastMs = leastElectionMs();
     int mostMs = leastMs * MOST_ELECTION_MS / LEAST_ELECTION_MS;

@@ -97,6 +97,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
   private final ScheduledExecutorService watchdog =
       Executors.newSingleThreadScheduledExecutor(JournalThreads.named("voter-watchdog"));
   private final Candidacy candidacy;
+  private final FollowerReports reports = new FollowerReports(this::sendsEntriesTo);
   private final VoterListener.Addressee inbox = new VoterListener.Addressee(this::answer, this::closed);
   private final VoterTransport first; // that of partition 0, which has the listener; null if this is it
   private volatile Runnable whenSnapshotIsRejected = () -> { };
@@ -131,12 +132,21 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
     candidacy = new Candidacy(guard, this::division, this::connectAhead, watchdog);
   }
 
-  boolean isOfFirstPartition() {
+  private boolean isOfFirstPartition() {
     return first == null;
   }
 
   Candidacy candidacy() {
     return candidacy;
+  }
+
+  FollowerReports reports() {
+    return reports;
+  }
+
+  private boolean sendsEntriesTo(String voter) {
+    OtherVoter other = others.get(voter);
+    return other != null && other.heartbeats().hasAppender();
   }
 
   /** From now on, or no longer, Ratis makes a division: who asks for it meanwhile would have to wait. */
@@ -236,7 +246,16 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-    return AppendEntriesReplyProto.parseFrom(ask(FrameKind.ENTRIES, request.getServerRequest(), request));
+    String voter = request.getServerRequest().getReplyId().toStringUtf8();
+    try {
+      AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
+          ask(FrameKind.ENTRIES, request.getServerRequest(), reports.withPermit(voter, request)));
+      reports.replied(voter, reply);
+      return reply;
+    } catch (IOException e) {
+      reports.revokePermit(voter);
+      throw e;
+    }
   }
 
   /** The task runs when a voter fails to take the last part of a snapshot, as it does if the snapshot is damaged. */
@@ -316,9 +335,12 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
         AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.body());
         RaftServer.Division own = addressee(entries.getServerRequest());
         candidacy.heard();
+        reports.received(entries);
+        long committed = own.getInfo().getLifeCycleState().isRunning() // else it may have no log yet
+            ? own.getRaftLog().getLastCommittedIndex() : -1;
         return ((RaftServerAsynchronousProtocol) own) // saves a thread
             .appendEntriesAsync(entries).thenCompose(reply -> guard.allows(reply)
-                ? CompletableFuture.completedFuture(reply)
+                ? CompletableFuture.completedFuture(withReport(reply, own, committed))
                 : CompletableFuture.failedFuture(new IOException("the disk does not have the entry yet")));
       }
       case VOTE -> {
@@ -339,6 +361,12 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       }
       default -> throw new IOException(request.kind() + " is no request");
     }
+  }
+
+  private static AppendEntriesReplyProto withReport(AppendEntriesReplyProto reply, RaftServer.Division own,
+      long committed) {
+    return FollowerReports.withReport(reply, committed, own.getInfo().getLastAppliedIndex(),
+        own.getStateMachine() instanceof VoterLog following && following.wantsPermit());
   }
 
   private InstallSnapshotReplyProto install(InstallSnapshotRequestProto part, RaftServer.Division own)

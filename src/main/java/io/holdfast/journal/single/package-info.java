@@ -1,2 +1,2 @@
-/** The log of a host that is alone. Ratis reads it at the start; then Holdfast writes it. */
+/** The log of a host that is alone. It has Ratis's format, but Holdfast reads and writes it. */
 package io.holdfast.journal.single;

@@ -3,6 +3,7 @@ package io.holdfast.journal.snapshot;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalDisk;
+import io.holdfast.journal.files.LogHeap;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
@@ -13,41 +14,77 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The snapshots of a voter that follows. It replays nothing while it writes one, which takes seconds for each gigabyte.
- * So it gives the snapshot up when it may have to lead. Belongs to the thread that replays.
+ * So it waits for the leader's permit, which one follower has at a time, and gives the snapshot up when it may have to
+ * lead. Belongs to the thread that replays, except for {@link #isDue} and {@link #wantsPermit}.
  */
 @ApiStatus.Internal
 public final class FollowerSnapshots {
   private static final long LOOK_EVERY_MS = 10;
 
   private final JournalDisk disk;
+  private final LogHeap.Account heap;
   private final Replica replica;
   private final EntryReplay replayed;
   private final Checkpoints checkpoints;
   private final BooleanSupplier mayLead;
+  private volatile boolean isWaiting;
+  private volatile boolean hasBegun;
+  // guarded by this:
+  private long snapshotBytes;
+  private long bytes; // of the log after that snapshot
+  private long entries;
   private long triedBytes; // the size of the log at the latest try
   private long triedEntries; // likewise
 
   /** @param mayLead whether there is an election, or this voter has won one */
-  public FollowerSnapshots(JournalDisk disk, Replica replica, EntryReplay replayed, Checkpoints checkpoints,
-      BooleanSupplier mayLead) {
+  public FollowerSnapshots(JournalDisk disk, LogHeap.Account heap, Replica replica, EntryReplay replayed,
+      Checkpoints checkpoints, BooleanSupplier mayLead) {
     this.disk = disk;
+    this.heap = heap;
     this.replica = replica;
     this.replayed = replayed;
     this.checkpoints = checkpoints;
     this.mayLead = mayLead;
   }
 
-  /** Whether it is time for a snapshot. If so, this counts as a try. */
-  public boolean isDue() {
+  /** Takes note of what has been replayed. */
+  public synchronized void count() {
+    snapshotBytes = replayed.snapshotBytes();
+    bytes = replayed.bytes();
+    entries = replayed.entries();
+    heap.setEntries(entries - triedEntries);
+  }
+
+  /**
+   * Whether it is time for a snapshot. If so, this counts as a try. An overdue snapshot needs no permit: another
+   * follower may hang, and leaders of earlier versions give none.
+   */
+  public synchronized boolean isDue(boolean hasPermit) {
+    boolean hasRoom = disk.room().forCalls();
     // A full disk does not wait for the size of the latest snapshot: most of its data may have been removed since.
-    long dueBytes = Snapshots.dueAfter(disk, disk.room().forCalls() ? replayed.snapshotBytes() : 0);
-    boolean due = (replayed.bytes() - triedBytes >= dueBytes
-        || replayed.entries() - triedEntries >= Snapshots.MOST_ENTRIES) && !mayLead.getAsBoolean();
-    if (due) {
-      triedBytes = replayed.bytes();
-      triedEntries = replayed.entries();
+    long dueBytes = Snapshots.dueAfter(disk, hasRoom ? snapshotBytes : 0);
+    long excessBytes = bytes - triedBytes - dueBytes;
+    boolean isNeeded = (excessBytes >= 0 || heap.isDue()) && !mayLead.getAsBoolean();
+    boolean begins = isNeeded && (hasPermit || !hasRoom || excessBytes >= dueBytes / 2 || heap.isOverdue());
+    if (begins) {
+      hasBegun = true;
+      triedBytes = bytes;
+      triedEntries = entries;
+      heap.setEntries(0);
     }
-    return due;
+    isWaiting = isNeeded && !begins;
+    return begins;
+  }
+
+  /** Whether a snapshot waits for the permit, or is being written. */
+  public boolean wantsPermit() {
+    return isWaiting || hasBegun;
+  }
+
+  private synchronized void forgetTry() {
+    triedBytes = 0;
+    triedEntries = 0;
+    count();
   }
 
   /**
@@ -61,9 +98,17 @@ public final class FollowerSnapshots {
 
   /** Writes a snapshot of what was replayed. Blocks until it is complete or given up. */
   public void write() throws IOException {
+    hasBegun = true;
+    try {
+      writeUnlessLeading();
+      forgetTry(); // one that was abandoned is due again after the election
+    } finally {
+      hasBegun = false;
+    }
+  }
+
+  private void writeUnlessLeading() throws IOException {
     if (replayed.whole().getIndex() < 0 || mayLead.getAsBoolean()) {
-      triedBytes = 0;
-      triedEntries = 0;
       return;
     }
     SnapshotRun run = new SnapshotRun(disk, replica, Future::succeededFuture, position());
@@ -83,8 +128,6 @@ public final class FollowerSnapshots {
       disk.faults().snapshotFailed(written.cause(), written.cause() instanceof SnapshotRun.NoRoom);
       throw new IOException("gave up a snapshot; the log continues without it", written.cause());
     }
-    triedBytes = 0; // one that was abandoned is due again after the election
-    triedEntries = 0;
     if (written.succeeded()) {
       replayed.replacedBy(written.result());
       checkpoints.outdate();

@@ -8,6 +8,7 @@ import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalWalk;
+import io.holdfast.journal.files.LogHeap;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.RecordQueue;
@@ -32,12 +33,6 @@ import org.slf4j.event.Level;
  */
 @ApiStatus.Internal
 public final class Snapshots {
-  /**
-   * Ratis keeps about 200 bytes of heap for each entry of a log. A log that may grow as large as a snapshot with a long
-   * queue would fill the heap with those.
-   */
-  static final long MOST_ENTRIES = Runtime.getRuntime().maxMemory() / 1_024;
-
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
   private static final int REST = 10;
@@ -49,6 +44,7 @@ public final class Snapshots {
   private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
 
   private final JournalDisk disk;
+  private final LogHeap.Account heap;
   private final DiskRoom room;
   private final Replica replica;
   private final RecordQueue queue;
@@ -75,9 +71,10 @@ public final class Snapshots {
    * @param replayed what was read before
    * @param shortener deletes what a new snapshot replaces, then runs what it was given
    */
-  public Snapshots(JournalDisk disk, EntryReplay replayed, Replica replica, RecordQueue queue, Checkpoints checkpoints,
-      Consumer<Runnable> shortener) throws IOException {
+  public Snapshots(JournalDisk disk, LogHeap.Account heap, EntryReplay replayed, Replica replica, RecordQueue queue,
+      Checkpoints checkpoints, Consumer<Runnable> shortener) throws IOException {
     this.disk = disk;
+    this.heap = heap;
     room = disk.room();
     this.replica = replica;
     this.queue = queue;
@@ -89,6 +86,7 @@ public final class Snapshots {
     whole = replayed.whole();
     bytes = replayed.bytes(); // otherwise many short runs would make an endless log
     entries = replayed.entries();
+    heap.setEntries(entries);
     grown = bytes > 0;
     Path latest = disk.files().snapshot();
     snapshotBytes = latest == null ? 0 : Files.size(latest);
@@ -197,9 +195,9 @@ public final class Snapshots {
     }
     bytes += batch.entry().length;
     records += batch.records();
-    entries++;
+    heap.setEntries(++entries);
     grown = true;
-    if ((isWanted || bytes >= dueAfter(disk, snapshotBytes) || entries >= MOST_ENTRIES
+    if ((isWanted || bytes >= dueAfter(disk, snapshotBytes) || heap.isDue()
         || records / (1 + snapshotBytes / LARGE_SNAPSHOT_BYTES) / stretch(disk, snapshotBytes)
             >= disk.options().getSnapshotRecords())
         && queue.isOpen() && busy.compareAndSet(false, true)) {
@@ -207,6 +205,7 @@ public final class Snapshots {
       bytes = 0;
       records = 0;
       entries = 0;
+      heap.setEntries(0);
       make();
     }
     checkpoints.count(batch.entry().length);
@@ -222,6 +221,9 @@ public final class Snapshots {
     checkpoints.makeWay();
     checkpoints.writeIfDue(ofCheckpoints);
     queue.goOn();
+    if (heap.isDue() && !isWanted) { // this log may be idle, while others need the heap
+      writeSoon();
+    }
     boolean mayFit = grown && !room.forCalls() && room.forLess() || neededBytes > 0 && room.bytes() >= neededBytes;
     boolean hasRested = System.nanoTime() - restUntilNs >= 0;
     if ((mayFit && hasRested || grown && !busy.get() && neededBytes == 0 && shrinkage.callsForSnapshot())

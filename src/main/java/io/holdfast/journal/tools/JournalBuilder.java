@@ -17,7 +17,7 @@ import io.holdfast.journal.format.Protocol;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
-import io.holdfast.journal.single.LogReplay;
+import io.holdfast.journal.single.LoneLog;
 import io.holdfast.journal.write.VoterIds;
 import io.holdfast.system.DurableFiles;
 import io.holdfast.system.WorkDirectory;
@@ -110,7 +110,7 @@ public final class JournalBuilder implements Closeable {
     JournalLock.take(DurableFiles.createPrivateDirectory(unfinished)).close(); // leaves the file that exports lock
     for (int partition = 0; partition < logs.length; partition++) {
       Path its = Files.createDirectories(PartitionFiles.of(unfinished, partition));
-      String voter = voter(LogReplay.FOUNDER, partition);
+      String voter = voter(LoneLog.FOUNDER, partition);
       (layout.isDivided() ? new JournalFile(node, true, layout.cluster(), voter) : JournalFile.alone(node, true))
           .write(its);
       LogFiles files = new LogFiles(its);

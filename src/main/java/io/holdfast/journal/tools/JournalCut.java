@@ -1,6 +1,7 @@
 package io.holdfast.journal.tools;
 
 import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.files.EntryReplay;
 import io.holdfast.journal.files.JournalWalk;
 import io.holdfast.journal.files.JournalWalk.Location;
 import io.holdfast.journal.files.LogFiles;
@@ -13,11 +14,10 @@ import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.StoredRecord.Turn;
-import io.holdfast.journal.single.LogReplay;
+import io.holdfast.journal.single.LoneLog;
 import io.holdfast.system.DurableFiles;
 import io.holdfast.system.WorkDirectory;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -108,18 +109,11 @@ public final class JournalCut {
     if (!canStart || records.isEmpty() && numbers.isEmpty()) {
       return false;
     }
-    LogReplay replay = new LogReplay(files, record -> { }, read -> { });
-    long term;
-    try {
-      term = replay.run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the command was interrupted");
-    } finally {
-      replay.closeRatis();
-    }
-    LogHead head = new LogHead(replay.replayed().protocol(), numbers.orElse(replay.replayed().numbers()));
-    try (SegmentWriter log = SegmentWriter.after(replay.getLastAppliedTermIndex().getIndex(), files)) {
+    EntryReplay replay = new EntryReplay(files, record -> { }, read -> { });
+    TermIndex first = LoneLog.open(files, replay);
+    long term = first.getTerm();
+    LogHead head = new LogHead(replay.protocol(), numbers.orElse(replay.numbers()));
+    try (SegmentWriter log = SegmentWriter.after(first.getIndex(), files)) {
       for (int from = 0; from == 0 || from < records.size(); from += RECORDS_PER_ENTRY) {
         RecordOutput entry = Entry.begin(0, term, head);
         records.subList(from, Math.min(records.size(), from + RECORDS_PER_ENTRY))

@@ -21,7 +21,8 @@ public interface ReplicatedLog extends Journal {
   /**
    * How far a voter is.
    *
-   * @param index the last entry that it is known to have; -1 if only the leader knows
+   * @param index its commit index; -1 if only the leader knows. At the leader, a follower whose replay lags has its
+   *     applied index instead
    */
   record Voter(String id, boolean owns, long index) {
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot, and the entries behind it. {@code LogReplayTest} has more about entries. */
+/** A snapshot, and the entries behind it. {@code LoneLogTest} has more about entries. */
 class EntryReplayTest {
   @TempDir
   private Path directory;
@@ -87,7 +87,8 @@ class EntryReplayTest {
     JournalDisk disk = new JournalDisk(new JournalOptions(directory), new LogHead(1, 0), () -> Long.MAX_VALUE,
         Runnable::run);
     replay.entry(entry(3, 0, records(3, 900, Records.made("ann", 1))));
-    new FollowerSnapshots(disk, replica, replay, new Checkpoints(disk, () -> ""), () -> false).write();
+    new FollowerSnapshots(disk, LogHeap.unlimited(), replica, replay, new Checkpoints(disk, () -> ""), () -> false)
+        .write();
     disk.stop();
     EntryReplay next = new EntryReplay(files, record -> { }, bytes -> { });
     assertThat(next.snapshot()).isEqualTo(TermIndex.valueOf(3, 0));

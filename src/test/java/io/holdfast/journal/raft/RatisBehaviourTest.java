@@ -77,7 +77,7 @@ class RatisBehaviourTest {
           .getFlushIndex()));
       transport = new VoterTransport(new InetSocketAddress("127.0.0.1", 0), IDENTITY, guard, null,
           other -> silent || other.equals(cannotReach) ? null : VoterAddresses.of(other));
-      server = VoterSettings.voter(id, directory.resolve(id), transport, any -> new State());
+      server = VoterSettings.voter(id, directory.resolve(id), 8 << 20, transport, any -> new State());
       server.start();
       InetSocketAddress address = new InetSocketAddress("127.0.0.1", transport.getInetSocketAddress().getPort());
       if (bytesPerSecond > 0) {

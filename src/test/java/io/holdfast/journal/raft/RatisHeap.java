@@ -3,6 +3,7 @@ package io.holdfast.journal.raft;
 import io.holdfast.journal.ClusterJournal;
 import java.lang.reflect.Field;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What Ratis holds for a journal. */
@@ -17,6 +18,11 @@ public final class RatisHeap {
   /** Counts the closed segments whose entries are in the heap. */
   public static long cachedSegments(ClusterJournal journal) throws ReflectiveOperationException {
     return (long) invoke(invoke(division(journal).getRaftLog(), "getRaftLogCache"), "getCachedSegmentNum");
+  }
+
+  public static long indexedEntries(ClusterJournal journal) throws ReflectiveOperationException {
+    RaftLog entries = division(journal).getRaftLog();
+    return entries.getNextIndex() - entries.getStartIndex();
   }
 
   private static Object invoke(Object owner, String method) throws NoSuchMethodException {

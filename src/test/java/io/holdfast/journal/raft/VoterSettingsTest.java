@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class VoterSettingsTest {
   private static List<Long> electionTimeoutsMs() {
-    RaftProperties settings = VoterSettings.voter(Path.of("unused"));
+    RaftProperties settings = VoterSettings.voter(Path.of("unused"), 1 << 20);
     return List.of(Rpc.timeoutMin(settings).getDuration(), Rpc.timeoutMax(settings).getDuration());
   }
 
@@ -24,7 +24,8 @@ class VoterSettingsTest {
 
   @Test
   void aSnapshotTravelsInPartsOfWhichASmallHeapHoldsSeveralCopies() {
-    assertThat(Appender.snapshotChunkSizeMax(VoterSettings.voter(Path.of("unused"))).getSize()).isLessThan(1 << 20);
+    assertThat(Appender.snapshotChunkSizeMax(VoterSettings.voter(Path.of("unused"), 1 << 20)).getSize())
+        .isLessThan(1 << 20);
   }
 
   @Test

@@ -1,6 +1,5 @@
-package io.holdfast.journal.single;
+package io.holdfast.bench.journal;
 
-import io.holdfast.journal.raft.VoterTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -20,13 +19,11 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The transport of a Raft group with one member: it sends nothing and opens no port. Ratis creates it by its name, so
- * it must be public. Groups of several members use {@link VoterTransport}.
+ * it must be public.
  */
-@ApiStatus.Internal
 public final class LoneMember implements RpcType, ServerFactory, RaftServerRpc {
   @Override
   public String name() {
