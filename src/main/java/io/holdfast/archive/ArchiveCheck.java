@@ -42,7 +42,9 @@ public final class ArchiveCheck {
   public Findings run() throws IOException {
     archive.requireBackups();
     readManifests();
-    List<Blob> blobs = rounds.stream().flatMap(Round::blobs).distinct().toList();
+    long needs = archive.latest().map(latest -> latest.kept().needs()).orElse(0L);
+    // The parts of a snapshot may expire before the manifest that names them.
+    List<Blob> blobs = rounds.stream().flatMap(Round::blobs).filter(blob -> blob.round() >= needs).distinct().toList();
     long bytes = blobs.stream().mapToLong(Blob::bytes).sum();
     readBlobs(blobs, bytes);
     Round.Kept kept = keptNow();

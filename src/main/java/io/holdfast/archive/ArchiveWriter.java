@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -70,6 +71,7 @@ public final class ArchiveWriter {
   private long listedAtMs; // when the files of the latest backup were last found
   private long latestAtMs; // the latest backup is not younger than this
   private long sweptAtMs;
+  private long interimAtMs; // when a backup is due, if snapshots are still being uploaded
 
   /**
    * Reads how the archive ends.
@@ -136,9 +138,14 @@ public final class ArchiveWriter {
    * @throws BadArchive if this writer must stop
    */
   public Optional<Archive.Summary> round(HostOperations host) throws IOException {
+    return round(host, interim -> { });
+  }
+
+  /** The same. If new snapshots take longer than the interval, {@code interim} gets the backups made meanwhile. */
+  public Optional<Archive.Summary> round(HostOperations host, Consumer<Archive.Summary> interim) throws IOException {
     try {
       findEnd();
-      Copy copy = copy(host);
+      Copy copy = copyWithSnapshots(host, interim);
       Optional<Archive.Summary> made = commit(copy);
       goodAtMs = Optional.of(copy.atMs);
       String problem = (announce(copy.age) + sweep()).strip();
@@ -233,22 +240,76 @@ public final class ArchiveWriter {
    * @param timeMs the files have no change from after this time
    * @param atMs that moment by the steady clock
    */
-  private record Copy(String cluster, RestorePoint before, List<Log> logs, long timeMs, long atMs, Round.Age age) {
+  private record Copy(String cluster, RestorePoint before, List<LogCopy> sources, List<Log> logs, long timeMs,
+      long atMs, Round.Age age) {
+    Copy with(SnapshotUploads uploads) {
+      return new Copy(cluster, before, sources, uploads.addTo(logs, before), timeMs, atMs, age);
+    }
   }
 
-  private Copy copy(HostOperations host) throws IOException {
+  private Copy copyWithSnapshots(HostOperations host, Consumer<Archive.Summary> interim) throws IOException {
+    SnapshotUploads uploads = new SnapshotUploads();
+    Optional<Long> history = archive.latest().map(Round::history);
+    long firstInterimAtMs = steadyMs.getAsLong() + plan.everyMs;
+    interimAtMs = firstInterimAtMs;
     try (HostFiles source = new HostFiles(host)) {
-      String cluster = source.cluster();
-      try {
-        if (archive.latest().filter(latest -> !latest.cluster().equals(cluster)).isPresent()) {
-          throw new LogCopy.OtherLog();
-        }
-        return copyLogs(host, source, cluster, files);
-      } catch (LogCopy.OtherLog other) {
-        requireConsent(cluster);
-        return copyLogs(host, source, cluster, RestorePoint.NONE);
+      Copy copy = copy(host, source);
+      uploads.run(copy.sources, next(), round -> {
+        LogCopy.Sink sink = sink(round);
+        return part -> {
+          backUpIfDue(host, interim);
+          return sink.put(part);
+        };
+      }, observer);
+      if (interimAtMs == firstInterimAtMs) { // else a backup has overtaken this copy
+        return copy.with(uploads);
       }
     }
+    Copy later = copyAgain(host);
+    return archive.latest().map(Round::history).equals(history) ? later.with(uploads) : later;
+  }
+
+  /** The next interval begins after this backup, so that the upload advances even if backups are slow. */
+  private void backUpIfDue(HostOperations host, Consumer<Archive.Summary> interim) throws IOException {
+    if (plan.everyMs > 0 && steadyMs.getAsLong() >= interimAtMs) {
+      Copy copy = copyAgain(host);
+      commit(copy).ifPresent(interim);
+      goodAtMs = Optional.of(copy.atMs);
+      report(host, List.of(), "");
+      interimAtMs = steadyMs.getAsLong() + plan.everyMs;
+    }
+  }
+
+  private Copy copyAgain(HostOperations host) throws IOException {
+    findEnd();
+    try (HostFiles source = new HostFiles(host)) {
+      return copy(host, source);
+    }
+  }
+
+  private Copy copy(HostOperations host, HostFiles source) throws IOException {
+    String cluster = source.cluster();
+    try {
+      if (archive.latest().filter(latest -> !latest.cluster().equals(cluster)).isPresent()) {
+        throw new LogCopy.OtherLog();
+      }
+      return copyLogs(host, source, cluster, files);
+    } catch (LogCopy.OtherLog other) {
+      requireConsent(cluster);
+      return copyLogs(host, source, cluster, RestorePoint.NONE);
+    }
+  }
+
+  /** Stores files of that round, except for those that an earlier attempt has stored. */
+  private LogCopy.Sink sink(long round) throws IOException {
+    Set<Item> stored = new HashSet<>(full ? List.of() : store.list(Blob.prefix(round), ""));
+    return bytes -> {
+      Blob blob = Blob.of(round, bytes);
+      if (stored.add(new Item(blob.name(), blob.bytes()))) {
+        store.put(blob.name(), bytes);
+      }
+      return blob;
+    };
   }
 
   /** This process counts the time while the host restarts, and the host counts it while no such process runs. */
@@ -287,23 +348,16 @@ public final class ArchiveWriter {
     List<LogCopy> copies = IntStream.range(0, partitions.size()).mapToObj(each -> new LogCopy(source,
         partitions.get(each), each < before.logs().size() ? before.logs().get(each) : null, full,
         bookmarks.get(each))).toList();
-    long number = next();
-    Set<Item> stored = new HashSet<>(full ? List.of() : store.list(Blob.prefix(number), "")); // of earlier attempts
+    LogCopy.Sink sink = sink(next());
     List<Log> logs = new ArrayList<>();
     try (Progress progress = observer.progress("copied", copies.stream().mapToLong(LogCopy::bytes).sum())) {
       for (LogCopy copy : copies) {
-        logs.add(copy.run(bytes -> {
-          Blob blob = Blob.of(number, bytes);
-          if (stored.add(new Item(blob.name(), blob.bytes()))) {
-            store.put(blob.name(), bytes);
-          }
-          return blob;
-        }, progress));
+        logs.add(copy.run(sink, progress));
         bookmarks.put(logs.size() - 1, copy.bookmark());
         timeMs = Math.max(timeMs, copy.latestChangeMs()); // the leader of each partition has its own clock
       }
     }
-    return new Copy(cluster, before, logs, timeMs, atMs, age);
+    return new Copy(cluster, before, copies, logs, timeMs, atMs, age);
   }
 
   private Optional<Archive.Summary> commit(Copy copy) throws IOException {

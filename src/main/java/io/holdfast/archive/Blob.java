@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A file with data: a part of a snapshot, a part of a log, or a schema. Its name has the number of the round that wrote
- * it, and its checksum.
+ * A file with data: a part of a snapshot, a part of a log, or a schema. Its name has the number of the round with which
+ * it expires, and its checksum.
  */
 record Blob(String name, int bytes) {
   static final String FOLDER = "data/";

@@ -5,6 +5,7 @@ import io.holdfast.archive.Round.Log;
 import io.holdfast.archive.Round.Piece;
 import io.holdfast.archive.Round.Position;
 import io.holdfast.archive.Round.Snapshot;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.files.FileCopy;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.files.SegmentFile;
@@ -12,10 +13,12 @@ import io.holdfast.journal.files.SegmentFile.RaftEntry;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.Entry;
 import io.holdfast.journal.format.MalformedRecord;
+import io.holdfast.journal.format.Protocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
@@ -89,8 +92,23 @@ final class LogCopy {
 
   /** How much {@link #run} will read. */
   long bytes() {
-    return (takesSnapshot ? files.snapshot().bytes() : 0)
+    return (takesSnapshot && whole ? files.snapshot().bytes() : 0)
         + segments().stream().mapToLong(file -> file.bytes() - startIn(file)).sum();
+  }
+
+  /** The size of a new snapshot that {@link #run} leaves to {@link SnapshotUploads}; 0 if there is none. */
+  long deferredBytes() {
+    return takesSnapshot && !whole ? files.snapshot().bytes() : 0;
+  }
+
+  /**
+   * The round that has stored the entry after that snapshot, if any has. A backup with the snapshot needs that round
+   * anyway, and each attempt finds the same one. So the parts are named after it, and an interrupted upload resumes.
+   */
+  OptionalLong roundAfterSnapshot() {
+    long index = LogFiles.at(files.snapshot().name()).getIndex();
+    return before.pieces().stream().filter(piece -> piece.last() > index).mapToLong(piece -> piece.file().round())
+        .min();
   }
 
   /** The time of the latest change that is new to the archive; 0 if none has a time. */
@@ -119,9 +137,12 @@ final class LogCopy {
         throw new OtherLog();
       }
       byte[] schema = host.read(files.schema());
-      Snapshot snapshot = takesSnapshot ? copySnapshot(sink, read) : null;
+      Snapshot snapshot = takesSnapshot && whole ? copySnapshot(sink, read) : null;
       return new Log(end, whole, gap, snapshot, pieces,
           whole || takesSnapshot || !before.schema().has(schema) ? sink.put(schema) : null);
+    } catch (MalformedRecord.LaterProtocol e) {
+      throw new Unavailable("the host writes a later log protocol than " + Protocol.OWN.latest() + ", the latest that "
+          + "this version reads; upgrade this command to the host's version. It then continues the same archive");
     } catch (MalformedRecord e) {
       throw FileCopy.damaged(e.getMessage());
     }
@@ -194,10 +215,10 @@ final class LogCopy {
     return at == header.recordsEnd();
   }
 
-  private Snapshot copySnapshot(Sink sink, LongConsumer read) throws IOException {
+  Snapshot copySnapshot(Sink sink, LongConsumer read) throws IOException {
     File file = files.snapshot();
     List<Blob> parts = new ArrayList<>();
-    SnapshotFile.verify(new Concatenation(() -> {
+    Concatenation copying = new Concatenation(() -> {
       long from = (long) parts.size() * PART_BYTES;
       if (from >= file.bytes()) {
         return null;
@@ -206,7 +227,12 @@ final class LogCopy {
       parts.add(sink.put(part));
       read.accept(part.length);
       return part;
-    }));
+    });
+    try {
+      SnapshotFile.verify(copying);
+    } catch (MalformedRecord e) {
+      throw FileCopy.damaged(e.getMessage());
+    }
     return new Snapshot(LogFiles.at(file.name()).getTerm(), LogFiles.at(file.name()).getIndex(), parts);
   }
 }

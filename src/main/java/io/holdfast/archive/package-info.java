@@ -11,6 +11,7 @@ package io.holdfast.archive;
  *   It reads the archive's last entry again, and so notices if the host's log has another history.
  * - When does a backup exist? When ArchiveWriter has stored its manifest, a Round. No file is replaced, so a store
  *   needs no locks or conditional writes.
+ * - What if a snapshot takes long? ArchiveWriter makes backups of the log between its parts (SnapshotUploads).
  * - Which files does a backup need? RestorePoint, which combines the rounds since each partition's snapshot.
  * - What is deleted? ArchiveExpiry decides. A manifest records the decision, and only then are the files deleted.
  * - Which clock counts? The cluster's wall clock dates a backup, and BackupChoice finds the backup for a time. Expiry

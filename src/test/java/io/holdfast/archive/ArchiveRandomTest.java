@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.archive.ArchiveWriter.Plan;
 import io.holdfast.archive.Round.Kept;
 import io.holdfast.host.HostOperations;
+import io.holdfast.journal.format.Protocol;
 import io.holdfast.kit.LongTest;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
@@ -222,7 +223,7 @@ class ArchiveRandomTest {
     }
     assertThat(archive.backups()).extracting(RoundName::number).isEqualTo(
         LongStream.rangeClosed(archive.latest().get().kept().oldest(), archive.rounds().lastKey()).boxed().toList());
-    assertThat(files).containsKeys(archive.read(archive.read(archive.backups().get(0)).needs()).blobs().map(Blob::name)
+    assertThat(files).containsKeys(archive.filesOf(archive.read(archive.backups().get(0))).blobs().map(Blob::name)
         .toArray(String[]::new));
   }
 
@@ -357,6 +358,27 @@ class ArchiveRandomTest {
       change(false);
     }
     assertThat(restoredAt(beforeDamage)).isOne();
+  }
+
+  @Test
+  void aJournalOfALaterProtocolCallsForAnUpgradeOfTheCommand() throws IOException {
+    cluster.head.raise(Protocol.OWN.latest() + 1);
+    change(true);
+    assertThatThrownBy(this::once).hasMessageContaining("upgrade this command").hasMessageNotContaining("damaged");
+  }
+
+  @Test
+  void aSnapshotThatTakesSeveralRoundsIsPartOfTheLast() throws IOException {
+    change(true);
+    once();
+    change(true);
+    cluster.snapshot();
+    new ArchiveWriter(new BucketInMemory(files, what -> cluster.realMs += what.startsWith("put") ? MINUTE : 0),
+        new Plan(MINUTE, 0, false, false, null), sentence -> { }, cluster::wallMs, () -> cluster.realMs)
+        .round(cluster.operations(() -> { }));
+    assertThat(archive().backups()).hasSize(3);
+    assertThat(archive().latest().orElseThrow().logs().get(0).snapshot()).isNotNull();
+    assertThat(restoredAt(Long.MAX_VALUE)).isEqualTo(2);
   }
 
   @Test

@@ -271,6 +271,36 @@ class ArchiveTest {
   }
 
   @Test
+  void backupsContinueWhileASnapshotUploadsAndTheUploadResumesAfterAFailure() throws IOException {
+    backUp(0);
+    for (int i = 0; i < 36; i++) { // three parts of a snapshot
+      host.call("d", "set", "key " + i, "x".repeat(500_000));
+    }
+    round();
+    snapshot();
+    AtomicInteger parts = new AtomicInteger();
+    store.step = what -> {
+      if (what.startsWith("after put") && Files.size(location.resolve(what.split(" ")[2])) > 1 << 20) {
+        host.call("d", "set", "number", parts.incrementAndGet());
+        now.addAndGet(MINUTE);
+        if (parts.get() == 2) {
+          throw new TransientFailure("the link is down");
+        }
+      }
+    };
+    assertThatThrownBy(this::round).hasMessage("the link is down");
+    assertThat(restoredNumber()).as("a change during the upload").isEqualTo(Value.of(1));
+    writer = writer(PLAN);
+    assertThat(round().orElseThrow().snapshots()).isOne();
+    assertThat(parts).hasValue(3);
+    now.addAndGet(2 * HOUR);
+    backUp(4);
+    assertThat(archive().latest().orElseThrow().kept().needs()).as("the earlier files have expired").isEqualTo(3);
+    assertThat(check().problems()).isEmpty();
+    assertThat(restoredNumber()).isEqualTo(Value.of(4));
+  }
+
+  @Test
   void anErasureWaitsForTheNextBackupSoThatHistoryHasNoGap() throws IOException {
     backUp(1);
     host.call("d", "set", "number", 2);

@@ -44,8 +44,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** A cluster as a backup sees it: files in the real formats, and clocks that the test sets. Changes count from 0. */
 final class LogInMemory {
-  private static final LogHead HEAD = new LogHead(TurnStamp.PROTOCOL, 0);
-
+  final LogHead head = new LogHead(TurnStamp.PROTOCOL, 0);
   /** The true time. */
   long realMs = Instant.parse("2026-12-30T09:00:00Z").toEpochMilli();
   /** How far the cluster's clock is ahead. */
@@ -78,7 +77,7 @@ final class LogInMemory {
   void change(boolean hasTime) throws IOException {
     StoredRecord turn = new StoredRecord.Turn(1, changes.size(), List.of(), List.of(), List.of(),
         hasTime ? new TurnStamp(wallMs(), "change", Author.UNKNOWN) : null);
-    RecordOutput entry = Entry.begin(64, 1, HEAD);
+    RecordOutput entry = Entry.begin(64, 1, head);
     Entry.record(entry, RecordCodec.encodeStored(turn));
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     LogEntryProto.newBuilder().setTerm(1).setIndex(changes.size()).setStateMachineLogEntry(StateMachineLogEntryProto
@@ -91,7 +90,7 @@ final class LogInMemory {
   }
 
   void snapshot() throws IOException {
-    try (SnapshotFile.Output out = new SnapshotFile.Output(scratch, 1, HEAD)) {
+    try (SnapshotFile.Output out = new SnapshotFile.Output(scratch, 1, head)) {
       for (StoredRecord change : changes) {
         out.add(change);
       }

@@ -148,7 +148,7 @@ final class BackupRunCommand implements CliCommand {
       objects = HostFiles.await(client.connect(terminal, vertx, connections++));
     }
     try {
-      Optional<Archive.Summary> made = writer.round(objects.host());
+      Optional<Archive.Summary> made = writer.round(objects.host(), interim -> print(terminal, interim));
       made.ifPresent(backup -> print(terminal, backup));
       if (made.isEmpty() && (once || hasFailed)) {
         terminal.say(once ? "nothing has changed since the latest backup"

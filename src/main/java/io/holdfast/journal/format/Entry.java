@@ -142,8 +142,9 @@ public final class Entry {
     RecordInput in = new RecordInput(entry, 0, end);
     int protocol = in.octet();
     if (protocol < 1 || protocol > Protocol.OWN.latest()) {
-      throw new MalformedRecord("an entry has format " + protocol + "; this version reads formats up to "
-          + Protocol.OWN.latest() + ". Use the version that wrote it, or a later one");
+      String message = "an entry has format " + protocol + "; this version reads formats up to "
+          + Protocol.OWN.latest() + ". Use the version that wrote it, or a later one";
+      throw protocol < 1 ? new MalformedRecord(message) : new MalformedRecord.LaterProtocol(message);
     }
     return new Header(protocol, in.number(), in.number(), in.at(), end);
   }

@@ -4,7 +4,7 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** A stored record cannot be read. The message says what is wrong with it. */
 @ApiStatus.Internal
-public final class MalformedRecord extends RuntimeException {
+public sealed class MalformedRecord extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   public MalformedRecord(String message) {
@@ -13,5 +13,14 @@ public final class MalformedRecord extends RuntimeException {
 
   public MalformedRecord(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** The entry is intact, but a later version has written it. */
+  public static final class LaterProtocol extends MalformedRecord {
+    private static final long serialVersionUID = 1;
+
+    LaterProtocol(String message) {
+      super(message);
+    }
   }
 }
