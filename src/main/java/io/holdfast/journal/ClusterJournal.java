@@ -78,6 +78,8 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   private static final Logger log = LoggerFactory.getLogger(ClusterJournal.class);
   private static final String NOT_OWNER = "this host is not the leader now; try again in a moment";
   private static final long MEASURE_EVERY_MS = 3_000;
+  /** A follower that keeps up with a busy leader lacks fewer entries than this. */
+  private static final long CLOSE_BEHIND = 1_000;
 
   private final JournalDisk disk;
   private final LogHeap heap; // of all partitions
@@ -91,7 +93,7 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   private final Checkpoints checkpoints;
   private final ClusterJournal first; // the log of partition 0; null if this is it
   private final PartitionJournals partitions;
-  /** The commit index when this voter first had all entries. Under load, its replay may never reach the latest. */
+  /** The leader's commit index when this voter first came close to it. Under load, it may never reach the latest. */
   private final AtomicLong replayGoal = new AtomicLong(Long.MAX_VALUE);
   private final Map<Note, List<String>> notes = new ConcurrentHashMap<>();
   private volatile JournalFile file;
@@ -509,11 +511,11 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
   @Override
   public boolean isCurrent() {
     List<Voter> voters = voters();
-    long owner = voters.stream().filter(Voter::owns).mapToLong(Voter::index).max().orElse(Long.MAX_VALUE);
-    if (owner < 0 || voters.stream().noneMatch(voter -> voter.id().equals(id()) && voter.index() >= owner)) {
+    long owner = voters.stream().filter(Voter::owns).mapToLong(Voter::index).max().orElse(-1);
+    if (voters.stream().noneMatch(voter -> voter.id().equals(id()) && owner - voter.index() < CLOSE_BEHIND)) {
       return false;
     }
-    long goal = replayGoal.accumulateAndGet(owner, Math::min);
+    long goal = owner < 0 ? replayGoal.get() : replayGoal.accumulateAndGet(owner, Math::min);
     return server.info().filter(info -> info.getLastAppliedIndex() >= goal).isPresent();
   }
 

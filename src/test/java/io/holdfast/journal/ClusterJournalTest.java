@@ -334,6 +334,35 @@ class ClusterJournalTest {
     assertThat(owner().diary()).hasSize(100);
   }
 
+  @Test
+  void aVoterStaysCurrentThoughABusyLeaderIsAhead() throws Exception {
+    start(2);
+    ClusterJournal far = new Voter(Files.createDirectory(directory.resolve("far"))).journal;
+    try (SlowLink link = new SlowLink(new InetSocketAddress(far.host(), far.port()), 40_000)) {
+      ClusterJournal.setAddress(far.id(), far.host(), link.address().getPort());
+      await(far.begin("the cluster", List.of()), "its log");
+      giveVotes();
+      sayUntilCommittedAt(voters.get(2));
+      until("the end of its catching up", far::isCurrent);
+      long before = far.voters().get(0).index();
+      append(Records.said("nobody", 2, 1, "w".repeat(3_000_000))); // takes over a minute to arrive
+      until("a lag of which it knows", () -> far.voters().stream().anyMatch(voter -> voter.index() > before));
+      assertThat(far.isCurrent()).as("else all partitions of a host would have to be idle at once").isTrue();
+    }
+  }
+
+  @Test
+  void aVoterThatHasLostItsLastEntryGetsItAgainThoughNothingIsWritten() throws Exception {
+    start(3);
+    Voter torn = voters.stream().filter(voter -> !voter.owns()).findFirst().orElseThrow();
+    sayUntilCommittedAt(torn);
+    long last = torn.journal.voters().get(0).index();
+    voters.remove(torn);
+    await(torn.journal.close(), "the end of a voter");
+    new LogFiles(torn.disk.resolve("journal")).cutAfter(last - 1);
+    until("its last entry", new Voter(torn.disk).journal::isCurrent);
+  }
+
   private void sayUntilCommittedAt(Voter follower) {
     say(3);
     long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();

@@ -36,6 +36,20 @@ final class Heartbeats {
     appender = next;
   }
 
+  /**
+   * The follower has refused a heartbeat, because its log ends before that index. If it had confirmed later entries,
+   * Ratis would believe that only with the next write, so the follower of an idle log would stay behind for ever.
+   *
+   * @throws IOException in that case, so that Ratis ignores the reply and sends the missing entries
+   */
+  void refused(long nextIndex) throws IOException {
+    LogAppender now = appender;
+    if (now != null && nextIndex <= now.getFollower().getMatchIndex()) {
+      now.getFollower().setNextIndex(nextIndex);
+      throw new IOException("the voter has lost its entries from " + nextIndex + " on, and gets them again");
+    }
+  }
+
   /** Whether this voter sends entries to the follower. */
   boolean hasAppender() {
     LogAppender now = appender;

@@ -251,6 +251,9 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
       AppendEntriesReplyProto reply = AppendEntriesReplyProto.parseFrom(
           ask(FrameKind.ENTRIES, request.getServerRequest(), reports.withPermit(voter, request)));
       reports.replied(voter, reply);
+      if (request.getEntriesCount() == 0 && reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY) {
+        other(voter).heartbeats().refused(reply.getNextIndex());
+      }
       return reply;
     } catch (IOException e) {
       reports.revokePermit(voter);

@@ -100,7 +100,7 @@ public interface ReplicatedLog extends Journal {
   /** Whether this host votes, or did so once. */
   boolean hasVoted();
 
-  /** For a start: whether this host has all committed entries, and has replayed those that it had missed. */
+  /** For a start: whether this host has replayed the entries that it had missed, and keeps up with the leader. */
   boolean isCurrent();
 
   /** About how much of its copy this host has received and replayed; 100 if it has nothing to read now. */
