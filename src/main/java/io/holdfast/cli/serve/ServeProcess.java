@@ -14,6 +14,7 @@ import io.holdfast.server.settings.LogLevels;
 import io.holdfast.server.settings.Setting;
 import io.holdfast.server.settings.Settings;
 import io.holdfast.server.settings.Terminal;
+import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -22,6 +23,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.tracing.TracingOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -69,7 +71,10 @@ final class ServeProcess implements HostProgram {
     Promise<Void> served = Promise.promise(); // of no context, because what follows it outlives Vert.x
     openVertx(settings, setup).compose(opened -> {
       vertx = opened;
-      return vertx.deployVerticle(new HostVerticle(server));
+      ProcessReads reads = new ProcessReads(ProcessReads.OWN);
+      long polling = vertx.setPeriodic(ProcessReads.POLL_EVERY_MS, timer -> OwnThreads.HOST.run(vertx,
+          Executors.callable(() -> reads.poll().ifPresent(this::progressed))));
+      return vertx.deployVerticle(new HostVerticle(server)).andThen(started -> vertx.cancelTimer(polling));
     }).compose(deployed -> {
       setup.cluster().ifPresent(ready -> Cluster.joinEventBus(vertx)); // earlier, it would slow the start
       // Vert.x refuses new work as soon as it begins to close, but the host serves until it has handed over.
