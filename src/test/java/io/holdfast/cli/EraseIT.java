@@ -35,6 +35,7 @@ class EraseIT {
   void noFileHasRemovedTextAfterwardsAndAllElseIsWhole() throws Exception {
     Path data = directory.resolve("data");
     Path journal = data.resolve("journal");
+    int calls;
     try (TestHost host = serve()) {
       SharedObjects client = host.connect(vertx);
       MarkedData marked = new MarkedData(client).store(List.of(data));
@@ -56,11 +57,27 @@ class EraseIT {
       assertThat(MarkedData.findIn(data)).isEmpty();
       MarkedData.assertTheRestIsWhole(client);
       until("the next checkpoint", () -> Files.exists(journal.resolve("checkpoint")));
+      calls = callUntilAmidAnErasure(client, journal);
       assertThat(String.join("\n", host.kill())).contains("called erase").doesNotContain("WARN", "ERROR");
     }
     try (TestHost host = serve()) {
-      MarkedData.assertTheRestIsWhole(host.connect(vertx));
+      SharedObjects client = host.connect(vertx);
+      MarkedData.assertTheRestIsWhole(client);
+      for (int i = 0; i < calls; i++) {
+        assertThat(client.actor(Patient.class, "meanwhile " + i).read().await()).isEqualTo("new[key new=value new]");
+      }
       assertThat(MarkedData.findIn(data)).isEmpty();
     }
+  }
+
+  /** Returns the number of calls. A rewrite has three files: the old one, the new one, and the flushes in between. */
+  private static int callUntilAmidAnErasure(SharedObjects client, Path journal) {
+    String id = client.host().erase().await().id();
+    int calls = 0;
+    do {
+      client.actor(Patient.class, "meanwhile " + calls++).write("new").await();
+    } while (journal.resolve("scratch").toFile().list((parent, name) -> name.startsWith("actors")).length < 3
+        && !client.host().eraseStatus(id).await().over());
+    return calls;
   }
 }

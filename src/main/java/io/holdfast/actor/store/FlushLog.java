@@ -99,11 +99,11 @@ final class FlushLog implements Closeable {
   /**
    * Repeats all flushes in the replacement, and runs the exchange before the next flush.
    *
-   * <p>Flushes could outrun this for ever. So once they have doubled the log, they are slowed to half of its pace. A
-   * flush then waits in proportion to the one before it, whatever the size of the file.
+   * <p>Flushes could outrun this for ever. So once the log has grown by a quarter, they are slowed to half the pace of
+   * its replay. A flush then waits in proportion to the one before it, whatever the size of the file.
    */
   void catchUp(ActorFile replacement, Runnable exchange) throws IOException {
-    long allowedBytes = 2 * readableBytes;
+    long allowedBytes = readableBytes + readableBytes / 4;
     try (DataInputStream in = new DataInputStream(
         new CheckedInputStream(new BufferedInputStream(Files.newInputStream(path), STEP_BYTES), readSum))) {
       for (boolean[] isOver = {false}; !isOver[0];) {
