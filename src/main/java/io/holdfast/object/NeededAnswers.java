@@ -3,6 +3,7 @@ package io.holdfast.object;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Progress;
+import io.holdfast.model.call.Sender;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,13 +29,14 @@ public final class NeededAnswers {
     List<Answer> needed = new ArrayList<>();
     Map<String, Long> floors = new HashMap<>();
     for (Answer answer : object.answers()) {
-      if (isNeedless.test(answer)) {
-        floors.merge(answer.session(), answer.callId() + 1, Math::max);
-      } else {
+      if (!isNeedless.test(answer)) {
         needed.add(answer);
+      } else if (Sender.of(answer.session()) instanceof Sender.Client) {
+        // Not for a message: an earlier one may still come, and the ledger refuses a late copy.
+        floors.merge(answer.session(), answer.callId() + 1, Math::max);
       }
     }
-    if (floors.isEmpty()) {
+    if (needed.size() == object.answers().size()) {
       return object;
     }
     // A late copy of such a call must be refused. But a replay would forget a needed answer below the floor.

@@ -74,9 +74,14 @@ public interface SessionLedger {
     return false;
   }
 
+  /** Whether another partition will never send this message again. It may still send earlier ones. On any thread. */
+  default boolean isDelivered(String session, long number) {
+    return false;
+  }
+
   /** @throws BadArguments for a late copy of a message from another partition, whose answer may be forgotten */
   default void requireUndelivered(Call message) {
-    if (hasRead(message.caller().session(), message.caller().callId())) {
+    if (isDelivered(message.caller().session(), message.caller().callId())) {
       throw new BadArguments(message + " did not run: it is a message of an actor that was delivered before");
     }
   }

@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -119,6 +120,91 @@ class PartitionCornersTest {
     });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void anErasureRemovesAnswersAndEmptyActorsAlthoughAnEarlierMessageWaits(int distance) {
+    script(PARTITIONS, cluster -> {
+      World world = cluster.world;
+      int own = withPorters(cluster);
+      int other = (own + distance) % PARTITIONS;
+      String late = cluster.nameIn(other, "late");
+      String ledger = cluster.nameIn(other, "ledger");
+      String porter = IntStream.range(1, 99).mapToObj(key -> "porter/" + key)
+          .filter(name -> cluster.promises.layout().partitionOf(name) == other).findFirst().orElseThrow();
+      cluster.create(Ledger.TYPE.name(), ledger);
+      send(cluster, late, 1);
+      send(cluster, ledger, 1);
+      send(cluster, porter, 1);
+      world.run(1_000);
+      Answer answer = world.await("a snapshot", answersOf(ledger, copyOf(cluster, other).capture())).get(0);
+
+      assertThat(erase(cluster, other)).isEmpty();
+      cluster.consensus(other).leader().snapshot();
+      world.run(100);
+
+      for (int term = 0; term < 2; term++) {
+        assertThat(world.await("a snapshot", answersOf(ledger, copyOf(cluster, other).capture()))).isEmpty();
+        assertThat(world.failureOf(answersOf(porter, copyOf(cluster, other).capture())))
+            .isInstanceOf(NoSuchElementException.class);
+        if (other != own) {
+          Caller lateCopy = new Caller(answer.session(), "", answer.callId(), 0);
+          assertThat(world.failureOf(cluster.leader(other).call(lateCopy, ledger, "add", Value.of("again"))))
+              .hasMessageContaining("was delivered before");
+        }
+        SimulatedHost leader = cluster.leader(other);
+        leader.kill();
+        SimulatedHost again = cluster.start(leader.machine);
+        world.await("its start", again.ready());
+        deployPorters(cluster, again);
+        cluster.awaitBalance(List.of(0, 1, 2), FOR_EVER_MS);
+      }
+      Failing target = new Failing(ErrorCode.FAILED);
+      world.await("a deployment", cluster.withoutVote().ask(host -> host.deployPlain(late, target)));
+      world.until("the earlier message arrives", FOR_EVER_MS, () -> !target.ids.isEmpty());
+    });
+  }
+
+  @Test
+  void anErasureSaysIfMoreMessagesWaitThanItCanList() {
+    script(PARTITIONS, cluster -> {
+      int own = withPorters(cluster);
+      IntStream.range(0, 99).mapToObj(key -> "porter/" + key)
+          .filter(name -> cluster.promises.layout().partitionOf(name) == own).limit(11)
+          .forEach(name -> send(cluster, name, "missing", 910));
+
+      assertThat(erase(cluster, (own + 1) % PARTITIONS)).containsExactly(own);
+    });
+  }
+
+  private static void deployPorters(SimulatedCluster cluster, SimulatedHost at) {
+    cluster.world.await("a class", at.ask(host -> host.vertx().deployVerticle(Actors.of(PorterActor.class))));
+  }
+
+  /** Returns the partition of the porter that sends. */
+  private static int withPorters(SimulatedCluster cluster) {
+    cluster.hosts().forEach(at -> deployPorters(cluster, at));
+    cluster.world.until("the type is known", FOR_EVER_MS, () -> cluster.promises.layout().spreadsActor("porter/0"));
+    return cluster.promises.layout().partitionOf("porter/0");
+  }
+
+  private static void send(SimulatedCluster cluster, String target, int count) {
+    send(cluster, "porter/0", target, count);
+  }
+
+  private static void send(SimulatedCluster cluster, String from, String target, int count) {
+    cluster.world.await("messages", cluster.withoutVote().call(Caller.anonymous(), from, "repeat", Value.of(target),
+        Value.of(count)));
+  }
+
+  private static Partition copyOf(SimulatedCluster cluster, int partition) {
+    return StoreAudit.field(cluster.consensus(partition).leader(), "replica");
+  }
+
+  private static List<Integer> erase(SimulatedCluster cluster, int partition) {
+    Scheduler core = cluster.leader(partition).core.scheduler();
+    return cluster.world.await("an erasure", core.ask(() -> copyOf(cluster, partition).storeWhatIsNeedless(core)));
+  }
+
   private static Future<List<Answer>> answersOf(String name, Replica.Capture snapshot) {
     return snapshot.next().map(Optional::orElseThrow).compose(next -> next.made().object().equals(name)
         ? Future.succeededFuture(next.answers()) : answersOf(name, snapshot));
@@ -180,6 +266,10 @@ class PartitionCornersTest {
   @SharedType("porter")
   public interface Porter {
     Future<Boolean> pass(String ledger, String id);
+
+    Future<Void> repeat(String ledger, int times);
+
+    Future<String> add(String id);
   }
 
   public static final class PorterActor extends Actor<PorterActor.Nothing> implements Porter {
@@ -195,6 +285,17 @@ class PartitionCornersTest {
     public Future<Boolean> pass(String ledger, String id) {
       send(new ObjectCall(ledger, "add", Value.list(Value.of(id))));
       return Future.succeededFuture(true);
+    }
+
+    @Override
+    public Future<Void> repeat(String ledger, int times) {
+      IntStream.range(0, times).forEach(id -> pass(ledger, "id " + id));
+      return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<String> add(String id) {
+      return Future.succeededFuture(id);
     }
   }
 

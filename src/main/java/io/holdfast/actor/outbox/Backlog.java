@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -133,5 +134,11 @@ final class Backlog {
   long lowest() {
     return linesWithRows().filter(line -> !line.key.isOfTasks()).mapToLong(line -> line.rows.lowestNumber()).min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns {@link BacklogRows#numbersBelow} of each line of messages. */
+  LongStream numbersBelow(long bound, int most) {
+    return linesWithRows().filter(line -> !line.key.isOfTasks())
+        .flatMapToLong(line -> line.rows.numbersBelow(bound, most));
   }
 }

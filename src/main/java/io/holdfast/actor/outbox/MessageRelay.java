@@ -30,8 +30,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -555,6 +557,17 @@ public final class MessageRelay {
     synchronized (outboxes) {
       return Math.min(earliest(), outboxes.host.journal().newNumber());
     }
+  }
+
+  /** Returns the numbers below the bound that may still be sent, ascending; empty if there are more than the most. */
+  public Optional<List<Long>> waitingBelow(long bound, int most) {
+    long[] numbers;
+    synchronized (outboxes) {
+      LongStream inLanes = targets.values().stream().flatMap(target -> target.byAge.stream())
+          .flatMap(lane -> lane.upTo(bound - 1).stream()).mapToLong(message -> message.number);
+      numbers = LongStream.concat(inLanes, outboxes.backlog.numbersBelow(bound, most + 1)).limit(most + 1L).toArray();
+    }
+    return numbers.length > most ? Optional.empty() : Optional.of(LongStream.of(numbers).sorted().boxed().toList());
   }
 
   private long earliest() {

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -103,6 +105,14 @@ public final class BacklogRows {
 
   public long lowestNumber() {
     return chunks.values().stream().mapToLong(Chunk::number).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns up to {@code most} of the numbers below the bound, in no order. */
+  public LongStream numbersBelow(long bound, int most) {
+    return chunks.values().stream().filter(chunk -> chunk.number < bound)
+        .flatMapToLong(chunk -> IntStream.range(0, chunk.cells.length / WIDTH)
+            .mapToLong(row -> chunk.cells[row * WIDTH + NUMBER]))
+        .filter(number -> number < bound).limit(most);
   }
 
   /** Puts a row at its position, or with null removes the row there. Returns the former row, or null. */

@@ -254,6 +254,18 @@ public final class StoredActor {
   /** Whether each session has received the answers of all calls that it has made of the actor. */
   public static boolean isConfirmed(Captured state, SessionLedger ledger) {
     return IntStream.range(0, state.sessions().size())
-        .allMatch(place -> ledger.hasRead(state.sessions().get(place).session(), state.latest().get(place)));
+        .allMatch(place -> ledger.hasRead(state.sessions().get(place).session(), state.latest().get(place))
+            || areAllDelivered(state, place, ledger));
+  }
+
+  /**
+   * Whether the ledger would refuse a late copy of each message that the actor has got in this session. The actor has
+   * forgotten those below its floor. They were delivered before the message that has the number of that floor.
+   */
+  private static boolean areAllDelivered(Captured state, int place, SessionLedger ledger) {
+    String id = state.sessions().get(place).session();
+    return ledger.isDelivered(id, state.sessions().get(place).floor())
+        && ledger.isDelivered(id, state.latest().get(place))
+        && state.answers().stream().filter(answer -> answer.session().equals(id)).allMatch(ledger::isNeedless);
   }
 }

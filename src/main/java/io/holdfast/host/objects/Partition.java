@@ -1,5 +1,6 @@
 package io.holdfast.host.objects;
 
+import io.holdfast.actor.outbox.MessageRelay;
 import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.store.StoredActor;
@@ -7,6 +8,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Ledger;
 import io.holdfast.host.session.Ledgers;
+import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.HeapTooSmall;
@@ -39,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -51,7 +54,10 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class Partition implements Replica {
+  /** An erasure stores the number of each waiting message in each partition. */
+  public static final int MOST_LISTED_MESSAGES = 10_000;
   private static final long LONGEST_QUESTION_MS = 2_000;
+  private static final long DELIVERY_POLL_MS = 200;
   private static final long LONGEST_REWRITE_MINUTES = 30;
   /** Earlier hosts may not read the record of a floor. */
   private static final int FLOORS_SINCE_PROTOCOL = 4;
@@ -354,30 +360,53 @@ public final class Partition implements Replica {
   /**
    * Before an erasure, at the leader and on the core's thread: tells the log what only the leader knows to be needless.
    * These are received answers, and deleted actors.
+   *
+   * @return the partitions whose waiting messages keep the answers of delivered messages in this one
    */
-  public Future<?> storeWhatIsNeedless(Scheduler clock) {
+  public Future<List<Integer>> storeWhatIsNeedless(Scheduler clock) {
     Ledger ofTerm = ledger;
     ActorTable table = actors.tableOf(index).orElse(null);
     if (table == null) {
       return Future.failedFuture(changingLeader());
     }
-    boolean hasOlderHosts = services.journal().protocol() < FLOORS_SINCE_PROTOCOL;
-    return clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors())
-        .compose(known -> hasOlderHosts ? Future.succeededFuture() : ofTerm.fetchOutboxFloors().mapEmpty())
+    Future<Void> learnt = clock.atMost(LONGEST_QUESTION_MS, ofTerm.learnFloors());
+    if (services.journal().protocol() < FLOORS_SINCE_PROTOCOL) {
+      return learnt.compose(known -> table.removeDeleted().map(List.of()));
+    }
+    Future<Boolean> ofOwn = delivered(clock).compose(own -> ofTerm.keepDelivered(Sender.OWN_OUTBOX, own));
+    Future<List<Integer>> ofOthers = ofTerm.fetchOutboxFloors();
+    return Future.all(learnt, ofOwn, ofOthers)
         .compose(stored -> table.removeDeleted())
-        .compose(removed -> hasOlderHosts ? Future.succeededFuture()
-            : ofTerm.keepFloors(table.outboxes.messages.ownFloor()).mapEmpty());
+        .compose(removed -> ofTerm.keepFloorsOfClients())
+        .map(stored -> Stream.concat(ofOthers.result().stream(), ofOwn.result() ? Stream.empty() : Stream.of(index))
+            .sorted().toList());
   }
 
   /**
-   * At the leader: gives the number below which its actors will send no message again. It stores the number first, or
-   * the next leader could give a lower one to a new message, which its target would refuse.
+   * At the leader: says which messages its actors will not send again. It stores a record first, or the next leader
+   * could give a number below the floor to a new message, which its target would refuse.
    */
-  public Future<Long> storeOutboxFloor() {
+  public Future<DeliveredMessages> storeOutboxFloor(Scheduler clock) {
     Ledger ofTerm = ledger;
-    return actors.tableOf(index).map(table -> table.outboxes.messages.ownFloor())
-        .map(floor -> ofTerm.keepFloor(Sender.OWN_OUTBOX, floor).map(floor))
-        .orElseGet(() -> Future.failedFuture(changingLeader()));
+    return delivered(clock).compose(own -> ofTerm.keepFloor(Sender.OWN_OUTBOX,
+        own.waiting().isEmpty() ? own.floor() : own.waiting().get(0)).map(own));
+  }
+
+  private Future<DeliveredMessages> delivered(Scheduler clock) {
+    return actors.tableOf(index).map(table -> deliveredBelow(services.journal().newNumber(), table.outboxes.messages,
+        clock, LONGEST_QUESTION_MS)).orElseGet(() -> Future.failedFuture(changingLeader()));
+  }
+
+  /** Waits a moment for messages on their way, because one of them may have made the deletion that is to be erased. */
+  private static Future<DeliveredMessages> deliveredBelow(long bound, MessageRelay relay, Scheduler clock,
+      long waitMs) {
+    if (waitMs > 0 && relay.ownFloor() < bound) {
+      return Future.future(paused -> clock.after(DELIVERY_POLL_MS, paused::complete))
+          .compose(paused -> deliveredBelow(bound, relay, clock, waitMs - DELIVERY_POLL_MS));
+    }
+    return Future.succeededFuture(relay.waitingBelow(bound, MOST_LISTED_MESSAGES)
+        .map(waiting -> new DeliveredMessages(bound, waiting, true))
+        .orElseGet(() -> new DeliveredMessages(relay.ownFloor(), List.of(), false)));
   }
 
   private Unavailable changingLeader() {

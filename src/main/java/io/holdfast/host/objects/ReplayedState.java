@@ -169,7 +169,7 @@ public final class ReplayedState {
         }
       }
     } else if (record instanceof SessionFloor floor) {
-      sessions.advance(floor.session(), floor.floor());
+      sessions.advance(floor);
     } else if (record instanceof TypeSchemas type) {
       schemas.merge(type.name(), type, TypeSchemas::orLater);
     } else if (record instanceof PartitionLayout read && read.version() > layout.version()) {

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.host.objects.Partition;
 import io.holdfast.host.objects.Partitions;
 import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
@@ -52,6 +53,11 @@ final class OwnErasures {
   private record Mark(boolean isFirst) implements Message<Long> {
   }
 
+  /** The first {@link Mark} of an erasure, with an answer that version 0.6 could not read. */
+  @Message.Topic("erase.first-mark")
+  private record FirstMark() implements Message<Eraser.Marked> {
+  }
+
   /** A log that gets a vote gets files, too. */
   private record ErasedLog(Journal log, boolean votes) {
   }
@@ -67,19 +73,28 @@ final class OwnErasures {
     this.partitions = partitions;
     this.hindrance = hindrance;
     messenger.answer(Erase.class, (from, asked) -> Future.succeededFuture(erase(asked.id)));
-    messenger.answerAsLeader(Mark.class, partition -> (from, asked) -> mark(partition, asked.isFirst, clock));
+    messenger.answerAsLeader(Mark.class, partition -> (from, asked) -> asked.isFirst
+        ? firstMark(partition, clock).map(Eraser.Marked::index) : mark(partition));
+    messenger.answerAsLeader(FirstMark.class, partition -> (from, asked) -> firstMark(partition, clock));
     messenger.answerAsLeader(SessionMessages.AskOutboxFloor.class,
-        partition -> (from, asked) -> partitions.find(partition).orElseThrow().storeOutboxFloor());
+        partition -> (from, asked) -> partitions.find(partition).orElseThrow().storeOutboxFloor(clock));
   }
 
-  private Future<Long> mark(int partition, boolean isFirst, Scheduler clock) {
+  private Future<Long> mark(int partition) {
     Eraser eraser = eraserOf(partitions.logs().get(partition));
     if (eraser == null) {
       return Future.failedFuture(new Unavailable("the leader of partition " + partition + " has no files; try again"));
     }
-    return !isFirst ? eraser.mark() : eraser.mark() // it fails at once if the disk is full
+    return eraser.mark();
+  }
+
+  private Future<Eraser.Marked> firstMark(int partition, Scheduler clock) {
+    return mark(partition) // it fails at once if the disk is full
         .compose(stored -> clock.ask(() -> partitions.find(partition).orElseThrow().storeWhatIsNeedless(clock)))
-        .compose(stored -> eraser.mark());
+        .compose(senders -> mark(partition).map(index -> new Eraser.Marked(index, senders.isEmpty() ? null
+            : "the answers of delivered messages may remain, because earlier messages of partition " + senders.get(0)
+                + " still wait. An erasure can skip " + Partition.MOST_LISTED_MESSAGES + " waiting messages, or none "
+                + "until a cluster's upgrade is finished. Wait for them, or discard them with 'holdfast failed'")));
   }
 
   private static Eraser eraserOf(Journal journal) {
@@ -128,15 +143,22 @@ final class OwnErasures {
 
   private Eraser.Pass begin(String id, int partition, Eraser eraser, boolean votes) {
     Eraser.Pass pass = !votes ? eraser.beginWithoutVote()
-        : eraser.begin(askLeader(partition, true), () -> askLeader(partition, false));
+        : eraser.begin(explained(askFirstMark(partition)),
+            () -> explained(messenger.askLeader(partition, new Mark(false))));
     pass.result().onSuccess(deleted -> log.info("erasure {}: the files of partition {} were rewritten{}", id, partition,
         deleted.isEmpty() ? "" : ", and these were deleted: " + deleted))
         .onFailure(e -> log.warn("erasure {} has failed for partition {}: {}", id, partition, e.getMessage()));
     return pass;
   }
 
-  private Future<Long> askLeader(int partition, boolean isFirst) {
-    return messenger.askLeader(partition, new Mark(isFirst)).recover(e -> Future.failedFuture(new Unavailable(
+  private Future<Eraser.Marked> askFirstMark(int partition) {
+    return messenger.askLeader(partition, new FirstMark()).recover(e -> e instanceof NoSuchOperation
+        ? messenger.askLeader(partition, new Mark(true)).map(index -> new Eraser.Marked(index, null))
+        : Future.failedFuture(e));
+  }
+
+  private static <T> Future<T> explained(Future<T> ofLeader) {
+    return ofLeader.recover(e -> Future.failedFuture(new Unavailable(
         e instanceof NoSuchOperation ? "the leader runs a version of Holdfast that cannot erase; upgrade it"
             : "the leader cannot store an entry: " + e.getMessage())));
   }

@@ -9,6 +9,7 @@ import io.holdfast.host.link.NodeCall;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.Session.Borrowed;
 import io.holdfast.host.session.Session.Ending;
+import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.JournalRecord;
 import io.holdfast.journal.format.JournalRecord.Answer;
@@ -26,6 +27,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -302,8 +304,15 @@ public final class Ledger implements SessionLedger {
   }
 
   public Future<Void> keepFloor(Sender.Outbox outbox, long floor) {
-    registry.advance(outbox.session(), floor);
-    return append(new SessionFloor(outbox.session(), floor));
+    return keepDelivered(outbox, new DeliveredMessages(floor, List.of(), true)).mapEmpty();
+  }
+
+  /** Returns false if the answers of some delivered messages have to stay. */
+  public Future<Boolean> keepDelivered(Sender.Outbox outbox, DeliveredMessages messages) {
+    SessionFloor all = new SessionFloor(outbox.session(), messages.floor(), messages.waiting());
+    SessionFloor stored = journal.protocol() < SessionFloor.PROTOCOL_OF_OPEN ? all.withoutOpen() : all;
+    registry.advance(stored);
+    return append(stored).map(messages.isComplete() && stored.equals(all));
   }
 
   /** Learns what clients have confirmed to other partitions. On the core's thread. */
@@ -315,26 +324,22 @@ public final class Ledger implements SessionLedger {
   /**
    * Asks the other partitions which answers their actors have received, and stores that. By themselves they tell it
    * only at their next sweep, and not at all if their leader changes first. A leader of an older version cannot say.
+   *
+   * @return the partitions for which {@link #keepDelivered} has returned false
    */
-  public Future<?> fetchOutboxFloors() {
+  public Future<List<Integer>> fetchOutboxFloors() {
     return Future.all(IntStream.range(0, messenger.partitions()).filter(other -> other != partition)
         .mapToObj(other -> messenger.askLeader(other, new SessionMessages.AskOutboxFloor()).compose(
-            floor -> keepFloor(new Sender.OtherOutbox(other), floor),
+            messages -> keepDelivered(new Sender.OtherOutbox(other), messages).map(isAll -> isAll ? null : other),
             e -> e instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(new Unavailable(
                 "partition " + other + " has not said which answers it still needs: " + e.getMessage()))))
-        .toList());
+        .toList()).map(all -> all.<Integer>list().stream().filter(Objects::nonNull).toList());
   }
 
-  /**
-   * Stores which answers were received, so that followers can forget them, too.
-   *
-   * @param ofOwnOutbox the floor of the messages within this partition
-   */
-  public Future<?> keepFloors(long ofOwnOutbox) {
-    Stream<SessionFloor> ofClients = messenger.isAlone() ? Stream.empty()
-        : floorsInLog().entrySet().stream().map(floor -> new SessionFloor(floor.getKey(), floor.getValue()));
-    return Future.all(Stream.concat(Stream.of(keepFloor(Sender.OWN_OUTBOX, ofOwnOutbox)), ofClients.map(this::append))
-        .toList());
+  /** Stores which answers clients have received, so that followers can forget them, too. */
+  public Future<?> keepFloorsOfClients() {
+    return messenger.isAlone() ? Future.succeededFuture() : Future.all(floorsInLog().entrySet().stream()
+        .map(floor -> append(new SessionFloor(floor.getKey(), floor.getValue()))).toList());
   }
 
   /** Whether this call has dropped its object before. */
@@ -435,6 +440,11 @@ public final class Ledger implements SessionLedger {
     Session session = sessions.get(id);
     return session != null ? callId < session.floor()
         : Sender.of(id) instanceof Sender.OtherOutbox && callId < registry.floor(id);
+  }
+
+  @Override
+  public boolean isDelivered(String id, long number) {
+    return Sender.of(id) instanceof Sender.OtherOutbox && registry.hasAnswer(id, number);
   }
 
   @Override

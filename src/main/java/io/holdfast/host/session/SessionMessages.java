@@ -101,9 +101,17 @@ public final class SessionMessages {
   public record OutboxFloor(int partition, long floor) implements Message<Void> {
   }
 
-  /** Asks a partition for its {@link OutboxFloor}. */
+  /** Asks a partition which messages of its actors will never come again. */
   @Topic("messages.ask-floor")
-  public record AskOutboxFloor() implements Message<Long> {
+  public record AskOutboxFloor() implements Message<DeliveredMessages> {
+  }
+
+  /**
+   * No message below the floor will come again, except for the waiting ones.
+   *
+   * @param isComplete false if too many wait to be listed, so that delivered messages may be above the floor
+   */
+  public record DeliveredMessages(long floor, List<Long> waiting, boolean isComplete) {
   }
 
   // ---------------------------------------------------------------- their parts and answers

@@ -36,6 +36,8 @@ public final class SessionRegistry {
   private final Map<String, SessionOpened> opened = new ConcurrentHashMap<>();
   private final Map<String, SortedSet<Long>> drops = new ConcurrentHashMap<>(); // calls that dropped objects
   private final Map<String, Long> floors = new ConcurrentHashMap<>(); // of all sessions, also of those without a lease
+  /** Of the outboxes whose floor a waiting message holds down: what an erasure has found delivered above it. */
+  private final Map<String, SessionFloor> aboveFloors = new ConcurrentHashMap<>();
   /**
    * The latest sessions that have ended. A host that was cut off does not know it, and may still have their calls. If
    * such a session came back, a call that has run would run again, because its answer is forgotten. Each has its
@@ -62,6 +64,21 @@ public final class SessionRegistry {
   /** The session has, or had at its end, the answers of all its calls below this number. */
   public synchronized void advance(String id, long floor) {
     (hasEnded(id) ? ended : floors).merge(id, floor, Math::max);
+  }
+
+  public synchronized void advance(SessionFloor known) {
+    String id = known.session();
+    advance(id, known.withoutOpen().floor());
+    if (!known.open().isEmpty()) {
+      aboveFloors.merge(id, known, SessionFloor::union);
+    }
+    aboveFloors.computeIfPresent(id, (same, above) -> above.floor() > floor(id) ? above : null);
+  }
+
+  /** Whether the session has the answer of this call. It may still lack those of earlier calls. */
+  boolean hasAnswer(String id, long callId) {
+    SessionFloor above = aboveFloors.get(id); // first, because it is removed after the floor has risen
+    return callId < floor(id) || above != null && above.covers(callId);
   }
 
   boolean hasEnded(String id) {
@@ -108,7 +125,7 @@ public final class SessionRegistry {
   /** See {@link SessionLedger#isNeedless}. */
   public boolean isNeedless(Answer answer) {
     String id = answer.session();
-    return answer.callId() < floor(id) || answer.removed() == null && Sender.of(id) instanceof Sender.Client
+    return hasAnswer(id, answer.callId()) || answer.removed() == null && Sender.of(id) instanceof Sender.Client
         && !lives(id) && !opened.containsKey(id);
   }
 
@@ -143,11 +160,11 @@ public final class SessionRegistry {
    * sessions have leases.
    */
   public List<StoredRecord> recordsOfPartition() {
+    List<StoredRecord> records = new ArrayList<>(new TreeMap<>(aboveFloors).values()); // first, as in hasAnswer
     Map<String, Long> all = new TreeMap<>(floors);
     synchronized (ended) {
       all.putAll(ended);
     }
-    List<StoredRecord> records = new ArrayList<>();
     all.forEach((id, floor) -> {
       records.add(new SessionFloor(id, floor));
       if (!opened.containsKey(id)) {

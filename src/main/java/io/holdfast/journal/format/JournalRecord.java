@@ -3,6 +3,7 @@ package io.holdfast.journal.format;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import java.util.Collections;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -48,8 +49,33 @@ public sealed interface JournalRecord
     }
   }
 
-  /** The session has the answers of all its calls below this number. Only clusters with partitions write this. */
-  record SessionFloor(String session, long floor) implements JournalRecord, StoredRecord {
+  /**
+   * The session has the answers of all its calls below this number, except for the open ones. Only clusters with
+   * partitions and erasures write this.
+   *
+   * @param open ascending. Only the session of an outbox has any, from {@link #PROTOCOL_OF_OPEN} on
+   */
+  record SessionFloor(String session, long floor, List<Long> open) implements JournalRecord, StoredRecord {
+    public static final int PROTOCOL_OF_OPEN = 6;
+
+    public SessionFloor(String session, long floor) {
+      this(session, floor, List.of());
+    }
+
+    public boolean covers(long callId) {
+      return callId < floor && Collections.binarySearch(open, callId) < 0;
+    }
+
+    /** Returns the part below the first open call. */
+    public SessionFloor withoutOpen() {
+      return open.isEmpty() ? this : new SessionFloor(session, open.get(0));
+    }
+
+    /** Returns a record that covers what either of the two covers. */
+    public SessionFloor union(SessionFloor other) {
+      return other.floor > floor ? other.union(this)
+          : new SessionFloor(session, floor, open.stream().filter(call -> !other.covers(call)).toList());
+    }
   }
 
   /** The session has ended. Nobody can resume it. */

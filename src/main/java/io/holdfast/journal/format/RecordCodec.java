@@ -80,6 +80,10 @@ public final class RecordCodec {
       out.octet(SESSION_ENDED).text(ended.session());
     } else if (record instanceof SessionFloor floor) {
       out.octet(SESSION_FLOOR).text(floor.session()).number(floor.floor());
+      if (!floor.open().isEmpty()) {
+        out.number(floor.open().size());
+        floor.open().forEach(out::number);
+      }
     } else if (record instanceof PartitionLayout layout) {
       out.octet(LAYOUT).value(layout.toValue());
     } else if (record instanceof TypeSchemas type) {
@@ -279,7 +283,8 @@ public final class RecordCodec {
       case DROPPED -> dropped(in);
       case SESSION_OPENED -> new SessionOpened(in.text(), in.bytes(), in.number(), in.text());
       case SESSION_ENDED -> new SessionEnded(in.text());
-      case SESSION_FLOOR -> new SessionFloor(in.text(), in.number());
+      case SESSION_FLOOR -> new SessionFloor(in.text(), in.number(),
+          Stream.generate(in::number).limit(in.hasMore() ? in.count() : 0).toList());
       case LAYOUT -> PartitionLayout.of(in.dict());
       case SCHEMAS -> new TypeSchemas(in.text(), in.number(), Stream.generate(in::value).limit(in.count()).toList(),
           in.number(), Stream.generate(in::number).limit(in.hasMore() ? in.count() : 0).toList());

@@ -85,6 +85,14 @@ public final class Eraser {
     public static final int STEPS = 3;
   }
 
+  /**
+   * The mark of an erasure.
+   *
+   * @param shortfall why the objects may still hold removed data, or null. The erasure then fails after all its steps
+   */
+  public record Marked(long index, String shortfall) {
+  }
+
   private final JournalDisk disk;
   private final Replica replica;
   private final Repairs repairs;
@@ -108,11 +116,12 @@ public final class Eraser {
    * @param mark from the leader
    * @param nextEntry has the leader store another entry
    */
-  public Pass begin(Future<Long> mark, Supplier<Future<Long>> nextEntry) {
+  public Pass begin(Future<Marked> mark, Supplier<Future<Long>> nextEntry) {
     Pass pass = new Pass(nextEntry);
-    pass.result = bounded(mark).compose(index -> pass.run(() -> pass.eraseUpTo(index)).compose(deleted -> {
+    pass.result = bounded(mark).compose(at -> pass.run(() -> pass.eraseUpTo(at.index)).compose(deleted -> {
       long sinceNs = System.nanoTime(); // queues up behind the other partitions, so that all wait for the same backup
-      return pass.run(() -> pass.deleteRetained(index, sinceNs)).map(deleted);
+      return pass.run(() -> pass.deleteRetained(at.index, sinceNs)).compose(done -> at.shortfall == null
+          ? Future.succeededFuture(deleted) : Future.failedFuture(new Unavailable(at.shortfall)));
     }));
     return pass;
   }
@@ -129,7 +138,7 @@ public final class Eraser {
     return pass;
   }
 
-  private static Future<Long> bounded(Future<Long> ofLeader) {
+  private static <T> Future<T> bounded(Future<T> ofLeader) {
     return Future.fromCompletionStage(ofLeader.toCompletionStage().toCompletableFuture()
         .orTimeout(LONGEST_MARK_MS, TimeUnit.MILLISECONDS)).recover(e -> Future.failedFuture(
             causeOf(e) instanceof TimeoutException ? new Unavailable("no leader has answered within "

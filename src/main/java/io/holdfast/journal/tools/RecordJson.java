@@ -56,6 +56,7 @@ final class RecordJson {
       json.put("record", "session_ended").put("session", ended.session());
     } else if (record instanceof JournalRecord.SessionFloor floor) {
       json.put("record", "session_floor").put("session", floor.session()).put("floor", floor.floor());
+      floor.open().forEach(call -> json.withArray("open").add(call));
     } else if (record instanceof PartitionLayout layout) {
       json.put("record", "partitions").putRawValue("layout", raw(layout.toValue()));
     } else if (record instanceof TypeSchemas type) {

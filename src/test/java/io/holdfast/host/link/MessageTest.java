@@ -63,13 +63,14 @@ class MessageTest {
         classes.convert(batch)
         classes.describe(types[], known[]) [(type, doc, operations[(name, doc, reads)], schema)]
         erase.copies(id) (state, percent, detail, deleted[])
+        erase.first-mark() (index, shortfall)
         erase.mark(isFirst)
         found.accept(proposal[]) []
         found.prepare(ballot, quorum[], seeds[]) []
         layout.actors(type)
         layout.begin(partitions)
         layout.exchange(layout)
-        messages.ask-floor()
+        messages.ask-floor() (floor, waiting[], isComplete)
         messages.floor(partition, floor)
         migration.admit(type, fingerprint) (name, revision, schemas[], storedVersion, downgraders[])
         migration.begin(type, to)

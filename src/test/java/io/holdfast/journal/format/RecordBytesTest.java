@@ -76,6 +76,7 @@ class RecordBytesTest {
     written(RecordCodec.encode(new TypeSchemas("cart", 4, List.of(), 1, List.of(300L))),
         "09 0463617274 04 00 01 01 ac02");
     written(RecordCodec.encode(new SessionFloor("n/1", 5)), "07 036e2f31 05");
+    written(RecordCodec.encode(new SessionFloor("n/1", 5, List.of(1L, 3L))), "07 036e2f31 05 02 01 03");
     written(RecordCodec.encode(new Kept(made, 9, sessions, List.of(7L), List.of())),
         "10 ac02 046a6f6273 057175657565 0d7b226d617873697a65223a307d 09 01 036e2f31 05 02 02 02 07 00");
     written(RecordCodec.encode(new KeptFacts(300, List.of("[\"cleared\",{}]".getBytes(StandardCharsets.UTF_8)))),
