@@ -237,7 +237,7 @@ class HouseRulesTest {
         + "|new File(OutputStream|Writer)\\(|OpenOption\\.CREATE)")).as("write a draft, and give it to DurableFiles")
         .isSubsetOf("DurableFiles", "WorkDirectory", "Rehearsal",
             "SegmentWriter", "SnapshotFile", "JournalLock", "LogFiles", // the log has rules of its own
-            "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", // caches
+            "ScratchDirectory", "CheckpointIndex", "ActorCheckpoint", "ActorFile", "FlushLog", // caches
             "ForcedExit", // standard error
             "JournalDownload", "ExportRuns", "JournalCut", "ClusterDirectories", "WorkerCommand"); // in a WorkDirectory
   }

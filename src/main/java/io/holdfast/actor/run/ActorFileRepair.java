@@ -11,7 +11,6 @@ import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.vertx.core.Future;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -49,7 +48,7 @@ public final class ActorFileRepair {
   private static void replace(ActorTable table, Replica.StoredRecords journal) {
     ActorFile file = table.file;
     ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk().withOwnWriter(),
-        Map.of());
+        table.host.quotas());
     copy.file.indexes.follow(table.classes::whenSchemasChange);
     try {
       file.replace(() -> {
