@@ -170,7 +170,19 @@ public class DiskJournal implements Journal, Eraser.Provider {
     if (checkpoints.restore(replica, replay, false, found -> last[0] = lastAfter(found)) == null) {
       return false;
     }
-    LoneLog.replayRest(replay);
+    RuntimeException failure = null;
+    try {
+      LoneLog.replayRest(replay);
+      replica.finishReplay();
+    } catch (RuntimeException e) {
+      failure = e;
+    }
+    if (checkpoints.discardIfDamaged()) { // the blocks of its actors are checked only when they are read
+      replica.begin();
+      return false;
+    } else if (failure != null) {
+      throw failure;
+    }
     continueLog(last[0], replay, replica);
     return true;
   }

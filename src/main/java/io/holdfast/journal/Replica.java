@@ -76,9 +76,14 @@ public interface Replica {
     return Optional.empty();
   }
 
-  /** Takes over what {@link ScratchFiles#copyTo} has put into a checkpoint, before its records are replayed. Blocks. */
-  default void restoreFiles(Path checkpoint) throws IOException {
-    // it has put nothing there
+  /** Takes over what {@link ScratchFiles#keepIn} has put into a checkpoint, before its records are replayed. Blocks. */
+  default FilePin restoreFiles(Path checkpoint) throws IOException {
+    return FilePin.NONE;
+  }
+
+  /** Reads now what {@link #own} would read from those files, while a failure can still be met with {@link #begin}. */
+  default void finishReplay() {
+    // it has no such files
   }
 
   /**
@@ -120,10 +125,10 @@ public interface Replica {
     /**
      * Call this when all objects are captured. Blocks.
      *
-     * @param requireWanted is called now and then, and may throw
-     * @return completes when the journal has been given the record of each change in the copies
+     * @param holder gets the pin, if there is one, and has to release it even after a failure
+     * @return completes when the journal has been given the record of each change that the checkpoint has
      */
-    Future<?> copyTo(Path checkpoint, Runnable requireWanted) throws IOException;
+    Future<?> keepIn(Path checkpoint, Consumer<FilePin> holder) throws IOException;
   }
 
   /** An iteration over the objects. */

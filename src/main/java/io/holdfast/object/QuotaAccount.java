@@ -48,6 +48,11 @@ public final class QuotaAccount {
     this.quota = quota;
   }
 
+  /** Quotas of the same name cover the same objects. */
+  public String name() {
+    return quota;
+  }
+
   /** Sets the limits; {@link Long#MAX_VALUE} for none. */
   public void limit(long mostObjects, long mostItems, long mostBytes) {
     objects.limit = mostObjects;

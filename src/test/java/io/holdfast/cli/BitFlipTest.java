@@ -235,6 +235,9 @@ class BitFlipTest {
       assertThat(kind).as("%s", refused).doesNotContain("scratch", "checkpoint", "lock");
       return;
     }
+    if (kind.endsWith("/actors")) { // a start does not read all of that file
+      until("the repair", () -> failedReads() == 0);
+    }
     assertThat(failedReads() + failures(TestCall.call(host, "jobs", "drain"), JOBS)).as(kind).isZero();
   }
 
@@ -379,6 +382,7 @@ class BitFlipTest {
     assertThat(failedReads()).isPositive();
     until("the advice", () -> journal.health().problems().toString().contains("cannot be replaced"));
     stop();
+    BitFlips.inText(files("journal/checkpoint/actors").get(0), "owes 9"); // the disk reads it correctly again
     room = 1_000;
     assertThatThrownBy(this::start).hasMessageContaining("snapshot");
     room = Long.MAX_VALUE;

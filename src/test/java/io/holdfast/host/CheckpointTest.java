@@ -14,6 +14,7 @@ import io.holdfast.journal.Replica;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogFiles;
 import io.holdfast.journal.snapshot.Checkpoints;
+import io.holdfast.kit.BitFlips;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.Directories;
 import io.holdfast.kit.LogLines;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose queues and actors are on disk starts from its checkpoint, or else from its whole journal. */
 @LongTest
@@ -230,12 +232,14 @@ class CheckpointTest {
     Files.move(path(""), good);
     List<Map.Entry<String, Harm>> harms = List.of(
         Map.entry("heap is damaged", at -> flip(at.resolve("heap"), 100)),
-        Map.entry("actors is damaged", at -> flip(at.resolve("actors"), 20_000)),
+        Map.entry("actors is damaged", at -> LogFiles.truncate(at.resolve("actors"), 10_000)),
+        Map.entry("actors is damaged", at -> Files.delete(at.resolve("actors"))),
+        Map.entry("actors.notes is damaged", at -> flip(at.resolve("actors.notes"), -20)),
         Map.entry("is damaged or missing", at -> Files.delete(page(at))),
         Map.entry("is damaged or missing", at -> Files.write(page(at), new byte[0])),
         Map.entry("index is damaged", at -> flip(at.resolve("index"), -20)),
         Map.entry("index is damaged", at -> Files.write(at.resolve("index"), new byte[3])),
-        Map.entry("another build", at -> flip(at.resolve("index"), 7)),
+        Map.entry("another format", at -> flip(at.resolve("index"), 7)),
         Map.entry("another log", at -> JournalFile.alone("another", true).write(at.getParent())));
     for (Map.Entry<String, Harm> harm : harms) {
       Replays.copy(good, path(""));
@@ -291,6 +295,48 @@ class CheckpointTest {
     journal.scratch().orElseThrow().lost(path("scratch/facts-0"), new IOException("a page has a wrong checksum"));
     stop();
     assertThat(start()).isEmpty();
+    requireAllThere();
+  }
+
+  /** Returns a text with a mark that is in no first or last block of a chunk, because a start reads some of those. */
+  private static String marked() {
+    return "x".repeat(20_000) + "owes 1" + "x".repeat(20_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDamagedBlockCostsTheCheckpointWhenTheReplayOrALaterCallFindsIt(boolean inReplay) throws IOException {
+    fill();
+    await(post(7, marked()));
+    stop();
+    if (inReplay) {
+      Replays.copy(path("checkpoint"), directory.resolve("earlier"));
+      start();
+      await(post(7, marked())); // to write this, the replay reads the page of the one before
+      await(post(7, marked())); // and here it waits for that write
+      stop();
+      LogFiles.deleteAll(path("checkpoint"));
+      Files.move(directory.resolve("earlier"), path("checkpoint"));
+    }
+    BitFlips.inText(path("checkpoint/actors"), "owes 1");
+    assertThat(start()).last().asString().contains(inReplay ? "its file of actors is damaged" : READ);
+    if (!inReplay) {
+      until("the repair", () -> await(send("room/7", "before", 9, 9).otherwiseEmpty()) != null);
+      stop();
+      start();
+    }
+    assertThat(await(send("room/7", "before", 9, 9)).toString()).contains("first of 7").doesNotContain("owes 9");
+    requireAllThere();
+  }
+
+  @Test
+  void anIdleHostRenewsItsCheckpointUntilTheFileHasShrunk() {
+    fill();
+    IntStream.range(0, 300).forEach(posts -> await(post("large", marked())));
+    await(journal.checkpoint());
+    await(send("room/large", "close"));
+    assertThat(path("scratch").toFile().listFiles((in, name) -> name.startsWith("actors"))).singleElement()
+        .satisfies(file -> until("a small file", () -> file.length() < 5 << 20));
     requireAllThere();
   }
 

@@ -86,8 +86,7 @@ public final class Replays {
     return (Replica) Proxy.newProxyInstance(Replica.class.getClassLoader(), new Class<?>[] {Replica.class},
         (proxy, method, arguments) -> {
           assertThat(method.getName()).as("what a checkpoint that is intact needs").isEqualTo("restoreFiles");
-          state.restoreFiles((Path) arguments[0]);
-          return null;
+          return state.restoreFiles((Path) arguments[0]);
         });
   }
 

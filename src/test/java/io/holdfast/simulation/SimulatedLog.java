@@ -15,6 +15,7 @@ import io.holdfast.journal.write.DiskRoom;
 import io.holdfast.journal.write.LeaderTerm;
 import io.holdfast.journal.write.RecordQueue;
 import io.holdfast.journal.write.ReplicatedLog;
+import io.holdfast.kit.Replays;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,7 +177,9 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
 
   private void restore(Path checkpoint) {
     try {
-      replica.restoreFiles(checkpoint);
+      Path own = cluster.actorDisk.newName(); // here all voters share a checkpoint, and each writes to its file
+      Replays.copy(checkpoint, own);
+      replica.restoreFiles(own);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -223,10 +226,10 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
     });
   }
 
-  private static Future<?> copy(Replica.ScratchFiles files, Path to) {
+  private static Future<?> keep(Replica.ScratchFiles files, Path to) {
     try {
       return files == null ? Future.succeededFuture()
-          : files.copyTo(java.nio.file.Files.createDirectories(to), () -> { });
+          : files.keepIn(java.nio.file.Files.createDirectories(to), neverReleased -> { });
     } catch (IOException | UncheckedIOException termIsOver) {
       return Future.failedFuture(termIsOver);
     }
@@ -235,7 +238,7 @@ final class SimulatedLog implements ReplicatedLog, ActorDisk.Provider {
   private void capture(Consensus.Snapshot snapshot, Replica.InHeap parts, LeaderTerm leading) {
     parts.objects().next().onSuccess(next -> {
       if (next.isEmpty()) {
-        copy(parts.files(), snapshot.files()).compose(copied -> leading == null ? Future.succeededFuture()
+        keep(parts.files(), snapshot.files()).compose(copied -> leading == null ? Future.succeededFuture()
             : leading.append(new JournalRecord.SessionEnded("nobody"), Runnable::run)).onSuccess(allStored -> {
               world.note(host + " has a snapshot after " + snapshot.entries() + " entries");
               consensus.snapshot = snapshot.entries() > consensus.snapshot.entries() ? snapshot : consensus.snapshot;

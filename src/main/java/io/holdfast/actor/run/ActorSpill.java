@@ -14,7 +14,6 @@ import io.holdfast.object.NeededAnswers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,7 +38,6 @@ final class ActorSpill {
   private static final int SENDER_WEIGHT = 3;
   private static final long RETRY_MS = 1_000;
   private static final int LONGEST_READ = 256;
-  private static final int READ_BYTES = 1 << 20;
   private static final long LONGEST_READ_PAUSE_MS = 200;
 
   /** An actor on its way from the disk. */
@@ -226,25 +224,10 @@ final class ActorSpill {
     }
     isReading = true;
     List<String> names = unread.stream().limit(LONGEST_READ).toList();
-    file.soon(() -> read(names)).otherwise(e -> List.of(Future.failedFuture(e))).onSuccess(all -> shard.loop.run(() -> {
+    ParallelRead.of(file, names).otherwise(e -> List.of(Future.failedFuture(e))).onSuccess(all -> shard.loop.run(() -> {
       all.forEach(found -> arrived(unread.remove(), found));
       afterTurnsOf(names.subList(0, all.size()));
     }));
-  }
-
-  /** Blocks. Returns the results for the first names. */
-  private List<Future<List<IdleActor>>> read(List<String> names) {
-    List<Future<List<IdleActor>>> all = new ArrayList<>();
-    for (long bytes = 0; all.size() < names.size() && bytes < READ_BYTES;) {
-      try {
-        List<IdleActor> found = file.find(names.get(all.size()));
-        bytes += found.isEmpty() ? 0 : IdleActor.weigh(found.get(0).state());
-        all.add(Future.succeededFuture(found));
-      } catch (UncheckedIOException e) {
-        all.add(Future.failedFuture(e));
-      }
-    }
-    return all;
   }
 
   /** An actor can be unloaded only when its turns are durable. An overloaded shard reads on after that. */

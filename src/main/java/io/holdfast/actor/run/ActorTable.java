@@ -609,8 +609,8 @@ public final class ActorTable {
     return new Replica.InHeap(List.of(), () -> all.next().map(actor -> {
       requireOpen();
       return actor.map(state -> StoredActor.withSessions(state, host.sessions()::mayRepeat));
-    }), (checkpoint, requireWanted) -> {
-      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+    }), (checkpoint, holder) -> {
+      ActorCheckpoint.write(file, checkpoint, holder);
       return onEachShard(shard -> requireOpen()); // the file may have the entries of a turn that still runs
     });
   }

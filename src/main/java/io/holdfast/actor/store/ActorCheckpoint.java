@@ -1,22 +1,24 @@
 package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryStore.Space;
+import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
+import io.holdfast.journal.FilePin;
+import io.holdfast.journal.Scratch;
+import io.holdfast.system.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
@@ -24,148 +26,222 @@ import java.util.zip.CheckedOutputStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Copies an {@link ActorFile} into a checkpoint, and back. The file is copied last, so each actor and each entry in it
- * is at least as late as the checkpoint. As in a snapshot, the replay skips or repeats what it has already.
+ * The part of a checkpoint that is an {@link ActorFile}: a hard link to the file, and notes on one version of it. The
+ * version is pinned last, so each actor and each entry in it is at least as late as the checkpoint. As in a snapshot,
+ * the replay skips or repeats what it has already.
+ *
+ * <p>The file goes on to get turns that may never be committed. They cannot come back: the notes have checksums only
+ * for the blocks of the pinned version, and after a reopening all other blocks read as zeros. A reopening changes no
+ * pinned block either, so it can be interrupted and repeated at any point.
  */
 @ApiStatus.Internal
-public final class ActorCheckpoint {
+public final class ActorCheckpoint implements FilePin {
   private static final String FILE = "actors";
-  /** The version and the checksums of the file, and the entries that are still to be purged from it. */
+  /** The pinned version with its checksums, and the entries that are still to be purged from it. */
   private static final String NOTES = "actors.notes";
   /** The changes of entries that were in the heap. To write them into the file would take far longer. */
   private static final String CHANGES = "actors.changes";
-  private static final int SLICE_BYTES = 256 << 10;
+  private static final int BUFFER_BYTES = 256 << 10;
 
-  private ActorCheckpoint() {
+  private final ActorFile file;
+  private final Path path; // in the scratch directory
+  private final BlockSums sums;
+  private final PinnedVersion version;
+
+  /** What is taken between two flushes, and written while they go on. */
+  private record Pinned(ActorCheckpoint pin, List<Map.Entry<Space, SpaceChanges>> unwritten, List<Space> forgotten) {
   }
 
-  /** Blocks. Flushes go on meanwhile, and wait only until what they have written is copied again. */
-  public static void copy(ActorFile file, Path checkpoint, Runnable requireWanted) throws IOException {
+  private interface Writing {
+    void to(DataOutputStream out) throws IOException;
+  }
+
+  private ActorCheckpoint(ActorFile file, Path path, BlockSums sums, PinnedVersion version) {
+    this.file = file;
+    this.path = path;
+    this.sums = sums;
+    this.version = version;
+    sums.pins.versions.add(version);
+  }
+
+  // ---------------------------------------------------------------- writing
+
+  /** Blocks. The holder gets the pin, if there is a file, and has to release it even if this throws. */
+  public static void write(ActorFile file, Path checkpoint, Consumer<FilePin> holder) throws IOException {
     if (file.entries().isEmpty() && !file.isUsed()) { // in this order, because a flush may end in between
       return;
     }
-    ActorMaps maps = file.whenFlushed(open -> open);
-    BitSet written = maps.file.watchWrites();
-    Path path = Path.of(maps.file.getFileName());
-    BlockSums sums = maps.file.sums;
-    try (FileChannel from = FileChannel.open(path);
-        FileChannel to = FileChannel.open(checkpoint.resolve(FILE), StandardOpenOption.CREATE_NEW,
-            StandardOpenOption.WRITE)) {
-      BlockSums.BlockReader blocks = BlockSums.readerOf(from, SLICE_BYTES);
-      file.whileUnchanged(() -> { }); // a write that began before it was watched has ended
-      for (long at = 0; at < from.size(); at += SLICE_BYTES) {
-        requireWanted.run();
-        file.disk().space().takeRoom(Math.max(0, Math.min(SLICE_BYTES, from.size() - at)));
-        write(sums.read(blocks, at, SLICE_BYTES), to, at);
-      }
-      file.whenFlushed(open -> {
-        if (open != maps) {
-          throw new IOException("the file of the actors was opened anew");
-        }
-        for (int block = written.nextSetBit(0); block >= 0; block = written.nextSetBit(block + 1)) {
-          long at = (long) block * CompactFile.WATCHED_BYTES;
-          write(sums.read(blocks, at, CompactFile.WATCHED_BYTES), to, at);
-        }
-        to.truncate(from.size());
-        long ofChanges = writeChanges(file, checkpoint.resolve(CHANGES));
-        return writeNotes(checkpoint, open.version(), ofChanges, sums.toArray(), file.entries().forgotten());
-      });
-    } catch (BlockSums.DamagedBlock damage) {
-      file.lost(path, damage);
-      throw damage;
-    } finally {
-      maps.file.endWatch();
-    }
-  }
-
-  private static void write(ByteBuffer bytes, FileChannel to, long at) throws IOException {
-    while (bytes.hasRemaining()) {
-      to.write(bytes, at + bytes.position());
-    }
-  }
-
-  /** Returns the checksum. */
-  private static long writeChanges(ActorFile file, Path to) throws IOException {
+    Pinned pinned = file.whenFlushed(open -> {
+      ActorCheckpoint pin = new ActorCheckpoint(file, Path.of(open.file.getFileName()), open.file.sums,
+          open.latestVersion());
+      holder.accept(pin);
+      return new Pinned(pin, file.entries().unwritten(), file.entries().forgotten());
+    });
+    DurableFiles.link(checkpoint.resolve(FILE), pinned.pin.path);
     file.disk().space().takeRoom(file.entries().gatheredBytes());
+    writeChecked(checkpoint.resolve(CHANGES), out -> writeChanges(pinned.unwritten, out));
+    writeChecked(checkpoint.resolve(NOTES), out -> {
+      pinned.pin.writeVersion(out);
+      out.writeInt(pinned.forgotten.size());
+      for (Space space : pinned.forgotten) {
+        out.writeLong(space.incarnation());
+        out.writeLong(space.number());
+      }
+    });
+  }
+
+  /** A former leader reads its own checkpoint without the checks of a start, so these files end with a checksum. */
+  private static void writeChecked(Path to, Writing writing) throws IOException {
     CRC32C sum = new CRC32C();
     try (DataOutputStream out = new DataOutputStream(
-        new BufferedOutputStream(new CheckedOutputStream(Files.newOutputStream(to), sum), SLICE_BYTES))) {
-      for (Map.Entry<Space, SpaceChanges> each : file.entries().unwritten()) {
-        List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>();
-        each.getValue().in(KeyRange.ALL, false).forEachRemaining(changes::add);
-        out.writeInt(changes.size());
-        out.writeLong(each.getKey().incarnation());
-        out.writeLong(each.getKey().number());
-        for (Map.Entry<byte[], byte[]> change : changes) {
-          out.writeLong((long) change.getKey().length << Integer.SIZE | change.getValue().length);
-          out.write(change.getKey());
-          out.write(change.getValue());
-        }
-      }
-      out.writeInt(-1);
-    }
-    return sum.getValue();
-  }
-
-  private static void readChanges(Path from, long checksum, EntryStore into) throws IOException {
-    try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(from), new CRC32C())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      if (in.getChecksum().getValue() != checksum) {
-        throw new IOException("its file " + CHANGES + " is damaged");
-      }
-    }
-    try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(from), SLICE_BYTES))) {
-      for (int count = in.readInt(); count >= 0; count = in.readInt()) {
-        Space space = new Space(in.readLong(), in.readLong());
-        List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>(count);
-        while (changes.size() < count) {
-          long lengths = in.readLong();
-          changes.add(Map.entry(in.readNBytes((int) (lengths >>> Integer.SIZE)),
-              (int) lengths == 0 ? EntryBytes.REMOVED : in.readNBytes((int) lengths)));
-        }
-        into.write(space, changes);
-        into.awaitRoom();
-      }
+        new BufferedOutputStream(new CheckedOutputStream(Files.newOutputStream(to), sum), BUFFER_BYTES))) {
+      writing.to(out);
+      out.flush();
+      out.writeLong(sum.getValue());
     }
   }
 
-  private static Path writeNotes(Path checkpoint, long version, long ofChanges, int[] sums, List<Space> forgotten)
-      throws IOException {
-    ByteBuffer notes = ByteBuffer.allocate(Integer.BYTES * (2 + sums.length) + Long.BYTES * (2 + 2 * forgotten.size()));
-    notes.position(Integer.BYTES).putInt(sums.length);
-    Arrays.stream(sums).forEach(notes::putInt);
-    notes.putLong(version).putLong(ofChanges);
-    forgotten.forEach(space -> notes.putLong(space.incarnation()).putLong(space.number()));
-    return Files.write(checkpoint.resolve(NOTES), notes.putInt(0, checksum(notes)).array());
+  private static void writeChanges(List<Map.Entry<Space, SpaceChanges>> all, DataOutputStream out) throws IOException {
+    for (Map.Entry<Space, SpaceChanges> each : all) {
+      List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>();
+      each.getValue().in(KeyRange.ALL, false).forEachRemaining(changes::add);
+      out.writeInt(changes.size());
+      out.writeLong(each.getKey().incarnation());
+      out.writeLong(each.getKey().number());
+      for (Map.Entry<byte[], byte[]> change : changes) {
+        out.writeLong((long) change.getKey().length << Integer.SIZE | change.getValue().length);
+        out.write(change.getKey());
+        out.write(change.getValue());
+      }
+    }
+    out.writeInt(-1);
   }
 
-  /** A former leader reads its own checkpoint without the checks of a start, so the notes begin with a checksum. */
-  private static int checksum(ByteBuffer notes) {
-    CRC32C sum = new CRC32C();
-    sum.update(notes.array(), Integer.BYTES, notes.capacity() - Integer.BYTES);
-    return (int) sum.getValue();
+  private void writeVersion(DataOutputStream out) throws IOException {
+    out.writeLong(version.number());
+    out.write(version.header());
+    out.writeInt(version.chunks().size());
+    for (Map.Entry<Long, Integer> chunk : version.chunks().entrySet()) {
+      out.writeLong(chunk.getKey());
+      out.writeInt(chunk.getValue());
+      sums.save(chunk.getKey(), chunk.getValue(), out);
+    }
   }
+
+  // ---------------------------------------------------------------- reading
 
   /**
-   * Makes the checkpoint's file that of a new copy. Blocks.
+   * Makes the checkpoint's file that of a new copy, in place. Its former user must be fenced, or dead. Blocks.
    *
-   * @param taker hears of each actor in it
+   * @param reader gets the maps before anything changes them
    */
-  static void restore(Path checkpoint, ActorFile file, Consumer<IdleActor.Head> taker) throws IOException {
-    if (Files.exists(checkpoint.resolve(FILE)) || Files.exists(checkpoint.resolve(NOTES))) {
-      ByteBuffer notes = ByteBuffer.wrap(Files.readAllBytes(checkpoint.resolve(NOTES)));
-      if (notes.getInt() != checksum(notes)) {
-        throw new IOException("its file " + NOTES + " is damaged");
-      }
-      int[] sums = new int[notes.getInt()];
-      Arrays.setAll(sums, block -> notes.getInt());
-      file.takeOver(checkpoint.resolve(FILE), notes.getLong(), new BlockSums(sums), taker);
-      file.entries().takeOver(file.read(open -> !open.entries.isEmpty()));
-      readChanges(checkpoint.resolve(CHANGES), notes.getLong(), file.entries());
-      while (notes.hasRemaining()) {
-        file.entries().forget(new Space(notes.getLong(), notes.getLong()));
+  static FilePin restore(Path checkpoint, ActorFile file, Consumer<ActorMaps> reader) throws IOException {
+    if (!Files.exists(checkpoint.resolve(FILE)) && !Files.exists(checkpoint.resolve(NOTES))) {
+      return NONE;
+    }
+    BlockSums sums = new BlockSums();
+    try (DataInputStream notes = readChecked(checkpoint.resolve(NOTES));
+        DataInputStream changes = readChecked(checkpoint.resolve(CHANGES))) {
+      ActorCheckpoint pin = new ActorCheckpoint(file, file.disk().space().newFile(), sums, readVersion(notes, sums));
+      pin.rewind(checkpoint.resolve(FILE));
+      DurableFiles.link(pin.path, checkpoint.resolve(FILE));
+      file.takeOver(pin.path, pin.version, sums, reader);
+      readChanges(changes, file.entries());
+      for (int left = notes.readInt(); left > 0; left--) {
+        file.entries().forget(new Space(notes.readLong(), notes.readLong()));
       }
       file.indexes.planStep(); // the class may declare an index that the checkpoint lacks
+      return pin;
+    } catch (IOException | RuntimeException | Error e) {
+      sums.pins.fence(); // nobody else can, without the pin
+      throw e;
     }
+  }
+
+  private static DataInputStream readChecked(Path from) throws IOException {
+    CRC32C sum = new CRC32C();
+    try (DataInputStream in = new DataInputStream(
+        new CheckedInputStream(new BufferedInputStream(Files.newInputStream(from), BUFFER_BYTES), sum))) {
+      in.skipNBytes(Files.size(from) - Long.BYTES);
+      if (Files.size(from) < Long.BYTES || sum.getValue() != in.readLong()) {
+        throw new IOException("its file " + from.getFileName() + " is damaged");
+      }
+    }
+    return new DataInputStream(new BufferedInputStream(Files.newInputStream(from), BUFFER_BYTES));
+  }
+
+  private static PinnedVersion readVersion(DataInputStream in, BlockSums sums) throws IOException {
+    PinnedVersion version = new PinnedVersion(in.readLong(), in.readNBytes(BlockSums.HEADER_BYTES), new TreeMap<>());
+    for (int left = in.readInt(); left > 0; left--) {
+      long position = in.readLong();
+      int length = in.readInt();
+      version.chunks().put(position, length);
+      sums.load(position, length, in);
+    }
+    return version;
+  }
+
+  /** Gives the file the size and the header of the pinned version. */
+  private void rewind(Path kept) throws IOException {
+    if (!Files.exists(kept) || Files.size(kept) < version.end()) {
+      throw new IOException("its file " + FILE + " is damaged or missing");
+    }
+    try (FileChannel out = FileChannel.open(kept, StandardOpenOption.WRITE)) {
+      Channels.newOutputStream(out.truncate(version.end())).write(version.header());
+    }
+  }
+
+  private static void readChanges(DataInputStream in, EntryStore into) throws IOException {
+    for (int count = in.readInt(); count >= 0; count = in.readInt()) {
+      Space space = new Space(in.readLong(), in.readLong());
+      List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>(count);
+      while (changes.size() < count) {
+        long lengths = in.readLong();
+        changes.add(Map.entry(in.readNBytes((int) (lengths >>> Integer.SIZE)),
+            (int) lengths == 0 ? EntryBytes.REMOVED : in.readNBytes((int) lengths)));
+      }
+      into.write(space, changes);
+      into.awaitRoom();
+    }
+  }
+
+  // ---------------------------------------------------------------- the pin
+
+  @Override
+  public boolean isOf(Path inCheckpoint) {
+    return inCheckpoint.endsWith(FILE);
+  }
+
+  @Override
+  public void sync() throws IOException {
+    try {
+      DurableFiles.sync(path);
+    } catch (IOException e) {
+      if (Scratch.isLoss(e)) { // the system may have dropped the blocks, and would not report that again
+        file.lost(path, e);
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public long heldBytes() {
+    return sums.pins.heldBytes;
+  }
+
+  @Override
+  public boolean isDamaged() {
+    return sums.pins.isDamaged;
+  }
+
+  @Override
+  public void fence() {
+    sums.pins.fence();
+  }
+
+  @Override
+  public void release() {
+    sums.pins.release(version);
+    file.planUpkeep();
   }
 }

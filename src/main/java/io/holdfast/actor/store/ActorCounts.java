@@ -29,7 +29,7 @@ public final class ActorCounts {
   public final AtomicLong loaded = new AtomicLong();
   public final AtomicLong onDisk = new AtomicLong(); // and not in the heap
   final AtomicLong hidden = new AtomicLong(); // this and the next are not among the actors; see Summary.isHidden
-  private final AtomicLong hiddenOnDisk = new AtomicLong();
+  final AtomicLong hiddenOnDisk = new AtomicLong();
   public final AtomicLong waiting = new AtomicLong();
   private final Map<String, TaskCounts> tasks = new ConcurrentHashMap<>();
   public final VersionCounts versions = new VersionCounts();

@@ -19,7 +19,7 @@ import org.jetbrains.annotations.ApiStatus;
  *
  * @param idleBytes how much heap they may take before that
  * @param mostLoaded with more actors in use, those that were used longest ago are unloaded sooner
- * @param reader reads what a caller waits for
+ * @param reader reads what callers wait for, several tasks at once
  * @param writer does all that takes longer, one task after the other
  * @param later gives a task to the writer after some seconds
  * @param heapBytes of the host. Actors in use and messages on their way each get a part of it
@@ -37,6 +37,10 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
   private static final int SPILL_BYTES_FOR_EACH_LOADED = 64;
   /** Below this, the log of a cluster and the host itself leave too little room for garbage. */
   private static final long SMALL_HEAP_BYTES = 192 << 20;
+  /** Readers wait for the disk, so there may be more than cores. But each may decode a large actor. */
+  private static final int READERS = (int) Math.max(1, Math.min(8, Runtime.getRuntime().maxMemory() / (96 << 20)));
+  private static final int LEAST_CACHE_MEGABYTES = 8;
+  private static final int MOST_CACHE_MEGABYTES = 4_096;
   private static final int THREAD_IDLE_SECONDS = 5;
   private static final int LATER_SECONDS = 5;
   /** As much as a new watcher gets of a state. */
@@ -112,7 +116,7 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
     };
     Executor writer = thread("actor-writer");
     return new ActorDisk(space, 4 * Math.min(scratch.spillBytes(), Runtime.getRuntime().maxMemory() / 40),
-        (int) Math.min(MOST_LOADED, scratch.spillBytes() / SPILL_BYTES_FOR_EACH_LOADED), thread("actor-reader"),
+        (int) Math.min(MOST_LOADED, scratch.spillBytes() / SPILL_BYTES_FOR_EACH_LOADED), readers(),
         writer, CompletableFuture.delayedExecutor(LATER_SECONDS, TimeUnit.SECONDS, writer),
         Runtime.getRuntime().maxMemory(), // who lowers the threshold wants the heap for something else
         scratch.spillBytes() < JournalOptions.DEFAULT_SPILL_BYTES ? () -> 0 : new SpareHeap());
@@ -127,6 +131,18 @@ public record ActorDisk(Space space, long idleBytes, int mostLoaded, Executor re
   private static Executor thread(String name) {
     return new ThreadPoolExecutor(0, 1, THREAD_IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         JournalThreads.named(name));
+  }
+
+  private static Executor readers() {
+    ThreadPoolExecutor pool = new ThreadPoolExecutor(READERS, READERS, THREAD_IDLE_SECONDS, TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(), JournalThreads.named("actor-reader"));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /** The heap for the pages that the files of all partitions have read last. */
+  int cacheMegabytes() {
+    return (int) Math.max(LEAST_CACHE_MEGABYTES, Math.min(MOST_CACHE_MEGABYTES, heapBytes / 24 >> 20));
   }
 
   /** The heap for the data of actors in use. With more, those that were used longest ago are unloaded sooner. */

@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.ActorData.Summary;
 import io.holdfast.actor.store.CompactFile.Aim;
+import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
 import io.holdfast.system.ClassPathFault;
@@ -55,7 +56,6 @@ public final class ActorFile {
   private static final int SLICE_BYTES = 256 << 10;
   private static final int PAGE = 256;
   private static final int PAGE_BYTES = 1 << 20;
-  private static final int CACHE_MEGABYTES = 8;
 
   /** The next reminder of an actor, or the expiry of its answers. @param key where it stands among all */
   public record Due(String key, String name, long atMs, long earliestMs) {
@@ -81,6 +81,8 @@ public final class ActorFile {
   }
 
   public final IndexRows indexes = new IndexRows(this);
+  /** Of all actors of the copy, also those in the heap. The file keeps sums for the same quotas. */
+  final ActorTotals totals = new ActorTotals();
   private final ActorDisk disk;
   private final IntSupplier partitions;
   private final EntryStore entries;
@@ -94,7 +96,7 @@ public final class ActorFile {
   private long dataBytes; // as the disk was told; this and the next: guarded by flushing
   private boolean isBusy; // whether there was a flush since upkeep began last
   private volatile Path path; // this and the next two: changed under opening; null until they are needed
-  private BlockSums sums;
+  private volatile BlockSums sums;
   private ActorMaps maps;
   private volatile boolean isLost;
   private volatile boolean mayHaveAll;
@@ -136,7 +138,7 @@ public final class ActorFile {
     return latestEarliestMs;
   }
 
-  /** Runs a short read that somebody waits for. Completes on another thread. */
+  /** Runs a short read that somebody waits for. Completes on another thread, and perhaps before an earlier one. */
   public <T> Future<T> soon(Supplier<T> task) {
     return on(disk.reader(), task);
   }
@@ -220,7 +222,7 @@ public final class ActorFile {
   }
 
   private void failed(UncheckedIOException e) {
-    boolean isNews = trouble == null && !isClosed;
+    boolean isNews = trouble == null && !isGivenUp();
     trouble = "idle actors and entries cannot be written to disk (" + e.getMessage() + "); "
         + (ClassPathFault.caused(e) ? ClassPathFault.ADVICE : "free space in the data directory, or repair its disk")
         + ". They stay in memory meanwhile";
@@ -261,10 +263,12 @@ public final class ActorFile {
     Map<String, Long> reminders = new TreeMap<>();
     batch.forEach(change -> actors.put(change.incarnation, change));
     indexes.begin(open);
+    open.totals.follow(totals.shares());
     actors.forEach((key, change) -> {
       byte[] before = change.after == null ? open.actors.remove(key) : open.actors.put(key, change.after.encode());
-      indexes.change(change.name, key, before, change.after);
       Summary former = before == null ? Summary.NOTHING : IdleActor.summary(ByteBuffer.wrap(before));
+      open.totals.change(change.name, before == null ? null : former, change.after);
+      indexes.change(change.name, key, before, change.after);
       boolean hasMessages = change.after != null && change.after.summary().hasMessages();
       if (hasMessages != former.hasMessages() || trouble != null) {
         senders.put(nameKey(change), hasMessages ? key : null);
@@ -338,42 +342,32 @@ public final class ActorFile {
 
   // ---------------------------------------------------------------- checkpoints
 
-  /** Uses the file, not its contents. */
-  interface FileTask<T> {
-    T run(ActorMaps open) throws IOException;
-  }
-
   /** Runs the task after a flush, while the file does not change. */
-  <T> T whenFlushed(FileTask<T> task) throws IOException {
+  <T> T whenFlushed(Function<ActorMaps, T> task) throws IOException {
     synchronized (flushing) {
       if (trouble != null) { // the next flush has only the entries of the one that has failed
         throw new IOException(trouble);
       }
       flush();
-      return task.run(with(open -> open));
+      return with(task);
     }
   }
 
-  /** Begins with a copy of this file, which was of this version of the maps. @param taker hears of each actor */
-  void takeOver(Path kept, long version, BlockSums itsSums, Consumer<IdleActor.Head> taker) throws IOException {
+  /** Begins with this file, which must open at this version. The reader gets its maps first. */
+  void takeOver(Path kept, PinnedVersion version, BlockSums itsSums, Consumer<ActorMaps> reader) throws IOException {
     synchronized (flushing) {
       hasChanged = true;
-      path = disk.space().newFile();
-      disk.space().takeRoom(Files.size(kept));
-      Files.copy(kept, path);
+      path = kept;
       sums = itsSums;
       isUsed = true;
-      if (with(ActorMaps::version) < version) {
-        throw new IOException("the file of its actors has lost changes");
+      if (!version.isOpenedAs(with(ActorMaps::latestVersion))) {
+        throw new IOException("the file of its actors is damaged");
       }
       report(with(open -> {
-        for (Cursor<Long, byte[]> all = open.actors.cursor(null); all.hasNext();) {
-          long incarnation = all.next();
-          IdleActor.Head actor = IdleActor.decodeHead(all.getValue(), incarnation);
-          highest = incarnation;
-          latestEarliestMs = Math.max(latestEarliestMs, actor.summary().earliestMs());
-          taker.accept(actor);
-        }
+        highest = open.actors.isEmpty() ? 0 : open.actors.lastKey();
+        latestEarliestMs = open.totals.latestEarliestMs;
+        entries.takeOver(!open.entries.isEmpty());
+        reader.accept(open);
         indexes.written(open);
         return open.dataBytes();
       }));
@@ -391,12 +385,18 @@ public final class ActorFile {
     return isClosed;
   }
 
+  /** Another copy may reopen the file before this one is closed. What fails here after that is no damage. */
+  private boolean isGivenUp() {
+    return isClosed || sums != null && sums.pins.isFenced();
+  }
+
   /** Reports damage, unless that file has been replaced or given up meanwhile. */
   void lost(Path file, IOException why) {
     opening.readLock().lock();
     try {
-      if (!isClosed && file != null && path != null && file.getFileName().equals(path.getFileName())) {
+      if (!isGivenUp() && file != null && path != null && file.getFileName().equals(path.getFileName())) {
         isLost = true;
+        sums.pins.isDamaged = true;
         disk.space().lost(path, why);
       }
     } finally {
@@ -472,7 +472,7 @@ public final class ActorFile {
     }
   }
 
-  private void planUpkeep() {
+  void planUpkeep() {
     if (!isClosed && isUpkeepPlanned.compareAndSet(false, true)) {
       disk.later().execute(() -> upkeep(null));
     }
@@ -689,7 +689,7 @@ public final class ActorFile {
     opening.readLock().unlock();
     opening.writeLock().lock();
     try {
-      if (isClosed) {
+      if (isGivenUp()) {
         throw new IOException("this copy of the actors was given up");
       } else if (maps == null || maps.isClosed()) {
         open();
@@ -707,11 +707,11 @@ public final class ActorFile {
     }
     if (!isUsed) { // all that it had is still among the changes
       delete();
-      path = disk.space().newFile();
       sums = new BlockSums();
+      path = disk.space().newFile();
     }
     try {
-      maps = new ActorMaps(new CompactFile(path, sums, Math.max(1, CACHE_MEGABYTES / partitions.getAsInt())),
+      maps = new ActorMaps(new CompactFile(path, sums, Math.max(1, disk.cacheMegabytes() / partitions.getAsInt())),
           isUsed ? maps : null);
     } catch (IOException emptied) { // also a write may find that out
       lost(path, emptied);

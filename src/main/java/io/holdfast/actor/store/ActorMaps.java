@@ -1,5 +1,6 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ public final class ActorMaps {
   public final MVMap<byte[], byte[]> entries;
   /** As {@link IndexRows} writes them. */
   final MVMap<String, String> indexes;
+  final FileTotals totals;
   final CompactFile file;
   private final MVStore store;
   private volatile long committed;
@@ -78,9 +80,12 @@ public final class ActorMaps {
     }
   }
 
-  /** @param before the maps that had this file last; null if it is new */
+  /** @param before the maps that had this file last; null if it is new, or that of a checkpoint */
   ActorMaps(CompactFile file, ActorMaps before) throws IOException {
     this.file = file;
+    if (before == null) {
+      file.trust();
+    }
     try {
       store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().autoCommitBufferSize(0).keysPerPage(32)
           .open();
@@ -93,7 +98,7 @@ public final class ActorMaps {
       if (before != null && committed < before.committed) {
         throw new IOException(file + " has lost what was written to it");
       }
-      store.setRetentionTime(0); // the file need not survive a power cut
+      store.setRetentionTime(0); // only pinned versions have to survive a power cut
       store.setVersionsToKeep(2); // with fewer, a failed write could damage what the latest commit refers to
       actors = open("actors", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE);
       names = open("names", StringDataType.INSTANCE, LongDataType.INSTANCE);
@@ -101,6 +106,10 @@ public final class ActorMaps {
       senders = open("senders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       reminders = open("reminders", StringDataType.INSTANCE, LongDataType.INSTANCE);
       entries = open("entries", new SortedBytes(), ByteArrayDataType.INSTANCE);
+      totals = new FileTotals(open("totals", LongDataType.INSTANCE, ByteArrayDataType.INSTANCE), actors);
+      if (before != null) {
+        file.storePlaces();
+      }
     } catch (IOException | RuntimeException | Error e) {
       store.closeImmediately();
       throw e;
@@ -133,6 +142,7 @@ public final class ActorMaps {
 
   /** @param takeRoom hears of bytes before they are written, and may throw */
   void commit(LongConsumer takeRoom) {
+    totals.save();
     takeRoom.accept(store.getUnsavedMemory());
     store.commit();
     requireOpen();
@@ -142,13 +152,18 @@ public final class ActorMaps {
 
   /** See {@link CompactFile#shrink}. */
   boolean shrink(CompactFile.Aim aim, LongConsumer takeRoom) {
+    totals.save();
     boolean hasMore = file.shrink(aim, takeRoom);
     requireOpen();
     return hasMore;
   }
 
-  long version() {
-    return store.getCurrentVersion();
+  /** Call this when all changes are committed. */
+  PinnedVersion latestVersion() {
+    PinnedVersion latest = file.latestVersion();
+    requireOpen(); // else the file has forgotten its chunks
+    committed = latest.number();
+    return latest;
   }
 
   long dataBytes() {

@@ -31,12 +31,16 @@ public final class ActorTotals {
 
     public synchronized void add(String name, Summary before, Summary now) {
       if (covers.test(name)) {
-        objects += more(before, now);
-        bytes += now.allBytes() - before.allBytes();
-        if (isBooked) {
-          account.addObjects(more(before, now));
-          account.add(0, now.allBytes() - before.allBytes());
-        }
+        add(more(before, now), now.allBytes() - before.allBytes());
+      }
+    }
+
+    synchronized void add(int moreObjects, long moreBytes) {
+      objects += moreObjects;
+      bytes += moreBytes;
+      if (isBooked) {
+        account.addObjects(moreObjects);
+        account.add(0, moreBytes);
       }
     }
 
@@ -92,6 +96,20 @@ public final class ActorTotals {
 
   public void add(String name, Summary before, Summary now) {
     add(name, of(name), shares, before, now);
+  }
+
+  /** Counts actors that the file of a checkpoint has, but not for their quotas. */
+  void addOnDisk(FileTotals.Cohort cohort, FileTotals.CohortSum sum) {
+    ActorCounts type = byType.computeIfAbsent(cohort.type(), ActorCounts::new);
+    if (cohort.isListed()) {
+      type.actors.addAndGet(sum.actors());
+      size.addAndGet(Math.toIntExact(sum.actors()));
+    } else if (cohort.isHidden()) {
+      type.hidden.addAndGet(sum.actors());
+    }
+    (cohort.isHidden() ? type.hiddenOnDisk : type.onDisk).addAndGet(sum.actors());
+    type.keeps(sum.failed());
+    type.versions.add(cohort, sum);
   }
 
   /** @return the shares of the quotas that are new. They have counted nothing yet */

@@ -1,5 +1,7 @@
 package io.holdfast.actor.store;
 
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,10 +18,11 @@ final class BlockSums {
   /** The checksum of a block that was never written, or whose write has failed. Such a block reads as zeros. */
   private static final int UNWRITTEN = 0;
   /** MVStore's header has a checksum of its own, and must stay readable after a failed write. */
-  private static final int HEADER_BLOCKS = 2;
+  static final int HEADER_BYTES = 2 * BLOCK_BYTES;
   private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
-  private volatile int[] sums; // changed under the lock, together with the file
+  final PinnedBlocks pins = new PinnedBlocks();
+  private volatile int[] sums = {}; // changed under the lock, together with the file
 
   /** The file does not have what was written to it. */
   static final class DamagedBlock extends IOException {
@@ -35,12 +38,25 @@ final class BlockSums {
     ByteBuffer read(long position, int length) throws IOException;
   }
 
-  BlockSums(int... sums) {
-    this.sums = sums;
+  /** Writes the checksums of these bytes, which must be pinned. */
+  void save(long position, int length, DataOutput out) throws IOException {
+    ByteBuffer saved = ByteBuffer.allocate(length / BLOCK_BYTES * Integer.BYTES);
+    saved.asIntBuffer().put(sums, Math.toIntExact(position / BLOCK_BYTES), length / BLOCK_BYTES);
+    out.write(saved.array());
   }
 
-  synchronized int[] toArray() {
-    return sums.clone();
+  /** Reads what {@link #save} has written. */
+  synchronized void load(long position, int length, DataInput in) throws IOException {
+    byte[] saved = new byte[length / BLOCK_BYTES * Integer.BYTES];
+    in.readFully(saved);
+    growTo(Math.toIntExact((position + length) / BLOCK_BYTES));
+    ByteBuffer.wrap(saved).asIntBuffer().get(sums, (int) (position / BLOCK_BYTES), length / BLOCK_BYTES);
+  }
+
+  private void growTo(int blocks) {
+    if (blocks > sums.length) {
+      sums = Arrays.copyOf(sums, blocks + blocks / 8);
+    }
   }
 
   /** Runs the write of these bytes, and notes their checksums if it succeeds. */
@@ -50,9 +66,7 @@ final class BlockSums {
     }
     int first = Math.toIntExact(position / BLOCK_BYTES);
     int end = first + bytes.remaining() / BLOCK_BYTES;
-    if (end > sums.length) {
-      sums = Arrays.copyOf(sums, end + end / 8);
-    }
+    growTo(end);
     ByteBuffer blocks = bytes.slice();
     Arrays.fill(sums, first, end, UNWRITTEN);
     write.run();
@@ -87,7 +101,7 @@ final class BlockSums {
       int expected = expected(from + at);
       if (expected != UNWRITTEN && expected != sumOf(blocks, at)) {
         throw new DamagedBlock(from + at);
-      } else if (expected == UNWRITTEN && from + at >= HEADER_BLOCKS * BLOCK_BYTES) {
+      } else if (expected == UNWRITTEN && from + at >= HEADER_BYTES) {
         blocks.put(at, ZEROS);
       }
     }

@@ -1,5 +1,6 @@
 package io.holdfast.actor.store;
 
+import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -7,12 +8,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.SFChunk;
@@ -23,13 +25,17 @@ import org.h2.mvstore.SingleFileStore;
  * it, and a chunk leaves a gap only when none of its pages is in use. The store knows how to empty and move chunks,
  * safely for readers and through failures. This class chooses which, and when: the store's own housekeeping needs a
  * thread, asks nobody for room, and prefers old chunks to empty ones. For one writer at a time.
+ *
+ * <p>A chunk that a checkpoint has pinned is dropped or moved like any other, but its place is <i>held</i>: it becomes
+ * a gap only when the pin is released. So a pin costs at most the size of its version, however long it lasts. The
+ * store's own way to keep a version would also keep all later chunks.
  */
 class CompactFile extends SingleFileStore {
   /** About the size of a chunk, and of one step of compaction. Chunks of one size fit into each other's gaps. */
   static final int SLICE_BYTES = 1 << 20;
-  /** See {@link #watchWrites}. */
-  static final int WATCHED_BYTES = 64 << 10;
   private static final int BLOCK_BYTES = BlockSums.BLOCK_BYTES;
+  /** The mark of a clean close in the store's header. */
+  private static final String CLEAN = "clean";
   /** No work is spent on so little. */
   private static final long SLACK_BYTES = 2L * SLICE_BYTES;
   /** A chunk is free a few commits after its last page. More steps than this without a gain are in vain. */
@@ -54,11 +60,12 @@ class CompactFile extends SingleFileStore {
 
   final BlockSums sums;
   private final Map<Integer, Long> emptied = new HashMap<>(); // by chunk: what was in use at the latest try
+  private final NavigableMap<Long, Integer> held = new TreeMap<>(); // lengths by positions
   private List<SFChunk> toEmpty = List.of();
   private List<SFChunk> toMove = List.of();
   private long least = Long.MAX_VALUE; // of the file and its chunks together, since the data has changed
   private int stepsInVain;
-  private volatile BitSet written; // null unless somebody watches
+  private boolean isTrusted;
   private long beganAt; // the version; what compaction has written since would gain nothing by another copy
 
   CompactFile(Path file, BlockSums sums, int cacheMegabytes) {
@@ -69,7 +76,7 @@ class CompactFile extends SingleFileStore {
   }
 
   /**
-   * On Windows, the store's lock would keep checkpoints and the scrubber from reading the file. The journal's lock
+   * On Windows, the store's lock would keep checkpoints and the scrubber from using the file. The journal's lock
    * keeps other hosts away already. The store has no public way to do without its lock.
    */
   private void unlock() {
@@ -83,28 +90,19 @@ class CompactFile extends SingleFileStore {
     }
   }
 
-  /** The file need not survive a power cut. */
+  /** Only pinned versions have to survive a power cut, and their checkpoints force them to the disk. */
   @Override
   public void sync() {
   }
 
-  /** @return from now on, the writer notes there each part of {@link #WATCHED_BYTES} that it changes */
-  BitSet watchWrites() {
-    written = new BitSet();
-    return written;
-  }
-
-  void endWatch() {
-    written = null;
-  }
-
+  /** Has the header point to each new chunk, so that an opening never has to search for the latest version. */
   @Override
   protected void writeFully(SFChunk chunk, long position, ByteBuffer bytes) {
-    BitSet parts = written;
-    if (parts != null) {
-      parts.set((int) (position / WATCHED_BYTES), (int) ((position + bytes.remaining()) / WATCHED_BYTES) + 1);
+    if (chunk != null) {
+      storeHeader.put(CLEAN, 1); // the store removes this mark at once, and therefore writes its header
     }
-    sums.write(position, bytes, () -> writeBlocks(position, bytes));
+    sums.pins.change(position, position + bytes.remaining(),
+        () -> sums.write(position, bytes, () -> writeBlocks(position, bytes)));
   }
 
   void writeBlocks(long position, ByteBuffer bytes) {
@@ -122,9 +120,97 @@ class CompactFile extends SingleFileStore {
 
   @Override
   public void truncate(long size) {
-    sums.truncate(size);
-    super.truncate(size);
+    sums.pins.change(size, Long.MAX_VALUE, () -> {
+      sums.truncate(size);
+      super.truncate(size);
+    });
   }
+
+  // ---------------------------------------------------------------- pinned versions
+
+  /** Describes the latest commit. */
+  PinnedVersion latestVersion() {
+    byte[] header = new byte[BlockSums.HEADER_BYTES];
+    readFully((SFChunk) null, 0, header.length).get(header);
+    return new PinnedVersion(lastChunkVersion(), header, places());
+  }
+
+  /** Lets the store open as after a clean close, without a look at each chunk. Not for an opening after a failure. */
+  void trust() {
+    isTrusted = true;
+  }
+
+  /**
+   * After a failure, the store may take another copy of a moved chunk, and note that only in the heap. This puts it
+   * into the next commit, so that a trusting opening finds it.
+   */
+  void storePlaces() {
+    executeFileStoreOperation(() -> getChunks().values().stream().filter(chunk -> chunk.len > 0 && chunk != lastChunk)
+        .forEach(this::saveChunkMetadataChanges));
+    getMvStore().setStoreVersion(0); // a commit needs a change
+  }
+
+  /** After a failed write, the store may list unused chunks that have no place. */
+  private NavigableMap<Long, Integer> places() {
+    NavigableMap<Long, Integer> all = new TreeMap<>();
+    getChunks().values().stream().filter(chunk -> chunk.len > 0)
+        .forEach(chunk -> all.put(chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES));
+    return all;
+  }
+
+  /** An opening takes all space for free that its own chunks do not have. */
+  @Override
+  protected void readStoreHeader(boolean recovers) {
+    if (isTrusted) {
+      storeHeader.put(CLEAN, 1);
+    }
+    super.readStoreHeader(recovers);
+    storeHeader.remove(CLEAN);
+    sums.pins.versions.forEach(version -> held.putAll(version.chunks()));
+    held.entrySet().removeAll(places().entrySet());
+    held.forEach(this::markUsed);
+  }
+
+  @Override
+  protected void free(long position, int length) {
+    if (sums.pins.overlap(position, position + length)) {
+      held.put(position, length);
+    } else {
+      super.free(position, length);
+    }
+  }
+
+  /** The store's own method asserts that the used space ends with a chunk, but it may end with a held place. */
+  @Override
+  protected void freeChunkSpace(Iterable<SFChunk> chunks) {
+    chunks.forEach(chunk -> free(chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES));
+  }
+
+  /** Replaced for the same reason. */
+  @Override
+  protected void shrinkStoreIfPossible(int leastPercent) {
+    long end = getAfterLastBlock_() * BLOCK_BYTES;
+    if (end < size()) {
+      truncate(end);
+    }
+  }
+
+  /** Frees the places whose pins were released. Returns the size of the others, with the gaps that only they keep. */
+  private long reviewHeld() {
+    if (held.isEmpty()) {
+      return 0;
+    }
+    Map<Long, Integer> before = new HashMap<>(held);
+    held.clear();
+    before.forEach(this::free);
+    shrinkStoreIfPossible(0);
+    long end = getChunks().values().stream().mapToLong(chunk -> chunk.block + chunk.len).max().orElse(0) * BLOCK_BYTES;
+    long bytes = size() - end + held.headMap(end).values().stream().mapToLong(Integer::longValue).sum();
+    sums.pins.heldBytes = bytes;
+    return bytes;
+  }
+
+  // ---------------------------------------------------------------- compaction
 
   /** About what the pages take that are in use. */
   long dataBytes() {
@@ -150,6 +236,7 @@ class CompactFile extends SingleFileStore {
 
   /** After a commit of changes: makes gaps for the next ones, so that the file need not grow. */
   void keepUp(LongConsumer takeRoom) {
+    reviewHeld();
     least = Long.MAX_VALUE;
     beganAt = getMvStore().getCurrentVersion();
     if (emptyChunks(Aim.BUSY, takeRoom)) {
@@ -160,11 +247,15 @@ class CompactFile extends SingleFileStore {
   /** One short step. @return false if there is no more to gain */
   boolean shrink(Aim aim, LongConsumer takeRoom) {
     long unused = chunkBytes(false);
-    long now = size() + CHUNK_WEIGHT * (chunkBytes(true) + unused);
+    long heldBytes = reviewHeld();
+    long size = size() - heldBytes;
+    // Each checkpoint leaves gaps, which a busy file fills before the next.
+    double most = aim == Aim.BUSY && !sums.pins.versions.isEmpty() ? aim.file + 1 : aim.file;
+    long now = size + CHUNK_WEIGHT * (chunkBytes(true) + unused);
     beganAt = least == Long.MAX_VALUE ? getMvStore().getCurrentVersion() : beganAt;
     stepsInVain = now < least ? 0 : stepsInVain + 1;
     least = Math.min(least, now);
-    if (size() <= aim.file * dataBytes() + SLACK_BYTES || stepsInVain > PATIENCE) {
+    if (size <= most * dataBytes() + SLACK_BYTES || stepsInVain > PATIENCE) {
       least = Long.MAX_VALUE;
       return false;
     } else if (emptyChunks(aim, takeRoom)) {

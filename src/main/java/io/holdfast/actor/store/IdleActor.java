@@ -24,7 +24,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jetbrains.annotations.ApiStatus;
 
-/** An actor as an {@link ActorFile} has it. No other process reads these bytes, so their form may change freely. */
+/** An actor as an {@link ActorFile} has it. A change of these bytes needs a new {@code CheckpointIndex.FORMAT}. */
 @ApiStatus.Internal
 public record IdleActor(Captured state, Summary summary) {
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
@@ -38,11 +38,11 @@ public record IdleActor(Captured state, Summary summary) {
   private static final int MOST_PLAIN_FACTS = 256;
 
   /**
-   * What a start has to know of an actor that stays on disk.
+   * What can be known of an actor without decoding all of it.
    *
    * @param facts decodes them, for an actor with an outbox
    */
-  record Head(String name, long incarnation, long factNumber, Summary summary, Supplier<Captured> facts) {
+  record Head(String name, Summary summary, Supplier<Captured> facts) {
   }
 
   public String name() {
@@ -113,8 +113,7 @@ public record IdleActor(Captured state, Summary summary) {
   static Head decodeHead(byte[] bytes, long incarnation) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     String name = RecordCodec.objectOfKept(bytes, SUMMARY_BYTES + Integer.BYTES);
-    return new Head(name, incarnation, in.getLong(SUMMARY_BYTES + Integer.BYTES + in.getInt(SUMMARY_BYTES)),
-        summary(in), () -> decodeFacts(bytes, name, incarnation));
+    return new Head(name, summary(in), () -> decodeFacts(bytes, name, incarnation));
   }
 
   /** Without its sessions and answers, which take longer to decode than a small state. */

@@ -5,6 +5,7 @@ import io.holdfast.actor.store.ActorFile.Named;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.FilePin;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -57,7 +58,7 @@ public final class ReplayedActors {
   private static final int MOST_TINY_WRITES = 1_000;
 
   public final ActorFile file;
-  public final ActorTotals totals = new ActorTotals();
+  public final ActorTotals totals;
   /** The outboxes of the actors that are only on disk. */
   public final BacklogIndex backlog = new BacklogIndex();
   /** Of all states. The journal's numbers have not skipped it if version 0.3 has written them. */
@@ -85,6 +86,7 @@ public final class ReplayedActors {
     this.layout = layout;
     this.lives = (session, latest) -> Sender.of(session) instanceof Sender.OwnOutbox || lives.test(session, latest);
     file = new ActorFile(disk, () -> layout.get().count());
+    totals = file.totals;
     totals.adopt(quotas);
   }
 
@@ -100,18 +102,19 @@ public final class ReplayedActors {
 
   // ---------------------------------------------------------------- records
 
-  /** See {@link Replica#restoreFiles}. The totals are counted anew, because the quotas may be others by now. */
-  public synchronized void restoreFiles(Path checkpoint) throws IOException {
+  /** See {@link Replica#restoreFiles}. Reads only the actors that have messages. */
+  public synchronized FilePin restoreFiles(Path checkpoint) throws IOException {
     isOfCheckpoint = true;
-    ActorCheckpoint.restore(checkpoint, file, actor -> {
-      ActorCounts type = totals.of(actor.name());
-      totals.add(actor.name(), type, totals.shares(), Summary.NOTHING, actor.summary());
-      type.countOnDisk(actor.summary(), 1);
-      if (actor.summary().waiting() > 0) {
-        backlog.add(actor.name(), actor.incarnation(), StoredActor.withoutState(actor.facts().get()));
+    return ActorCheckpoint.restore(checkpoint, file, open -> {
+      open.totals.addTo(totals);
+      size = open.actors.sizeAsLong();
+      highestNumber = open.totals.highestNumber;
+      for (long incarnation : open.senders.values().stream().mapToLong(Long::longValue).sorted().toArray()) {
+        IdleActor.Head actor = IdleActor.decodeHead(open.actors.get(incarnation), incarnation);
+        if (actor.summary().waiting() > 0) {
+          backlog.add(actor.name(), incarnation, StoredActor.withoutState(actor.facts().get()));
+        }
       }
-      size++;
-      highestNumber = Math.max(highestNumber, StateNumbers.bound(actor.incarnation(), actor.factNumber()));
     });
   }
 
@@ -368,8 +371,8 @@ public final class ReplayedActors {
     Iterator<StoredActor> all = List.copyOf(inHeap.values()).iterator();
     Replica.Capture actors =
         () -> Future.succeededFuture(all.hasNext() ? Optional.of(all.next().forget(lives)) : Optional.empty());
-    return new Replica.InHeap(List.of(), actors, (checkpoint, requireWanted) -> {
-      ActorCheckpoint.copy(file, checkpoint, requireWanted);
+    return new Replica.InHeap(List.of(), actors, (checkpoint, holder) -> {
+      ActorCheckpoint.write(file, checkpoint, holder);
       return Future.succeededFuture();
     });
   }

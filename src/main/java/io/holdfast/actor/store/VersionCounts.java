@@ -31,6 +31,14 @@ public final class VersionCounts {
     }
   }
 
+  synchronized void add(FileTotals.Cohort cohort, FileTotals.CohortSum sum) {
+    count(states, cohort.version(), sum.actors());
+    count(withEntries, cohort.entriesVersion(), sum.actors());
+    if (!sum.example().isEmpty()) {
+      examples.putIfAbsent(cohort.version(), sum.example());
+    }
+  }
+
   private static void count(Map<Long, Long> byVersion, long version, long more) {
     if (version != 0) {
       byVersion.merge(version, more, (had, added) -> had + added == 0 ? null : had + added);

@@ -11,6 +11,7 @@ import io.holdfast.host.session.Ledgers;
 import io.holdfast.host.session.SessionMessages.DeliveredMessages;
 import io.holdfast.host.session.SessionRegistry;
 import io.holdfast.journal.BadJournal;
+import io.holdfast.journal.FilePin;
 import io.holdfast.journal.HeapTooSmall;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.Replica;
@@ -330,8 +331,13 @@ public final class Partition implements Replica {
   }
 
   @Override
-  public void restoreFiles(Path checkpoint) throws IOException {
-    replayed.restoreFiles(checkpoint);
+  public FilePin restoreFiles(Path checkpoint) throws IOException {
+    return replayed.restoreFiles(checkpoint);
+  }
+
+  @Override
+  public void finishReplay() {
+    replayed.latest();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.holdfast.error.HoldfastException.Broken;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.host.objects.RestoredObject.Loaded;
 import io.holdfast.host.session.SessionRegistry;
+import io.holdfast.journal.FilePin;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.Scratch;
@@ -125,8 +126,8 @@ public final class ReplayedState {
   }
 
   /** See {@link Replica#restoreFiles}. */
-  public void restoreFiles(Path checkpoint) throws IOException {
-    actors.restoreFiles(checkpoint);
+  public FilePin restoreFiles(Path checkpoint) throws IOException {
+    return actors.restoreFiles(checkpoint);
   }
 
   public void replay(StoredRecord record) {

@@ -1,5 +1,7 @@
 package io.holdfast.journal.files;
 
+import io.holdfast.journal.FilePin;
+import io.holdfast.system.DurableFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -25,16 +27,21 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * The file that says what a checkpoint is of, and what it has. Only the build that wrote it reads it. Not all of a
- * checkpoint is forced to the disk: after a power cut, a checksum finds what is missing.
+ * The file that says what a checkpoint is of, and what it has. The files of queues are not forced to the disk:
+ * after a power cut, a checksum finds what is missing.
  *
  * @param writer who has written the log
  * @param at the log goes on after this entry
  * @param upTo the checkpoint may have changes of entries up to this one, all committed
- * @param files their checksums, by their names
+ * @param files their checksums, by their names. A pinned file is not among them
  */
 @ApiStatus.Internal
-public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo, Map<String, Long> files) {
+public record CheckpointIndex(String writer, TermIndex at, Mark upTo, Map<String, Long> files) {
+  /**
+   * Raise this when a checkpoint stores anything in another way, or when something that it stores is computed in
+   * another way, such as the size of an actor or the row of an index. Up to 0.6, a hash of the build was in its place.
+   */
+  public static final long FORMAT = 1;
   private static final String NAME = "index";
   private static final int BUFFER_BYTES = 256 << 10;
   private static final int TRIES = 3;
@@ -64,30 +71,36 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
 
   /** Describes the files that the directory has now, and adds itself to them. @param requireWanted may throw */
   public static CheckpointIndex write(Path directory, String writer, LogFiles log, TermIndex at, long upTo,
-      Runnable requireWanted) throws IOException {
+      FilePin pin, Runnable requireWanted) throws IOException {
     Mark mark = Mark.of(log, upTo);
     if (mark == null) {
       throw new CancellationException("the log of this host does not have entry " + upTo);
     }
+    pin.sync(); // before the index exists, because no start checks all of that file
     Map<String, Long> files = new HashMap<>();
     try (Stream<Path> all = Files.list(directory)) {
-      for (Path file : all.toList()) {
+      for (Path file : all.filter(each -> !pin.isOf(each)).toList()) {
         OptionalLong known = ScratchDirectory.checksumInName(file.getFileName().toString());
         files.put(file.getFileName().toString(), known.isPresent() ? known.getAsLong() : checksum(file, requireWanted));
+        if (known.isEmpty()) {
+          DurableFiles.sync(file);
+        }
       }
     }
-    CheckpointIndex index = new CheckpointIndex(Build.ID, writer, at, mark, files);
+    CheckpointIndex index = new CheckpointIndex(writer, at, mark, files);
     CRC32C sum = new CRC32C();
     try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(new BufferedOutputStream(
         Files.newOutputStream(directory.resolve(NAME))), sum))) {
       index.writeTo(out);
       out.writeLong(sum.getValue());
     }
+    DurableFiles.sync(directory.resolve(NAME));
+    DurableFiles.sync(directory);
     return index;
   }
 
   private void writeTo(DataOutputStream out) throws IOException {
-    out.writeLong(build);
+    out.writeLong(FORMAT);
     out.writeUTF(writer);
     for (long number : new long[] {at.getTerm(), at.getIndex(), upTo.index, upTo.term}) {
       out.writeLong(number);
@@ -127,10 +140,10 @@ public record CheckpointIndex(long build, String writer, TermIndex at, Mark upTo
     CRC32C sum = new CRC32C();
     try (DataInputStream in = new DataInputStream(new CheckedInputStream(new BufferedInputStream(
         Files.newInputStream(file)), sum))) {
-      if (in.readLong() != Build.ID) {
-        throw new IOException("another build of Holdfast has written it");
+      if (in.readLong() != FORMAT) {
+        throw new IOException("another version of Holdfast has written it in another format");
       }
-      CheckpointIndex index = new CheckpointIndex(Build.ID, in.readUTF(), TermIndex.valueOf(in.readLong(),
+      CheckpointIndex index = new CheckpointIndex(in.readUTF(), TermIndex.valueOf(in.readLong(),
           in.readLong()), new Mark(in.readLong(), in.readLong(), in.readInt()), new HashMap<>());
       for (int left = in.readInt(); left > 0; left--) {
         index.files.put(in.readUTF(), in.readLong());

@@ -1,5 +1,6 @@
 package io.holdfast.journal.snapshot;
 
+import io.holdfast.journal.FilePin;
 import io.holdfast.journal.HeapTooSmall;
 import io.holdfast.journal.Replica;
 import io.holdfast.journal.Replica.Captured;
@@ -13,6 +14,7 @@ import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.write.JournalThreads;
+import io.holdfast.system.DurableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -44,6 +46,9 @@ import org.slf4j.event.Level;
  * Spares a start the data that is on disk already. A checkpoint is a snapshot of what is in the heap, together with the
  * scratch files that this refers to. It is only a cache: on any doubt it is deleted, and the whole log is replayed. So
  * no failure here is one of the journal. One for each journal; thread-safe.
+ *
+ * <p>No scratch file is copied. The checkpoint has hard links to them, and a {@link FilePin} on the one that changes.
+ * A pin is released only when the removal of its checkpoint is on the disk.
  */
 @ApiStatus.Internal
 public final class Checkpoints {
@@ -51,10 +56,15 @@ public final class Checkpoints {
   /** Crash tests want one after so many entries, whatever it costs. */
   private static final long ENTRIES_OF_TESTS = Long.getLong("holdfast.test.checkpointEntries", Long.MAX_VALUE);
   private static final String HEAP = "heap";
-  /** A byte of the log takes a start as long as it takes to copy so many. */
-  private static final int COPIED_FOR_EACH_REPLAYED = 8;
-  /** It rests so many times as long as the latest has taken. */
-  private static final int REST = 20;
+  /** A byte of the log takes a start as long as it takes to write so many into a checkpoint. */
+  private static final int WRITTEN_FOR_EACH_REPLAYED = 8;
+  /** The pause after a checkpoint, as a multiple of the time that it took. */
+  private static final int REST = 10;
+  /** A checkpoint is renewed when its pin holds this part of the data's size, so that the file can shrink. */
+  private static final int HELD_PART = 4;
+  private static final long LEAST_HELD_BYTES = 2 << 20;
+  /** Each renewal lets compaction go on, which may call for the next. Without new entries, that ends after so many. */
+  private static final int MOST_RENEWALS = 4;
   /** Before a stop or a hand-over, it is worth a log that is so many times shorter than usual. */
   private static final int SOONER = 16;
   private static final long LONGEST_WAIT_MS = 4_000;
@@ -85,7 +95,10 @@ public final class Checkpoints {
   private final AtomicLong bytes = new AtomicLong(); // this and the next: what a start would replay behind the latest
   private final AtomicLong entries = new AtomicLong();
   private volatile CheckpointIndex latest; // null unless this process has written or checked it
-  private volatile CheckpointIndex useless; // a snapshot has outdated it, and no successor was written
+  private volatile CheckpointIndex useless; // it is outdated or holds much, and no successor was written
+  private volatile FilePin pin = FilePin.NONE; // of the finished one; this and the next two: changed under files
+  private FilePin draftPin = FilePin.NONE;
+  private volatile int renewals; // since the latest entry
   private volatile long costBytes;
   private volatile long restUntilNs = System.nanoTime();
   private volatile boolean isOutdated; // by a snapshot
@@ -126,7 +139,9 @@ public final class Checkpoints {
       if (deleteQuietly(unfinished) | deleteQuietly(replaced)) {
         log.info("an unfinished checkpoint in {} was deleted", finished.getParent());
       }
-      boolean wasLost = disk.faults().takeLoss();
+      pin.fence(); // the actors of a former leader end in the background
+      boolean wasLost = disk.faults().takeLoss() || pin.isDamaged();
+      pin = FilePin.NONE;
       CheckpointIndex index = isSameLog && !wasLost ? latest : null;
       latest = null;
       if (!Files.exists(finished)) {
@@ -150,8 +165,7 @@ public final class Checkpoints {
       throw e;
     } catch (IOException | RuntimeException e) {
       if (deleteUnlessNeeded()) {
-        log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
-            finished.getParent(), e.getMessage());
+        logDeletion(e.getMessage());
       } else {
         log.error("the checkpoint in {} cannot be used, because {}. It is kept, because the journal is damaged: if you "
             + "can remove that cause, the next start repairs the journal", finished.getParent(), e.getMessage());
@@ -160,6 +174,25 @@ public final class Checkpoints {
     } finally {
       files.unlock();
     }
+  }
+
+  /** Deletes the checkpoint if the replay behind it has met a damaged block. Returns whether it has. Blocks. */
+  public boolean discardIfDamaged() {
+    files.lock();
+    try {
+      boolean isDiscarded = pin.isDamaged() && deleteUnlessNeeded();
+      if (isDiscarded) {
+        logDeletion("its file of actors is damaged");
+      }
+      return isDiscarded;
+    } finally {
+      files.unlock();
+    }
+  }
+
+  private void logDeletion(String why) {
+    log.info("the checkpoint in {} was deleted, because {}. No data is lost: the whole journal is read",
+        finished.getParent(), why);
   }
 
   private boolean isJournalIntact() {
@@ -177,7 +210,7 @@ public final class Checkpoints {
 
   private void read(Replica replica, EntryReplay replay, CheckpointIndex index) throws IOException {
     try {
-      replica.restoreFiles(finished);
+      pin = replica.restoreFiles(finished);
       replay.checkpoint(finished.resolve(HEAP), index.at());
       costBytes = costOf(finished);
       bytes.set(0);
@@ -215,7 +248,13 @@ public final class Checkpoints {
 
   private boolean isDue() {
     return (latest != null || isWorthwhile()) && (isOutdated || entries.get() >= ENTRIES_OF_TESTS
-        || bytes.get() >= Math.max(leastBytes(), costBytes) && System.nanoTime() - restUntilNs >= 0);
+        || (bytes.get() >= Math.max(disk.options().getSpillBytes(), costBytes) || holdsMuch())
+        && System.nanoTime() - restUntilNs >= 0);
+  }
+
+  private boolean holdsMuch() {
+    return (renewals < MOST_RENEWALS || entries.get() > 0) && pin.heldBytes()
+        >= Math.max(LEAST_HELD_BYTES, (disk.scratch().dataBytes() - disk.scratch().factBytes()) / HELD_PART);
   }
 
   private boolean isBehind() {
@@ -240,14 +279,14 @@ public final class Checkpoints {
   }
 
   private boolean isInTheWay() {
-    return !isClosed && latest != null && (latest == useless || lacksRoom(false))
+    return !isClosed && latest != null && (latest == useless || pin.isDamaged() || lacksRoom(false))
         && disk.faults().journalDamage().isEmpty();
   }
 
-  /** @param forAnother whether there must also be room for the next checkpoint, and for a start to copy that */
+  /** @param forAnother whether there must also be room for all that the pin of the next checkpoint may hold */
   private boolean lacksRoom(boolean forAnother) {
     long snapshot = Math.max(disk.scratch().dataBytes(), snapshotBytes());
-    long another = forAnother ? 2 * (snapshot - disk.scratch().factBytes()) : 0;
+    long another = forAnother ? snapshot - disk.scratch().factBytes() : 0;
     return !disk.room().forCalls() || disk.room().bytes() < disk.room().neededFor(snapshot + another);
   }
 
@@ -297,7 +336,7 @@ public final class Checkpoints {
     long bytesBefore = bytes.getAndSet(0);
     boolean wasOutdated = isOutdated;
     isOutdated = false;
-    entries.set(0);
+    renewals = entries.getAndSet(0) > 0 ? 0 : renewals + 1;
     Runnable releaseFiles = disk.scratch().keepForSnapshot();
     try {
       requireWanted(source);
@@ -313,10 +352,12 @@ public final class Checkpoints {
           + "lost, but the next start may take longer", finished.getParent(), e.toString());
       hasFailed |= isFault;
       deleteQuietly(unfinished);
-      if (wasOutdated) {
+      draftPin.release();
+      if (wasOutdated || holdsMuch() && !isWorthwhile()) {
         useless = latest;
       }
     } finally {
+      draftPin = FilePin.NONE;
       releaseFiles.run();
       restUntilNs = System.nanoTime() + REST * Math.max(System.nanoTime() - beganNs, LOOK_EVERY_MS * 1_000_000);
       files.unlock();
@@ -347,9 +388,10 @@ public final class Checkpoints {
       }
       out.finish();
     }
-    await(heap.files().copyTo(unfinished, () -> requireWanted(source)), source);
+    await(heap.files().keepIn(unfinished, taken -> draftPin = taken), source);
     long upTo = await(source.committed.get(), source);
-    return CheckpointIndex.write(unfinished, writer.get(), disk.files(), at, upTo, () -> requireWanted(source));
+    return CheckpointIndex.write(unfinished, writer.get(), disk.files(), at, upTo, draftPin,
+        () -> requireWanted(source));
   }
 
   private void putToUse(CheckpointIndex index) throws IOException {
@@ -362,13 +404,27 @@ public final class Checkpoints {
     Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
     latest = index;
     useless = null;
+    FilePin next = draftPin;
+    draftPin = FilePin.NONE;
+    replacePin(next);
     deleteQuietly(replaced);
   }
 
+  /** The checkpoint of the present pin has lost its name. */
+  private void replacePin(FilePin next) {
+    FilePin former = pin;
+    pin = next;
+    try {
+      DurableFiles.sync(finished.getParent());
+    } catch (IOException e) {
+      log.debug("a power cut may bring back an earlier {}; checksums then find what it has lost", finished, e);
+    }
+    former.release();
+  }
+
   /** In bytes of the log. Otherwise data that keeps growing would be written at a quadratic cost. */
-  private long costOf(Path checkpoint) throws IOException {
-    return Files.size(checkpoint.resolve(HEAP))
-        + (disk.scratch().dataBytes() - disk.scratch().factBytes()) / COPIED_FOR_EACH_REPLAYED;
+  private static long costOf(Path checkpoint) throws IOException {
+    return Files.size(checkpoint.resolve(HEAP)) / WRITTEN_FOR_EACH_REPLAYED;
   }
 
   private void requireWanted(Source source) {
@@ -429,7 +485,13 @@ public final class Checkpoints {
       return false;
     }
     latest = null;
+    if (pin.isDamaged()) {
+      outdate(); // the next is due as soon as the file is rebuilt
+    }
     deleteQuietly(finished);
+    if (!Files.exists(finished)) {
+      replacePin(FilePin.NONE);
+    }
     disk.room().look();
     return true;
   }
@@ -451,10 +513,14 @@ public final class Checkpoints {
   public void close() throws InterruptedException {
     isClosed = true;
     if (files.tryLock(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
-      if (disk.faults().hasLoss()) {
+      if (disk.faults().hasLoss() || pin.isDamaged()) {
         deleteUnlessNeeded();
       }
       files.unlock();
     }
+    // The next host in this directory reopens the file. The wait has a limit, because a disk may hang.
+    Thread fencing = JournalThreads.named("journal-checkpoint").newThread(pin::fence);
+    fencing.start();
+    fencing.join(LONGEST_WAIT_MS);
   }
 }

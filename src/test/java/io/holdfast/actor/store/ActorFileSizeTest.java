@@ -24,6 +24,8 @@ import org.h2.mvstore.MVStoreException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file stays near the size of its data, and what keeps it so loses nothing. */
 class ActorFileSizeTest {
@@ -214,19 +216,25 @@ class ActorFileSizeTest {
     })).isEqualTo(values.size());
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @LongTest
-  void aWriteThatFailsAmidCompactionLosesNothing() throws IOException {
+  void aWriteThatFailsAmidCompactionLosesNothing(boolean withPins) throws IOException {
     openMaps();
     int failures = 0;
     for (int round = 0; round < 8; round++) {
       fillAndThin(600, 20_000);
+      sums.pins.versions.clear();
+      if (withPins && round < 6) {
+        sums.pins.versions.add(maps.latestVersion());
+      }
       boolean hasMore = true;
       for (int step = 0; hasMore; step++) {
         writesUntilFailure = random.nextInt(2 + step);
         try {
           hasMore = maps.shrink(Aim.AT_REST, ANY_ROOM);
         } catch (MVStoreException e) {
+          assertThat(e).hasRootCauseMessage("no space left");
           failures++;
           maps.close();
           openMaps();

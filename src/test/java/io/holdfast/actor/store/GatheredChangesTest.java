@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.SlowDisk;
 import io.holdfast.actor.store.EntryStore.Space;
+import io.holdfast.journal.FilePin;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -104,14 +105,14 @@ class GatheredChangesTest {
   void aCheckpointHasThemAlsoForAHostWithLessHeap(long spareBytes) throws IOException {
     Path checkpoint = Files.createDirectory(directory.resolve("checkpoint"));
     ActorFile file = filled(600_000);
-    ActorCheckpoint.copy(file, checkpoint, () -> { });
+    ActorCheckpoint.write(file, checkpoint, FilePin::fence);
     assertThat(file.entries().gatheredBytes()).isPositive();
     ActorFile restored = open(spareBytes);
-    ActorCheckpoint.restore(checkpoint, restored, actor -> { });
+    ActorCheckpoint.restore(checkpoint, restored, maps -> { });
     assertHasAll(restored);
 
     Files.write(checkpoint.resolve("actors.changes"), new byte[] {-1}, StandardOpenOption.WRITE);
-    assertThatThrownBy(() -> ActorCheckpoint.restore(checkpoint, open(spareBytes), actor -> { }))
+    assertThatThrownBy(() -> ActorCheckpoint.restore(checkpoint, open(spareBytes), maps -> { }))
         .hasMessage("its file actors.changes is damaged");
   }
 
