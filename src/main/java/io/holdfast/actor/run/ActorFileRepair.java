@@ -47,8 +47,8 @@ public final class ActorFileRepair {
 
   private static void replace(ActorTable table, Replica.StoredRecords journal) {
     ActorFile file = table.file;
-    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout, file.disk().withOwnWriter(),
-        table.host.quotas());
+    ReplayedActors copy = new ReplayedActors(table.sessions()::mayRepeat, table.host::layout,
+        file.disk().withOwnWriter(), table.host.quotas());
     copy.file.indexes.follow(table.classes::whenSchemasChange);
     try {
       file.replace(() -> {
