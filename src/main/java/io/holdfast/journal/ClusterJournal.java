@@ -516,15 +516,14 @@ public sealed class ClusterJournal implements ReplicatedLog, Eraser.Provider per
       return false;
     }
     long goal = owner < 0 ? replayGoal.get() : replayGoal.accumulateAndGet(owner, Math::min);
-    return server.info().filter(info -> info.getLastAppliedIndex() >= goal).isPresent();
+    return server.applied() >= goal;
   }
 
   @ApiStatus.Internal
   @Override
   public int percentRead() {
     long committed = voters().stream().mapToLong(Voter::index).max().orElse(-1);
-    boolean reads = port == 0 // Ratis throws if it is asked before it knows the voters
-        || committed >= 0 && server.info().filter(info -> info.getLastAppliedIndex() < committed).isPresent();
+    boolean reads = port == 0 || server.applied() < committed;
     return server.arriving().percent()
         .orElse(!reads || problem().isPresent() ? 100 : (int) Math.min(99, 100 * server.bytesReplayed() / (bytes + 1)));
   }

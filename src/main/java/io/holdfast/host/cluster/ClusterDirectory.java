@@ -169,6 +169,10 @@ public final class ClusterDirectory implements Directory {
   }
 
   private void lookWhileStarting() {
+    if (ready.future().isComplete()) {
+      return;
+    }
+    clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting); // first, because a step may throw
     lookWhoBegins();
     division.look();
     peers.refusal().or(members::refusal).ifPresent(why -> ready.tryFail(new Denied(why)));
@@ -176,8 +180,6 @@ public final class ClusterDirectory implements Directory {
       classes.started();
       firstVoters.started();
       ready.tryComplete();
-    } else if (!ready.future().isComplete()) {
-      clock.after(LOOK_WHILE_STARTING_MS, this::lookWhileStarting);
     }
   }
 

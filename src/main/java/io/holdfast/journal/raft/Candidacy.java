@@ -79,7 +79,7 @@ final class Candidacy {
       List<String> voters = own.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId)
           .filter(id -> !id.equals(leader)).map(RaftPeerId::toString).sorted().toList();
       voters.stream().filter(id -> !id.equals(own.getId().toString())).forEach(connectAhead);
-      boolean isBehind = own.getRaftLog().getLastCommittedIndex() - own.getInfo().getLastAppliedIndex() > FAR_BEHIND;
+      boolean isBehind = own.getRaftLog().getLastCommittedIndex() - VoterServer.applied(own) > FAR_BEHIND;
       long roundNs = voters.size() * TURN_NS;
       long turnNs = voters.indexOf(own.getId().toString()) * TURN_NS + (isBehind ? roundNs : 0);
       Object latest = new Object();

@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.jetbrains.annotations.ApiStatus;
@@ -83,7 +82,7 @@ public final class VoterRepairs implements Eraser.Repairs {
 
   @Override
   public long applied() {
-    return server.info().map(DivisionInfo::getLastAppliedIndex).orElse(-1L);
+    return server.applied();
   }
 
   @Override

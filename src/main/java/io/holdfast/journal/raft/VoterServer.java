@@ -146,6 +146,16 @@ public final class VoterServer {
     return transport.division().map(RaftServer.Division::getInfo);
   }
 
+  /** The last entry that this host has replayed; -1 if it follows no log. */
+  public long applied() {
+    return transport.division().map(VoterServer::applied).orElse(RaftLog.INVALID_LOG_INDEX);
+  }
+
+  /** {@link DivisionInfo#getLastAppliedIndex} throws for a moment after the log says that it is running. */
+  static long applied(RaftServer.Division own) {
+    return own.getStateMachine().getLastAppliedTermIndex().getIndex();
+  }
+
   boolean isLeader() {
     return info().filter(DivisionInfo::isLeader).isPresent();
   }

@@ -368,7 +368,7 @@ public final class VoterTransport implements ServerFactory, RaftServerRpc {
 
   private static AppendEntriesReplyProto withReport(AppendEntriesReplyProto reply, RaftServer.Division own,
       long committed) {
-    return FollowerReports.withReport(reply, committed, own.getInfo().getLastAppliedIndex(),
+    return FollowerReports.withReport(reply, committed, VoterServer.applied(own),
         own.getStateMachine() instanceof VoterLog following && following.wantsPermit());
   }
 
