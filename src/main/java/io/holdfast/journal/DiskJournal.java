@@ -156,6 +156,10 @@ public class DiskJournal implements Journal, Eraser.Provider {
       if (!readCheckpoint(replica, read)) {
         readAll(replica, read);
       }
+    } catch (OutOfMemoryError e) { // between two records, where the replica cannot notice it
+      replica.logClosed();
+      replica.begin(); // frees the heap, so that the host can say how much it needs
+      throw e;
     } finally {
       telling.cancel(false);
     }

@@ -44,7 +44,7 @@ public interface Replica {
     // as above
   }
 
-  /** The log of a voter was closed, on purpose or after a failure. On any thread. */
+  /** The log was closed, on purpose or after a failure. On any thread. */
   default void logClosed() {
     // only a start needs to know
   }

@@ -67,12 +67,11 @@ class SpringBootExampleIT {
           .contains("costs 350 cents now | INFO shop.CartActor cart/ann add")
           .noneMatch(line -> line.matches(".* \\| (WARN|ERROR|\\w+ org\\.apache\\.ratis).*"));
     }
-    try (CommandRun shop = start(JAR + " --holdfast.config.limits.objects=1 --logging.level.org.apache.ratis=info")) {
+    try (CommandRun shop = start(JAR + " --holdfast.config.limits.objects=1")) {
       shop.awaitLine("Started ShopApplication");
       assertThat(request("POST", "/carts/ann/cake").body()).isEqualTo("770");
       assertThat(request("POST", "/carts/bob/cake").statusCode()).isEqualTo(500);
-      assertThat(shop.terminate().ended().out()).anyMatch(line -> line.contains("this host has 1 objects"))
-          .anyMatch(line -> line.contains("INFO org.apache.ratis"));
+      assertThat(shop.terminate().ended().out()).anyMatch(line -> line.contains("this host has 1 objects"));
     }
   }
 
@@ -88,14 +87,16 @@ class SpringBootExampleIT {
         .formatted(ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress(), ClusterOfHosts.freeAddress());
     try (CommandRun first = start(node + 1)) {
       String survivor = address;
-      try (CommandRun second = start(node + 2); CommandRun third = start(node + 3)) {
+      try (CommandRun second = start(node + 2);
+          CommandRun third = start(node + "3 --logging.level.org.apache.ratis=info")) {
         for (CommandRun shop : List.of(first, second, third)) {
           shop.awaitLine("Started ShopApplication");
         }
         assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("350");
-        third.kill().ended();
+        assertThat(third.kill().ended().out()).anyMatch(line -> line.contains("INFO org.apache.ratis"));
         address = survivor;
         assertThat(request("POST", "/carts/ann/tea").body()).isEqualTo("700");
+        assertThat(second.kill().ended().out()).noneMatch(line -> line.contains("INFO org.apache.ratis"));
       }
     }
   }

@@ -9,6 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
+import io.holdfast.host.KeptHost;
+import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SegmentWriter;
+import io.holdfast.journal.format.Entry;
+import io.holdfast.journal.format.LogHead;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.HostJvm;
 import io.holdfast.kit.LongTest;
@@ -36,6 +41,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,6 +292,22 @@ class RestartHeapIT {
     assertThat(advice.find()).as(log).isTrue();
     assertThat(log).doesNotContain("delete", "drop", "empty data directory", "a bug");
     return JAVA + advice.group(1);
+  }
+
+  @Test
+  void aSingleHostNeedsNeitherHeapNorASnapshotForManyLogEntries() throws Exception {
+    TestHost host = single();
+    KeptHost.start(host.data()).close();
+    LogFiles files = new LogFiles(host.data().resolve("journal"));
+    TermIndex last = files.last();
+    byte[] empty = Entry.end(Entry.begin(0, last.getTerm(), new LogHead(1, 0)));
+    try (SegmentWriter log = SegmentWriter.after(last.getIndex(), files, (channel, metadata) -> { })) {
+      for (int i = 0; i < 400_000; i++) { // an index of these would fill the heap
+        log.append(last.getTerm(), empty);
+      }
+    }
+    fillDicts(start(host, SMALL), 100);
+    assertThat(files.directory().resolve("sm")).isEmptyDirectory();
   }
 
   @Test

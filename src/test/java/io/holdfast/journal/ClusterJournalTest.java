@@ -278,17 +278,14 @@ class ClusterJournalTest {
   @Test
   @StartsCluster(electionTimeoutMs = 1_500)
   void allLogsOfAHostShareOneBudgetThoughAVoterAndABackupAreAway() throws Exception {
-    heapBytes = 1 << 20;
+    heapBytes = 512 << 10;
     List<Voter> hosts = List.of(new Voter(Files.createDirectory(directory.resolve("a"))),
         new Voter(Files.createDirectory(directory.resolve("b"))));
     List<List<ClusterJournal>> partitions = IntStream.rangeClosed(1, 4).mapToObj(this::beginWithAbsentVoter).toList();
     long most = hosts.get(0).heap.mostEntries();
     for (List<ClusterJournal> copies : partitions) {
       for (int i = 0; i < most / 2; i++) {
-        append(() -> {
-          until("a leader", () -> copies.stream().anyMatch(copy -> copy.ownTerm().isPresent()));
-          return copies.get(copies.get(0).ownTerm().isPresent() ? 0 : 1);
-        }, Records.said("nobody", 2, 1, "w".repeat(10_000)));
+        append(() -> leaderOf(copies), Records.said("nobody", 2, 1, "w".repeat(30_000)));
       }
     }
     for (Voter host : hosts) {
@@ -302,6 +299,13 @@ class ClusterJournalTest {
         return entries <= most && segments <= 2L * partitions.size();
       });
     }
+  }
+
+  private static ClusterJournal leaderOf(List<ClusterJournal> copies) {
+    return copies.stream().filter(copy -> copy.ownTerm().isPresent()).findAny().orElseGet(() -> {
+      until("a leader", () -> copies.stream().anyMatch(copy -> copy.ownTerm().isPresent()));
+      return leaderOf(copies);
+    });
   }
 
   private List<ClusterJournal> beginWithAbsentVoter(int partition) {

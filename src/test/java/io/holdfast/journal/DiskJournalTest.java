@@ -143,8 +143,7 @@ class DiskJournalTest extends JournalOnDisk {
     stop(journal);
     MemoryReplica back = new MemoryReplica();
     start(back);
-    assertThat(back.diaries.get(1L).factNumber).as("Ratis reads segments that it has not closed itself, and a log "
-        + "that it has not shortened itself").isEqualTo(diary.factNumber);
+    assertThat(back.diaries.get(1L).factNumber).isEqualTo(diary.factNumber);
   }
 
   @Test

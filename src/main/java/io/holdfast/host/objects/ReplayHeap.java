@@ -31,7 +31,8 @@ public final class ReplayHeap {
   /** Less of a journal cannot fill the heap. */
   private static final long HARMLESS_BYTES = HEAP_BYTES / 100;
   private static final int AROUND_RECORD = 48;
-  private static final int RESERVE_BYTES = 256 << 10;
+  /** Over half a region of G1, which allocates nothing until a whole region is free. */
+  private static final int RESERVE_BYTES = (int) Math.min(32 << 20, Math.max(768 << 10, HEAP_BYTES / 1_024));
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final int ROUND_MIB = 64;
 
