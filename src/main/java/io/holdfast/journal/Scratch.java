@@ -9,8 +9,8 @@ import java.util.concurrent.Executor;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A directory for state that is moved out of the heap. The log and its snapshots have the same state, so these files
- * are never forced to the disk: a start deletes them, and takes over only those of a checkpoint. Thread-safe.
+ * A directory for state that is moved out of the heap. The log and its snapshots have the same state, so a start
+ * deletes these files, and takes over only those of a checkpoint. Thread-safe.
  */
 @ApiStatus.Internal
 public interface Scratch {

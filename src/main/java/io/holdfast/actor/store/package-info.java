@@ -8,6 +8,8 @@
  *   <li><b>Idle actors</b> go to the partition's {@code ActorFile} ({@code ActorSpill}). Each follower fills a file of
  *       its own ({@code ReplayedActors}), so a new leader can use its file at once. Small changes of entries first wait
  *       for more of the same actor ({@code GatheredChanges}), in heap that nothing else needs ({@code SpareHeap}).
+ *   <li><b>A checkpoint shares that file.</b> Start at {@code ActorCheckpoint}. Other builds read it, so a change of
+ *       what the file stores needs a new {@code CheckpointIndex.FORMAT}.
  *   <li><b>A large outbox stores the arguments of its messages among the actor's entries</b>, and {@code ActorData} has
  *       only stubs. Read the arguments with {@code MessageBodies}.
  *   <li><b>No event loop touches the actors' file.</b> Only the threads of {@code ActorDisk}, of searches and of
