@@ -103,7 +103,8 @@ class ActorCheckpointTest {
   }
 
   private void rest() {
-    while (disk.passTime()) {
+    for (int round = 0; disk.passTime(); round++) {
+      assertThat(round).as("rounds of upkeep").isLessThan(10);
       disk.finish();
     }
   }
