@@ -367,6 +367,19 @@ class ClusterJournalTest {
     until("its last entry", new Voter(torn.disk).journal::isCurrent);
   }
 
+  @Test
+  void aLogAnswersAtEveryMomentOfItsOpening() throws Exception {
+    for (int i = 0; i < 5; i++) {
+      ClusterJournal journal = new Voter(Files.createDirectory(directory.resolve("alone-" + i))).journal;
+      Future<Void> begun = journal.begin("the cluster", List.of(journal.id()));
+      while (!begun.isComplete()) {
+        journal.isCurrent();
+        assertThat(journal.percentRead()).isBetween(0, 100);
+      }
+      until("its first entry", journal::isCurrent);
+    }
+  }
+
   private void sayUntilCommittedAt(Voter follower) {
     say(3);
     long last = owner().journal.voters().stream().mapToLong(voter -> voter.index()).max().orElseThrow();
