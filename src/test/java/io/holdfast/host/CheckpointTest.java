@@ -270,7 +270,7 @@ class CheckpointTest {
     LogFiles.deleteAll(path(""));
     Files.move(earlier, path(""));
     Files.move(directory.resolve("later"), path("checkpoint"));
-    assertThat(start()).singleElement().asString().contains("the log has lost its end");
+    assertThat(start()).singleElement().asString().contains("the log has lost its end", "restore a backup");
     requireAllThere();
   }
 

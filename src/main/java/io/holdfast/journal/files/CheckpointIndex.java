@@ -69,6 +69,15 @@ public record CheckpointIndex(String writer, TermIndex at, Mark upTo, Map<String
     }
   }
 
+  /** The log lacks an entry that was committed when the checkpoint was written. */
+  public static final class LostEnd extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private LostEnd(long index) {
+      super("the log has lost its end: entry " + index + " was committed, and is missing");
+    }
+  }
+
   /** Describes the files that the directory has now, and adds itself to them. @param requireWanted may throw */
   public static CheckpointIndex write(Path directory, String writer, LogFiles log, TermIndex at, long upTo,
       FilePin pin, Runnable requireWanted) throws IOException {
@@ -117,8 +126,11 @@ public record CheckpointIndex(String writer, TermIndex at, Mark upTo, Map<String
   public static CheckpointIndex read(Path directory, String writer, LogFiles log) throws IOException {
     CheckpointIndex index = read(directory.resolve(NAME));
     index.requireCurrent(log);
-    if (!index.writer.equals(writer) || !index.upTo.equals(Mark.of(log, index.upTo.index))) {
-      throw new IOException("it is of another log, or the log has lost its end");
+    if (!index.writer.equals(writer)) {
+      throw new IOException("it is of another log, or the host has joined or left a cluster since");
+    } else if (!index.upTo.equals(Mark.of(log, index.upTo.index))) {
+      boolean isReplaced = log.snapshot() != null && LogFiles.at(log.snapshot()).getIndex() == index.upTo.index;
+      throw isReplaced ? new IOException("a snapshot has replaced its entry") : new LostEnd(index.upTo.index);
     }
     for (Map.Entry<String, Long> file : index.files.entrySet()) {
       if (!Files.exists(directory.resolve(file.getKey()))
