@@ -143,17 +143,18 @@ public class DiskJournal implements Journal, Eraser.Provider {
     }
     disk.scratch().empty();
     disk.room().look();
-    long bytes = disk.files().bytes();
+    AtomicLong bytes = new AtomicLong(disk.files().bytes());
     AtomicLong bytesRead = new AtomicLong();
     var telling = disk.patient().scheduleAtFixedRate(() -> progress.accept(new ReplayProgress(replica.objects(),
-        replica.facts(), bytesRead.get(), bytes, (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
+        replica.facts(), bytesRead.get(), bytes.get(), (System.nanoTime() - beganNs) / 1_000_000)), TELL_PROGRESS_MS,
         TELL_PROGRESS_MS, TimeUnit.MILLISECONDS);
     LongConsumer read = more -> {
-      percentRead = (int) Math.min(100, 100 * bytesRead.addAndGet(more) / Math.max(1, bytes));
+      percentRead = (int) Math.min(100, 100 * bytesRead.addAndGet(more) / Math.max(1, bytes.get()));
       checkpoints.count(more);
     };
     try {
-      if (!readCheckpoint(replica, read)) {
+      if (!readCheckpoint(replica, read, bytes::set)) {
+        bytes.set(bytesRead.get() + disk.files().bytes());
         readAll(replica, read);
       }
     } catch (OutOfMemoryError e) { // between two records, where the replica cannot notice it
@@ -168,10 +169,14 @@ public class DiskJournal implements Journal, Eraser.Provider {
   }
 
   /** Nobody else has written since the checkpoint, so the host continues in the same term. */
-  private boolean readCheckpoint(Replica replica, LongConsumer read) throws IOException {
+  private boolean readCheckpoint(Replica replica, LongConsumer read, LongConsumer toRead) throws IOException {
     EntryReplay replay = new EntryReplay(disk.files(), replica::replay, read);
     TermIndex[] last = {null};
-    if (checkpoints.restore(replica, replay, false, found -> last[0] = lastAfter(found)) == null) {
+    Checkpoints.Check check = found -> {
+      last[0] = lastAfter(found);
+      toRead.accept(checkpoints.bytesToReplay(found));
+    };
+    if (checkpoints.restore(replica, replay, false, check) == null) {
       return false;
     }
     RuntimeException failure = null;

@@ -10,6 +10,7 @@ import io.holdfast.journal.files.JournalDisk;
 import io.holdfast.journal.files.JournalFile;
 import io.holdfast.journal.files.LogDamage;
 import io.holdfast.journal.files.LogFiles;
+import io.holdfast.journal.files.SegmentFile;
 import io.holdfast.journal.files.SnapshotFile;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
@@ -58,7 +59,7 @@ public final class Checkpoints {
   private static final String HEAP = "heap";
   /** A byte of the log takes a start as long as it takes to write so many into a checkpoint. */
   private static final int WRITTEN_FOR_EACH_REPLAYED = 8;
-  /** The pause after a checkpoint, as a multiple of the time that it took. */
+  /** The pause after a checkpoint, as a multiple of its work. Its waits for busy event loops count only once. */
   private static final int REST = 10;
   /** A checkpoint is renewed when its pin holds this part of the data's size, so that the file can shrink. */
   private static final int HELD_PART = 4;
@@ -105,7 +106,8 @@ public final class Checkpoints {
   private volatile boolean isClosed;
   private volatile boolean isWithheld;
   private Future<Void> catchingUp = Future.succeededFuture(); // guarded by this
-  private boolean hasFailed; // guarded by files
+  private boolean hasFailed; // this and the next: guarded by files
+  private long waitedNs;
 
   /** @param writer who writes the log; no other uses the checkpoint */
   public Checkpoints(JournalDisk disk, Supplier<String> writer) {
@@ -178,6 +180,15 @@ public final class Checkpoints {
     } finally {
       files.unlock();
     }
+  }
+
+  /** About how much a start replays with this checkpoint: its objects, and the log after it. */
+  public long bytesToReplay(CheckpointIndex index) throws IOException {
+    long all = Files.size(finished.resolve(HEAP));
+    for (SegmentFile segment : disk.files().segments()) {
+      all += segment.isOpen() || segment.last() > index.at().getIndex() ? Files.size(segment.path()) : 0;
+    }
+    return all;
   }
 
   /** Deletes the checkpoint if the replay behind it has met a damaged block. Returns whether it has. Blocks. */
@@ -337,6 +348,7 @@ public final class Checkpoints {
     }
     files.lock();
     long beganNs = System.nanoTime();
+    waitedNs = 0;
     long bytesBefore = bytes.getAndSet(0);
     boolean wasOutdated = isOutdated;
     isOutdated = false;
@@ -363,7 +375,8 @@ public final class Checkpoints {
     } finally {
       draftPin = FilePin.NONE;
       releaseFiles.run();
-      restUntilNs = System.nanoTime() + REST * Math.max(System.nanoTime() - beganNs, LOOK_EVERY_MS * 1_000_000);
+      long workedNs = Math.max(System.nanoTime() - beganNs - waitedNs, LOOK_EVERY_MS * 1_000_000);
+      restUntilNs = System.nanoTime() + REST * workedNs + waitedNs;
       files.unlock();
     }
   }
@@ -440,6 +453,7 @@ public final class Checkpoints {
   private <T> T await(Future<T> future, Source source) {
     requireWanted(source);
     if (!future.isComplete()) {
+      long beganNs = System.nanoTime();
       Semaphore done = new Semaphore(0);
       future.onComplete(over -> done.release());
       try {
@@ -450,6 +464,7 @@ public final class Checkpoints {
         Thread.currentThread().interrupt();
         throw new CancellationException();
       }
+      waitedNs += System.nanoTime() - beganNs;
     }
     if (future.failed()) { // the term has ended, or the host stops
       throw new CancellationException(future.cause().toString());
