@@ -394,7 +394,9 @@ class ClusterJournalTest {
     assertThatThrownBy(() -> new Voter(directory.resolve("second"), taken))
         .isInstanceOf(BadJournal.class).hasMessageContaining("127.0.0.1:" + taken)
         .hasMessageContaining("stop the program that uses the port");
-    assertThatThrownBy(() -> new Voter(directory.resolve("third"), 65_536)).hasMessageContaining("use 1 to 65535");
+    assertThatThrownBy(() -> ClusterJournal.open(new JournalOptions(directory.resolve("third")),
+        DiskJournal.Surroundings.of(directory, Runnable::run, progress -> { }), "127.0.0.1", 65_536, identity))
+        .hasMessageContaining("use 1 to 65535");
   }
 
   @Test
