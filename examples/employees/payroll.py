@@ -18,7 +18,7 @@ class Company(holdfast.Actor, type="company", version=1, strict=True):
         return self.cost
 
 
-class Employee(holdfast.Actor, type="employee", version=1, strict=True):
+class Employee(holdfast.Actor, type="employee", version=1, strict=True, refusals=[NoBudget, ValueError]):
     """Somebody who works here. The key is the name."""
 
     salary: int = 50_000

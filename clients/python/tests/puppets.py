@@ -117,6 +117,7 @@ class Puppet(holdfast.Actor, type="puppet", strict=True):
             "delete": self.delete,
             "fail": lambda: self._require(object(), RuntimeError("a bug")),
             "fail_until": lambda note: self._require(note, RuntimeError("a bug")),
+            "refuse_until": lambda note: self._require(note, ZeroDivisionError("refused")),
             "wait_until": lambda note: self._require(note, holdfast.Unavailable("not yet")),
             "padding": lambda text: None,
             "send": partial(self._call, self.send),
@@ -178,14 +179,14 @@ class Second(Puppet, type="puppet", version=2):
         return self.run(actions)
 
 
-class Handler(Puppet, type="handler"):
+class Handler(Puppet, type="handler", refusals=[ArithmeticError]):
     def refused(self, message: holdfast.Message, error: Exception) -> None:
         self.notes.append("refused %s.%s %s" % (message.object, message.op, shown(error)))
         if isinstance(self.notes[0], list):
             self.run(self.notes[0])
 
 
-class Feeder(Handler, type="feeder", changes_to="changes"):
+class Feeder(Handler, type="feeder", changes_to="changes", refusals=[EOFError]):
     pass
 
 

@@ -92,3 +92,15 @@ class KitKeysTest(DeployingCase):
         self.assertEqual((tea, {1: tea}, None), (book.last, dict(book.lines), kit.state_of(module.Book, "new").last))
         self.assertRaisesRegex(holdfast.NoSuchObject, "give it the class",
                                holdfast.ActorKit(module.Till, 1).state_of, module.Book, 1)
+
+    def test_refusals_are_exceptions_that_a_key_can_keep(self) -> None:
+        for given, why in ("['SoldOut']", "list classes"), ("KeyError()", "list classes"), ("holdfast.Denied", "free"):
+            self.assertRaisesRegex(TypeError, why, self.load, "class Till(holdfast.Actor, refusals=%s): ..." % given)
+
+    def test_a_base_class_keeps_its_own_keyword_refusals(self) -> None:
+        self.assertEqual(3, self.load("""
+            class Patient:
+                def __init_subclass__(cls, **options): cls._most = options.pop("refusals")
+
+            class Till(holdfast.Actor, Patient, refusals=3): ...
+            """).Till._most)

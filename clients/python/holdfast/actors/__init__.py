@@ -24,6 +24,7 @@ from .data.values import register_conversion as register_conversion
 from .entries import Entries as Entries
 from .names import Yielding, keywords_of
 from .paths import indexes_in
+from .refusals import Refusals, refusals_of
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
 from .uses import Use, require_called, use_of_attribute, use_of_result
@@ -191,7 +192,8 @@ class Actor:
     `downgrade(cls, version, state)` converts them back for `holdfast migrate --to`.
     With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
     `changes_to="cart-changes"`, each change of a state is put into that queue. A strict class can have
-    `indexes=[("customer", "placed")]`, which make searches fast."""
+    `indexes=[("customer", "placed")]`, which make searches fast. With `refusals=[SoldOut]`, the repeat of a call with
+    an idempotency key gets only these exceptions again; any other leaves the key free."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
     _version: ClassVar[int] = 1
@@ -200,17 +202,22 @@ class Actor:
     _holdfast_limit_ms: ClassVar[Optional[int]] = None
     _holdfast_changes_to: ClassVar[Optional[str]] = None
     _holdfast_indexes: ClassVar[List[List[str]]] = []
+    _holdfast_refusals: ClassVar[Optional[Refusals]] = None
     _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
                           changes_to: Optional[str] = None, strict: Optional[bool] = None,
-                          indexes: Optional[Sequence[Sequence[str]]] = None, **others: Any) -> None:
+                          indexes: Optional[Sequence[Sequence[str]]] = None,
+                          refusals: Union[Type[BaseException], Sequence[Type[BaseException]], None] = None,
+                          **others: Any) -> None:
         given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict,
-                                 "indexes": indexes}
+                                 "indexes": indexes, "refusals": refusals}
         theirs = keywords_of(cls.__mro__[cls.__mro__.index(Actor) + 1:], given)
         super().__init_subclass__(**others, **theirs)
-        time_limit, changes_to, strict, indexes = (None if name in theirs else each for name, each in given.items())
+        time_limit, changes_to, strict, indexes, refusals = (None if name in theirs else each
+                                                             for name, each in given.items())
+        cls._holdfast_refusals = refusals_of(cls, refusals)
         if indexes is not None:
             cls._holdfast_indexes = indexes_in(cls.__name__, indexes)
         if strict is not None:

@@ -1,4 +1,4 @@
-"""Tells code that has only restarted from corrected code, which ends a rollback."""
+"""Tells code that has only restarted from corrected code, which ends a rollback and outdates stored exceptions."""
 import ast
 import contextlib
 import functools
@@ -42,7 +42,8 @@ def _read(file: str) -> bytes:
 
 
 def _file(module: str) -> Optional[str]:
-    return getattr(sys.modules.get(module), "__file__", None)
+    file = getattr(sys.modules.get(module), "__file__", None)
+    return file if isinstance(file, str) else None  # a stand-in for a module may answer every name
 
 
 def _package(module: str) -> str:
@@ -60,9 +61,14 @@ def _home(module: str) -> Optional[pathlib.Path]:
     return root / top if root.name in ("site-packages", "dist-packages") else root
 
 
-def _imports(source: bytes, package: str) -> Iterator[str]:
-    """The names of all that may be a module."""
-    with contextlib.suppress(SyntaxError, ValueError):  # a compiled module
+@functools.lru_cache(_MOST_MODULES)
+def _imports(source: bytes, package: str) -> tuple[str, ...]:
+    """The names of all that may be a module. The classes of a worker share most modules, and parsing is slow."""
+    return tuple(_parse_imports(source, package))
+
+
+def _parse_imports(source: bytes, package: str) -> Iterator[str]:
+    with contextlib.suppress(SyntaxError, ValueError, RecursionError):  # a compiled or generated module
         for node in ast.walk(ast.parse(source)):
             if isinstance(node, ast.Import):
                 yield from (each.name for each in node.names)

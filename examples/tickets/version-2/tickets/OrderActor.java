@@ -1,6 +1,7 @@
 package tickets;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Refusals;
 import io.holdfast.actor.Strict;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.model.Formerly;
@@ -15,6 +16,7 @@ import java.util.Optional;
 
 /** Reserves seats, charges their price, and confirms; or gives back what it has got. */
 @Strict
+@Refusals
 @StateVersion(1)
 public class OrderActor extends Actor<OrderActor.State> implements Order {
   public record State(Status status, String customer, Instant placed, String event, List<Integer> seats,

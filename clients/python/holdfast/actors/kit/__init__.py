@@ -356,7 +356,7 @@ class ActorKit(Generic[A]):
             result = self._run(call)
         else:
             keeps = not actor_turns.only_reads(kind._methods.get(call.op))
-            result = self._answers.answer(key, call, running, self._now_ms, keeps,
+            result = self._answers.answer(key, call, self._class_of(call.object) or kind, running, self._now_ms, keeps,
                                           lambda: self._run(call, is_kept=keeps))
         self._deliver()
         return result if method is None else method.result_of(result, self._other_schemas(kind))

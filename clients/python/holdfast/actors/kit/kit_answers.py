@@ -8,13 +8,14 @@ import uuid
 from collections import deque
 from typing import Any, Callable, Dict, NamedTuple, Optional, Tuple
 
-from ...errors import BY_CODE, BadArguments, Empty, Full
+from ...errors import BadArguments
 from .. import Message, split
 from ..calls import Method, Mismatch
 from ..data.arguments import duration_in
 from ..data.instances import parts_of
 from ..data.shapes import ANYTHING, MISSING, Alias, Choice, Constants, Field, Items, Pairs, Record, Shape
 from ..data.values import COLLECTIONS, TAG, from_call, is_tagged
+from ..refusals import is_bug, is_storable
 
 KEPT_MS = 24 * 3_600_000
 LONGEST_KEY = 255
@@ -36,7 +37,8 @@ class KitAnswers:
     def __init__(self) -> None:
         self._kept: Dict[Tuple[str, str], _First] = {}
 
-    def answer(self, key: str, call: Message, method: Method, now_ms: int, keeps: bool, run: Callable[[], Any]) -> Any:
+    def answer(self, key: str, call: Message, kind: type, method: Method, now_ms: int, keeps: bool,
+               run: Callable[[], Any]) -> Any:
         """That of the first call with this key, which may be this one. @param keeps: False if the method only reads"""
         if not 0 < len(key) <= LONGEST_KEY:
             raise BadArguments("an idempotency key has 1 to %d characters, but this one has %d; use a UUID, or the id "
@@ -46,7 +48,7 @@ class KitAnswers:
             try:
                 first = _First(call, method, now_ms, run(), None)
             except Exception as error:
-                if not _is_answer(error):
+                if not _is_answer(kind, error):
                     raise
                 first = _First(call, method, now_ms, None, error)
             if keeps:
@@ -68,10 +70,9 @@ def is_too_deep(data: Any, room: int = DEEPEST - 1) -> bool:
         is_too_deep(each, room - 1) for each in (data.values() if type(data) is dict else data)))
 
 
-def _is_answer(error: Exception) -> bool:
+def _is_answer(kind: type, error: Exception) -> bool:
     """Other errors may pass, so a repeat runs."""
-    return type(error) in (Empty, Full) or type(error) not in BY_CODE.values() and not isinstance(
-        error.__context__, Mismatch)
+    return is_storable(type(error)) and not isinstance(error.__context__, Mismatch) and not is_bug(kind, error)
 
 
 def _repeats(first: _First, call: Message, method: Method) -> bool:

@@ -27,6 +27,8 @@ from .. import turns as actor_turns
 from ..calls import Mismatch
 from ..data.reading import Reader
 from ..data.rules import rules_of
+from ..fingerprints import fingerprint
+from ..refusals import is_bug, is_refusal
 from ..sends import by_type
 from .crews import Crew
 from .failure_log import FailureLog
@@ -64,6 +66,8 @@ class ActorWorker:
             self._schemas.of(turn, functools.partial(link.call, "actor_schemas", self._crew.id))))
         self._offers = {name: {**actor_turns.described(kind, self.tasks.values()), **migration.identity(kind)}
                         for name, kind in self._classes.items()}
+        for kind in self._classes.values():
+            self._offers[kind._type]["rules"]["fingerprint"] = fingerprint(kind)
         for offer in self._offers.values() if self.tasks else ():
             offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
@@ -242,12 +246,14 @@ class ActorWorker:
                 raise unread[0]
 
         def failure(error: BaseException) -> Answer:
-            is_refusal = turn["method"] == actor_turns.REFUSED  # which is never tried again
-            has_no_caller = is_refusal or turn.get("waits_for_code") or actor_turns.is_internal(
-                self._classes[turn["type"]], turn["method"])
+            kind = self._classes[turn["type"]]
+            is_notice = turn["method"] == actor_turns.REFUSED  # which is never tried again
+            has_no_caller = is_notice or turn.get("waits_for_code") or actor_turns.is_internal(kind, turn["method"])
             if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
                 self._failures.raised(turn, error)
-            return failed(link, error, keeps_code=not is_refusal or bool(unread))
+            return failed(link, error, keeps_code=not is_notice or bool(unread),
+                          unfit="call" if is_bug(kind, error) else None,  # which leaves the idempotency key free
+                          fingerprint=None if is_refusal(kind, error) else fingerprint(kind))
 
         sent: Take = _AS_SENT_BY_USER if link.is_of_user else actor_turns.as_sent
         others = self._schemas.of(turn, lane.schemas)

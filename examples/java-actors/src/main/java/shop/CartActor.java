@@ -1,6 +1,7 @@
 package shop;
 
 import io.holdfast.actor.Actor;
+import io.holdfast.actor.Refusals;
 import io.holdfast.actor.Strict;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.StateVersion;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 @Strict
+@Refusals
 @StateVersion(1)
 public class CartActor extends Actor<CartActor.State> implements Cart {
   static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("shop.patience", 30 * 60));

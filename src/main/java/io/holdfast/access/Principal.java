@@ -21,11 +21,11 @@ public final class Principal {
 
   private final User user;
   private final UserToken token; // null unless the user has shown a token
-  private final Refusals refusals;
+  private final DenialLog refusals;
   private final String address;
   private final Runnable onRevoked;
 
-  Principal(User user, UserToken token, Refusals refusals, String address, Runnable onRevoked) {
+  Principal(User user, UserToken token, DenialLog refusals, String address, Runnable onRevoked) {
     this.user = user;
     this.token = token;
     this.refusals = refusals;

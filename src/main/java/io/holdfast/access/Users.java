@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
 /** The users of a host while it runs. Thread-safe. */
 public final class Users {
   private final Map<String, User> users = new HashMap<>(); // guarded by this, so that nobody sees half a change
-  private final Refusals refusals = new Refusals();
+  private final DenialLog refusals = new DenialLog();
   private final byte[] nobodysKey = new byte[UserKey.MOST];
   private volatile Map<String, TokenClaim> tokens = Map.of(); // by hash; replaced as a whole, so requests take no lock
   private volatile Supplier<CompletionStage<Void>> refresh = () -> CompletableFuture.completedStage(null);

@@ -35,6 +35,7 @@ public enum Finding {
   BACKUP_EXPIRY(Age.NONE, "Backup", BackupStatus.OF_EXPIRY, Reason.DEAD_LETTERS),
   NO_USERS(Age.NONE, "Host", "Host [^ ]* does not check users", Reason.DEAD_LETTERS),
   CERTIFICATE(Age.NONE, "Host", "Certificate of ", Reason.DEAD_LETTERS),
+  OLD_EXCEPTION(Age.AGO, "Actors", "Repeats of ", Reason.DEAD_LETTERS),
   ACTORS_FAILED(Age.AGO, "Actors", "", Reason.DEAD_LETTERS),
   STOPPED(Age.FOR, "Partitions", "Partitions? [0-9]", Reason.REFUSES_WRITES),
   REFUSES_WRITES(Age.NONE, "Host", "Host ", Reason.REFUSES_WRITES),

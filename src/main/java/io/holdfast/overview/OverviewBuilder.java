@@ -69,6 +69,16 @@ public final class OverviewBuilder {
         .forEach(backup -> stuck.add(new Stuck(Reason.DEAD_LETTERS, List.of(), List.of(), backup.problem(), 0, 0)));
     // last, so that many types of actors cannot push a deadlock off the list; they have a table of their own
     ActorUse.merge(views.stream().flatMap(view -> view.actors().stream())).forEach(this::findStuck);
+    mergeOldExceptions();
+  }
+
+  /** Each partition reports its own, and one command frees the keys in all of them. */
+  private void mergeOldExceptions() {
+    Map<String, Stuck> latest = stuck.stream().filter(one -> Finding.of(one) == Finding.OLD_EXCEPTION)
+        .collect(Collectors.toMap(Stuck::text, one -> one,
+            BinaryOperator.minBy(Comparator.comparingLong(Stuck::sinceMs)), TreeMap::new));
+    stuck.removeIf(one -> latest.containsKey(one.text()));
+    stuck.addAll(latest.values());
   }
 
   /** Adds what is known of a cluster with so many partitions. @param stopped says which of them run no calls */

@@ -52,17 +52,17 @@ class RefusalsTest {
     for (int i = 0; i < 1_000; i++) {
       ana.denied("jobs", "o\n" + i);
     }
-    assertThat(logged()).hasSize(Refusals.MOST_KINDS).allMatch(line -> !line.contains("\n"));
-    assertThat(logged().get(Refusals.MOST_KINDS - 1)).contains("further refusals of this client");
+    assertThat(logged()).hasSize(DenialLog.MOST_KINDS).allMatch(line -> !line.contains("\n"));
+    assertThat(logged().get(DenialLog.MOST_KINDS - 1)).contains("further refusals of this client");
   }
 
   @Test
   void theClientNotRefusedForLongestIsForgottenWhenThereAreTooMany() {
-    for (int i = 0; i <= Refusals.MOST_CLIENTS; i++) {
+    for (int i = 0; i <= DenialLog.MOST_CLIENTS; i++) {
       ana("address " + i).denied("jobs", "get");
     }
     int before = logged().size();
-    ana("address " + Refusals.MOST_CLIENTS).denied("jobs", "get");
+    ana("address " + DenialLog.MOST_CLIENTS).denied("jobs", "get");
     assertThat(logged()).hasSize(before);
     ana("address 0").denied("jobs", "get");
     assertThat(logged()).hasSize(before + 1);

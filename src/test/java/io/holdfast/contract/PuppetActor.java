@@ -7,6 +7,7 @@ import io.holdfast.actor.EntryRange;
 import io.holdfast.actor.MethodRef;
 import io.holdfast.actor.PlannedRequest;
 import io.holdfast.actor.PlannedTask;
+import io.holdfast.actor.Refusals;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TimeLimit;
 import io.holdfast.error.HoldfastException;
@@ -108,6 +109,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
       case "delete" -> delete();
       case "fail" -> throw new IllegalStateException("a bug");
       case "fail_until" -> requireNote(action, new IllegalStateException("a bug"));
+      case "refuse_until" -> requireNote(action, new NumberFormatException("refused"));
       case "wait_until" -> requireNote(action, new Unavailable("not yet"));
       case "padding" -> { }
       case "send" -> send(action);
@@ -306,6 +308,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
     }
   }
 
+  @Refusals(IllegalArgumentException.class)
   abstract static class Handling extends PuppetActor {
     @Override
     protected void refused(ObjectCall call, HoldfastException error) {
@@ -320,6 +323,7 @@ abstract class PuppetActor extends Actor<PuppetActor.State> {
   }
 
   @ChangesTo("changes")
+  @Refusals(ArithmeticException.class)
   static final class FeederActor extends Handling implements Puppet.Feeder {
   }
 

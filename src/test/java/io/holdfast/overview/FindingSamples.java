@@ -40,6 +40,7 @@ public final class FindingSamples {
           stuck(Reason.REFUSES_WRITES, "idle actors and entries cannot be read from disk"));
       case BACKUP_LATE -> Stream.of(Stuck.ofBackup(new BackupStatus("/backups", Optional.empty(), 1, 2, "", 3)));
       case BACKUP_EXPIRY -> Stream.of(stuck(Reason.DEAD_LETTERS, BackupStatus.OF_EXPIRY + "old files stay"));
+      case OLD_EXCEPTION -> Stream.of(stuck(Reason.DEAD_LETTERS, "Repeats of cart.add get a stored KeyError"));
       case ACTORS_FAILED -> Stream.of(stuck(Reason.DEAD_LETTERS, "A message or a reminder of an actor has failed: x"));
       case STOPPED -> Stream.of(stuck(Reason.REFUSES_WRITES, "Partition 3 has no leader now"),
           stuck(Reason.REFUSES_WRITES, "Partitions 0-3 have no quorum"));

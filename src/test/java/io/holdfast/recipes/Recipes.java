@@ -3,6 +3,7 @@ package io.holdfast.recipes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.holdfast.actor.Actor;
 import io.holdfast.actor.Entries;
+import io.holdfast.actor.Refusals;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskContext;
 import io.holdfast.error.HoldfastException;
@@ -289,6 +290,7 @@ final class Recipes {
   }
 
   @Strict
+  @Refusals
   @StateVersion(1)
   public static class AccountActor extends Actor<Account.State> implements Account {
     @Override protected State initial() {

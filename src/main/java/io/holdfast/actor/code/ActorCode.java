@@ -9,6 +9,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /** The user's code for one loaded actor. It stores and sends nothing itself. Call it on the actor's loop. */
@@ -68,10 +69,14 @@ public interface ActorCode {
     default void end(boolean tookEffect) {
     }
 
-    /** Whether its error only refuses the arguments. Where Java has {@code BadArguments}, Python has a TypeError. */
-    default boolean wasDeclined() {
-      return false;
-    }
+    /**
+     * Whether a repeat runs again after this exception: the class names other exceptions as its refusals, or the code
+     * could not take the arguments. Where Java has {@code BadArguments} for that, Python has a TypeError.
+     */
+    boolean leavesKeyFree(HoldfastException failure);
+
+    /** The fingerprint of the code that has thrown this exception. Empty if the exception is known to be a refusal. */
+    Optional<Long> suspectedCode(HoldfastException failure);
 
     /** False while the operation waits for a place to run. */
     default boolean looksTaken(long ageMs) {

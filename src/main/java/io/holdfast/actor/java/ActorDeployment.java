@@ -70,6 +70,10 @@ public final class ActorDeployment {
     deployment = null;
   }
 
+  boolean isOnHost() {
+    return deployment != null;
+  }
+
   Vertx vertx() {
     return vertx;
   }

@@ -75,7 +75,6 @@ public final class JavaActorClass implements ActorClass {
   private final Supplier<? extends Actor<?>> factory;
   private final ActorDeployment deployment;
   private final ActorRules rules;
-  private final Long fingerprint;
   private final Warnings warnings = new Warnings();
   private volatile ClassSchema schema;
   private volatile boolean knowsEntries;
@@ -103,7 +102,8 @@ public final class JavaActorClass implements ActorClass {
     state = StateModel.ofActor(implementation, recordOf(implementation),
         Strictness.of(implementation, declaration, warnings));
     // Now, because a deployment may replace the files while the class still runs.
-    fingerprint = Downgrade.class.isAssignableFrom(implementation) ? CodeFingerprint.of(implementation) : null;
+    Long fingerprint = deployment.isOnHost() || downgrades() ? CodeFingerprint.of(implementation) : null;
+    NamedRefusals.requireStorable(implementation);
     hidden = new HiddenMembers(implementation);
     TimeLimit limit = implementation.getAnnotation(TimeLimit.class);
     if (limit != null && limit.unit().toMillis(limit.value()) < 1) {
@@ -114,7 +114,7 @@ public final class JavaActorClass implements ActorClass {
         Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
         Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
             .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
-        Optional.empty(), Optional.empty(), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty(), Optional.ofNullable(fingerprint));
     schema = describe(Map.of(), state.strictness().isStrict()); // warnings wait for the first instance
   }
 
@@ -218,13 +218,16 @@ public final class JavaActorClass implements ActorClass {
 
   @Override
   public Future<ClassVersion> latestVersion(Consumer<Call> router, long deadlineMs) {
-    return Future.succeededFuture(new ClassVersion(state.version(), Downgrade.class.isAssignableFrom(state.type()),
-        fingerprint));
+    return Future.succeededFuture(new ClassVersion(state.version(), downgrades(), fingerprint()));
+  }
+
+  private boolean downgrades() {
+    return Downgrade.class.isAssignableFrom(state.type());
   }
 
   @Override
   public Long fingerprint() {
-    return fingerprint;
+    return downgrades() ? rules.fingerprint().orElse(null) : null;
   }
 
   @Override

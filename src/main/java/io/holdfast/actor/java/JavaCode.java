@@ -278,6 +278,16 @@ final class JavaCode implements ActorCode, ActorScope {
     }
 
     @Override
+    public boolean leavesKeyFree(HoldfastException failure) {
+      return NamedRefusals.of(actor.getClass()).isBug(failure);
+    }
+
+    @Override
+    public Optional<Long> suspectedCode(HoldfastException failure) {
+      return type.rules().fingerprint().filter(any -> !NamedRefusals.of(actor.getClass()).isRefusal(failure));
+    }
+
+    @Override
     public void awaited() {
       instances.waits(form.strictness());
       if (deployment != null) {

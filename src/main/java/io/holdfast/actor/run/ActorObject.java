@@ -161,8 +161,9 @@ final class ActorObject extends FactObject {
       if (failure == null) {
         new Commit(home, operation.call, operation.activation.trace())
             .ofOperation(operation.activation, operation.turn.facts(result.result()), result.result(), keeping);
-      } else if (keeping != null && KeyedCall.isKept(failure) && !operation.turn.wasDeclined()) {
-        new Commit(home, operation.call, null).add(List.of(keeping.failed(failure)));
+      } else if (keeping != null && KeyedCall.isKept(failure) && !operation.turn.leavesKeyFree(failure)) {
+        new Commit(home, operation.call, null)
+            .add(List.of(keeping.failed(failure, operation.turn.suspectedCode(failure))));
       }
     } catch (HoldfastException refused) {
       failure = refused;

@@ -36,6 +36,7 @@ import io.holdfast.overview.ActorUse;
 import io.holdfast.overview.ActorUse.Stall;
 import io.holdfast.overview.ActorWait;
 import io.holdfast.overview.Overview.Event;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.system.StopSteps;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
@@ -98,6 +99,7 @@ public final class ActorTable {
   final ActorTotals totals;
   private final Map<String, ActorCounts> counts;
   final UnfitStates unfit = new UnfitStates();
+  final OldExceptions oldExceptions = new OldExceptions();
   final FailureLog failureLog;
   /** The names of the actors that have {@link ActorCell#retries}. */
   final NavigableSet<String> retrying = new ConcurrentSkipListSet<>();
@@ -441,6 +443,11 @@ public final class ActorTable {
   /** The calls of operations that are queued at these actors, for finding deadlocks. */
   public Stream<ActorWait> waits() {
     return shards.stream().flatMap(shard -> shard.stalls.waits());
+  }
+
+  /** The repeats that have lately got an exception of replaced code. */
+  public Stream<Stuck> oldExceptions() {
+    return oldExceptions.findings(firstLoop().nowMs()).stream();
   }
 
   /** A sentence for each type whose actors this host cannot run, or not all of them. */

@@ -54,7 +54,12 @@ public final class KeyRelease {
     return StateEdit.onLoop(actor, asked.key().isEmpty() ? actor.keyMarks().free(asked::chooses, asked.after())
         : mark(actor, Map.of(CallFingerprint.idOf(asked.user(), new IdempotencyKey(asked.key().get())), KeyStatus.FREE),
             !asked.dryRun()))
-        .map(marked -> new StateEdit(asked.dryRun() ? List.of() : marked.facts(), JavaValues.toValue(marked.keys())));
+        .map(marked -> {
+          if (!asked.dryRun()) {
+            actor.cell.shard.table.oldExceptions.freed(actor.cell.counts.type, marked.keys().counts().keySet());
+          }
+          return new StateEdit(asked.dryRun() ? List.of() : marked.facts(), JavaValues.toValue(marked.keys()));
+        });
   }
 
   /** One step through the actors whose names begin so. Its cursor is a name, a zero, and a place in that actor. */

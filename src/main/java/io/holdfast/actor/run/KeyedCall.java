@@ -67,10 +67,18 @@ final class KeyedCall {
     if (!CallFingerprint.match(kept, fingerprint) && versions().noneMatch(each -> matchesIn(each, kept))) {
       return Future.failedFuture(IdempotencyKey.reusedBy(call));
     }
+    if (first.failure() instanceof Failed failed && first.suspectedCode().filter(this::isReplaced).isPresent()) {
+      home.cell.shard.table.oldExceptions.repeated(home.cell.counts.type, operation, String.valueOf(failed.type()),
+          home.clock().nowMs());
+    }
     ReadPolicy reader = new ReadPolicy(ReadFor.KEPT_ANSWER,
         () -> versions().map(each -> each.getValue().result()).toList());
     return Future.succeededFuture(Optional.of(new Replay(first.result() == null ? null
         : ShownResults.forCall(call, first.result(), form -> reader.read(form, declared.result())), first.failure())));
+  }
+
+  private boolean isReplaced(long code) {
+    return home.actorClass().rules().fingerprint().filter(running -> running != code).isPresent();
   }
 
   /** The operation in each known version of the class, with the name that it has there. */
@@ -120,8 +128,8 @@ final class KeyedCall {
   }
 
   /** Returns the fact that keeps the error. */
-  ActorFact failed(HoldfastException failure) {
-    return fact(new FirstAnswer(fingerprint, null, failure));
+  ActorFact failed(HoldfastException failure, Optional<Long> suspectedCode) {
+    return fact(new FirstAnswer(fingerprint, null, failure, suspectedCode));
   }
 
   private ActorFact fact(FirstAnswer answer) {

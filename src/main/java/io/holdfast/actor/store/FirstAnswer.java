@@ -13,6 +13,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -21,12 +22,17 @@ import org.jetbrains.annotations.ApiStatus;
  * @param fingerprint of that call's operation and arguments
  * @param result null if it has failed
  * @param failure null if it has succeeded
+ * @param suspectedCode the fingerprint of the code that has thrown the failure, if that may have been a bug
  */
 @ApiStatus.Internal
-public record FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
+public record FirstAnswer(String fingerprint, Value result, HoldfastException failure, Optional<Long> suspectedCode) {
   /** A value of less {@link Weight} is neither too large nor too deep. */
   private static final int SURELY_FITS = 160;
   private static final String ERASED = "AnswerErased";
+
+  public FirstAnswer(String fingerprint, Value result, HoldfastException failure) {
+    this(fingerprint, result, failure, Optional.empty());
+  }
 
   /**
    * Returns the form in which it is stored. An error that is too large loses its details.
@@ -81,14 +87,17 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
     return Value.list(Value.of(fingerprint), Value.of(error.code().number()), Value.of(error.getMessage()), details);
   }
 
-  /** Earlier versions read the first five, and ignore the attributes. */
-  private static Value detailsOf(Failed failed) {
+  /** Earlier versions read the first five, and ignore the rest. */
+  private Value detailsOf(Failed failed) {
     List<Value> details = new ArrayList<>(List.of(Value.of(failed.type()), ErrorConversion.argumentsOf(failed),
         Value.of(failed.remoteStack()), failed.instance() instanceof Value instance ? instance : Value.none(),
         ErrorConversion.superclassesOf(failed)));
     if (failed.attributes() instanceof Value attributes) {
       details.add(attributes);
+    } else if (suspectedCode.isPresent()) {
+      details.add(Value.none());
     }
+    suspectedCode.ifPresent(code -> details.add(Value.of(code)));
     return Value.list(details);
   }
 
@@ -103,7 +112,8 @@ public record FirstAnswer(String fingerprint, Value result, HoldfastException fa
         ? HoldfastException.of(ErrorCode.ofNumber((int) ((IntValue) parts.get(1)).value()), message)
         : new Failed(text(details.get(0)), message, items(details.get(1)), text(details.get(2)),
             details.get(3) == Value.none() ? null : details.get(3), ErrorConversion.namesIn(details.get(4)),
-            details.size() > 5 ? details.get(5) : null));
+            details.size() > 5 && details.get(5) != Value.none() ? details.get(5) : null),
+        details != null && details.size() > 6 ? Optional.of(((IntValue) details.get(6)).value()) : Optional.empty());
   }
 
   private static List<Value> items(Value list) {

@@ -122,7 +122,7 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   private long nextLookMs;
   private boolean isGivenUp; // its caller does not wait any more
   private boolean isAbandoned;
-  private boolean isDeclined;
+  private ActorVerdict verdictOfError; // null unless the code has raised one
 
   WorkerTurn(ActorSite home, Activation activation, ReadAhead readAhead) {
     this.home = home;
@@ -363,13 +363,22 @@ final class WorkerTurn implements ActorCode.CodeTurn {
   }
 
   private void raised(Failed error, ActorVerdict verdict) {
-    isDeclined = verdict.unfit().isPresent();
+    verdictOfError = verdict;
     result.tryFail(errorOf(error, verdict));
   }
 
   @Override
-  public boolean wasDeclined() {
-    return isDeclined;
+  public boolean leavesKeyFree(HoldfastException failure) {
+    return verdictOfError != null && verdictOfError.unfit().isPresent();
+  }
+
+  /** The worker tells its own, because old and new workers run side by side during a deployment. */
+  @Override
+  public Optional<Long> suspectedCode(HoldfastException failure) {
+    boolean killsWorkers = failure instanceof Failed failed && ActorCode.KILLS_PROCESSES.equals(failed.type())
+        && failed.remoteStack().isEmpty();
+    return killsWorkers ? home.actorClass().rules().fingerprint()
+        : Optional.ofNullable(verdictOfError).flatMap(ActorVerdict::fingerprint);
   }
 
   private void failed(HoldfastException why) {

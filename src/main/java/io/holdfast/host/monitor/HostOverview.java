@@ -187,6 +187,7 @@ public final class HostOverview {
         history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
+            actors.tables().stream().flatMap(ActorTable::oldExceptions),
             withoutUsers(itself), certificates.findings(itself)).flatMap(some -> some).toList(),
         actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());
   }

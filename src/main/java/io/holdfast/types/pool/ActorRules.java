@@ -27,12 +27,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param state empty unless its workers check mended states
  * @param taskTerms by function; workers before version 0.5 tell none
  * @param schema the document of a {@link ClassSchema}; empty for workers of version 0.4, and if it is too large
+ * @param fingerprint a hash of its code, which stays the same through a restart; empty if it is not known
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
     @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state,
-    @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms, @AbsentIfEmpty Optional<Value> schema) {
+    @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms, @AbsentIfEmpty Optional<Value> schema,
+    @AbsentIfEmpty Optional<Long> fingerprint) {
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
@@ -63,7 +65,7 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   /** Without anything else. */
   public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
     this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */

@@ -8,24 +8,27 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * What an error or a decline of an actor's code means for the host, which so need not read any text.
  *
- * @param unfit why the code has not begun: it cannot take this "call", or this "actor", or no worker has the "type"
+ * @param unfit why the code has not begun: it cannot take this "call", or this "actor", or no worker has the "type".
+ *     Beside an error, it leaves the idempotency key free, so workers also send it for a bug
  * @param code of the error, if that is one of Holdfast's
  * @param type of the error, if the error's own has a prefix for older hosts
  * @param isFinal true if the task is not to be tried again
  * @param pauseMs before the next attempt of the task
  * @param attributes those of the exception that are plain data. Nobody opens the pickle of a user's exception
+ * @param fingerprint of the code that has raised the error, unless its class names that error as a refusal
  */
 @ApiStatus.Internal
 public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty Optional<String> code,
     @AbsentIfEmpty Optional<String> type, @AbsentIfEmpty Optional<Boolean> isFinal,
-    @AbsentIfEmpty Optional<Long> pauseMs, @AbsentIfEmpty Optional<DictValue> attributes) {
+    @AbsentIfEmpty Optional<Long> pauseMs, @AbsentIfEmpty Optional<DictValue> attributes,
+    @AbsentIfEmpty Optional<Long> fingerprint) {
   public static final String CALL = "call";
   public static final String ACTOR = "actor";
   public static final String TYPE = "type";
 
   public static ActorVerdict declining(String what) {
     return new ActorVerdict(Optional.of(what), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 
   public boolean declines(String what) {

@@ -32,6 +32,7 @@ function oneThing({ kind, objects, clients }, names) {
     case 'actor_hangs': return `${what} hangs`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
+    case 'old_exception': return 'Repeated calls get an exception from before the latest deployment';
     case 'disk': return 'The disk of a host needs attention';
     case 'backup_late': return 'A backup is late';
     case 'backup_expiry': return 'The expiry of backups needs attention';

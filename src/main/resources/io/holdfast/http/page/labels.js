@@ -34,6 +34,8 @@ export const FINDINGS = [
     reasons: ['dead_letters'], beginning: 'Host [^ ]* does not check users' },
   { kind: 'certificate', label: 'certificate', age: 'none', subject: 'Host',
     reasons: ['dead_letters'], beginning: 'Certificate of ' },
+  { kind: 'old_exception', label: 'old exception', age: 'ago', subject: 'Actors',
+    reasons: ['dead_letters'], beginning: 'Repeats of ' },
   { kind: 'actors_failed', label: 'actors failed', age: 'ago', subject: 'Actors',
     reasons: ['dead_letters'], beginning: '' },
   { kind: 'stopped', label: 'stopped', age: 'for', subject: 'Partitions',

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * client is limited, and so is the number of clients remembered: the one without a refusal for the longest time is
  * forgotten first. Thread-safe.
  */
-final class Refusals {
+final class DenialLog {
   private static final Logger log = LoggerFactory.getLogger(Principal.class);
   static final int MOST_CLIENTS = 10_000;
   static final int MOST_KINDS = 50;
