@@ -2045,7 +2045,8 @@ export interface Host {
       number; other_entries: number } | null; indexes?: ({ paths: string[]; percent: number })[] | null })[]; losses: ({
       object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest:
       string })[]; partitions?: number | null; backups?: ({ archive: string; age_ms: number | null; every_ms: number;
-      silent_ms: number; problem: string; late_ms: number })[] | null }>;
+      silent_ms: number; problem: string; late_ms: number })[] | null; pauses?: ({ name: string; since_ms: number; text:
+      string })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host
@@ -2101,6 +2102,13 @@ export interface Host {
       Integer): Promise<{ states: ({ actor: string; key: string; number: number; version: number; state: any | null;
       entries?: any | null; changed?: ({ name: string; cleared: boolean; put: ({ key: any; version: number; value: any
       })[]; removed: any[] })[] | null })[]; next: string | null; read: number; index: string[] }>;
+
+  /**
+   * Pauses or resumes work in the whole cluster, durably, and returns the pauses that then hold. 'name' is all for
+   * every reminder, task and schedule, TYPE/ for the reminders and tasks of a type of actors, or the name of a
+   * task. Running attempts still finish. Resuming ends only the pause with that name.
+   */
+  setPaused(name: string, paused: boolean): Promise<({ name: string; since_ms: number; text: string })[]>;
 
   /**
    * Returns the metrics of this node since its start: for each operation of each type the calls, failures, waiting

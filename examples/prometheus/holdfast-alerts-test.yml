@@ -128,3 +128,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: yearly}
             exp_annotations: {summary: "yearly cannot use its changed TLS files: 'holdfast top' says why"}
+
+  - interval: 1m
+    input_series:
+      - {series: 'holdfast_pauses{job="forgotten", instance="a"}', values: '1x10'}
+      - {series: 'holdfast_pauses{job="brief", instance="b"}', values: '0x8 1 1'}
+    alert_rule_test:
+      - alertname: HoldfastPaused
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: forgotten}
+            exp_annotations: {summary: "Reminders or tasks are paused: 'holdfast top' says how to resume them"}

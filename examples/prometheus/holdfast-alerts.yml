@@ -23,6 +23,13 @@ groups:
         annotations:
           summary: "Something is stuck ({{ $labels.reason }}): run 'holdfast top', or open the dashboard"
 
+      - alert: HoldfastPaused
+        expr: max by (job) (holdfast_pauses) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Reminders or tasks are paused: 'holdfast top' says how to resume them"
+
       - alert: HoldfastDiskFillsUp
         expr: predict_linear(holdfast_journal_disk_free_bytes[6h], 86400) < 0
         for: 30m

@@ -1,18 +1,17 @@
 package wallet;
 
 import io.holdfast.actor.DoNotRetry;
-import io.holdfast.actor.TaskAttempt;
 
-/** Prints each charge. Real code would call a payment service, with the id as its idempotency key. */
+/** Prints each charge. Real code would call a payment service, with customer and order as its idempotency key. */
 public class DemoBank implements Bank {
   private static final long LIMIT = 1_000;
 
   @Override
-  public long charge(String customer, long amount) {
+  public long charge(String customer, String order, long amount) {
     if (amount < 1 || amount > LIMIT) {
       throw new DoNotRetry("the bank charges 1 to " + LIMIT + ", not " + amount);
     }
-    System.out.println("charge " + TaskAttempt.current().id() + ": " + amount + " from " + customer);
+    System.out.println("charge " + customer + "/" + order + ": " + amount);
     return amount;
   }
 }

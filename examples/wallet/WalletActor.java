@@ -11,14 +11,20 @@ public class WalletActor extends Actor<WalletActor.State> implements Wallet {
   public record State(long balance, long lines) {}
 
   private final Entries<Long, Long> history = entries("history", Long.class, Long.class); // a map on disk
+  private final Entries<String, Long> orders = entries("orders", String.class, Long.class);
 
   @Override protected State initial() {
     return new State(0, 0);
   }
 
-  @Override public Future<Void> buy(long amount) { // a task may block and fail: it is tried again
-    task(Bank.class, Bank::charge, key(), amount).then(Wallet::deposit);
-    return Future.succeededFuture();
+  @Override public Future<Void> buy(String order, long amount) {
+    return orders.get(order).map(known -> {
+      if (known == null) { // a task that fails is tried again: the bank recognises it by customer and order
+        task(Bank.class, Bank::charge, key(), order, amount).then(Wallet::deposit);
+        orders.put(order, amount);
+      }
+      return null;
+    });
   }
 
   @Override public Future<Void> pay(String to, long amount) {

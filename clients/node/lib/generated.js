@@ -445,6 +445,7 @@ exports.TYPES = {
     retry_messages: 'actor id',
     revert_actor: 'actor number state entries',
     search_states: 'prefix where order_by after limit',
+    set_paused: 'name paused',
     stats: '',
     status: '',
     stored_calls: 'types after limit',

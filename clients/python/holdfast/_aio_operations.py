@@ -371,6 +371,12 @@ class HostOperations(Proxy):
         return self._call("search_states", prefix, [] if where is None else where,
                           [] if order_by is None else order_by, after, limit)
 
+    def set_paused(self, name: str, paused: bool) -> Answer[List[Dict[str, Any]]]:
+        """Pauses or resumes work in the whole cluster, durably, and returns the pauses that then hold. 'name' is all
+        for every reminder, task and schedule, TYPE/ for the reminders and tasks of a type of actors, or the name of a
+        task. Running attempts still finish. Resuming ends only the pause with that name."""
+        return self._call("set_paused", name, paused)
+
     def stats(self) -> Answer[Dict[str, Any]]:
         """Returns the metrics of this node since its start: for each operation of each type the calls, failures,
         waiting calls and times; also objects, sessions, connections, bytes and refusals."""

@@ -62,8 +62,9 @@ class RetryAfter(Exception):
 
 
 class TaskAttempt(NamedTuple):
-    """The attempt of a task that runs. `id` is a UUID that all attempts of the task share: use it as an idempotency
-    key. `actor` is the name of the actor that has made the task. `number` is 1 for the first attempt."""
+    """The attempt of a task that runs. `id` is a UUID that all attempts of the task share. As an idempotency key,
+    prefer your own data: after a restore, the same work may start again with another id.
+    `actor` is the name of the actor that has made the task. `number` is 1 for the first attempt."""
 
     id: str
     actor: str

@@ -15,6 +15,8 @@ import io.holdfast.cli.commands.JournalCommand;
 import io.holdfast.cli.commands.LsCommand;
 import io.holdfast.cli.commands.MigrateCommand;
 import io.holdfast.cli.commands.OptionsCommand;
+import io.holdfast.cli.commands.PauseCommands.PauseCommand;
+import io.holdfast.cli.commands.PauseCommands.ResumeCommand;
 import io.holdfast.cli.commands.PreflightCommand;
 import io.holdfast.cli.commands.ReloadCommand;
 import io.holdfast.cli.commands.RevertCommand;
@@ -67,7 +69,7 @@ public final class HoldfastCommand {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
       WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
       StateCommand.class, HistoryCommand.class, RevertCommand.class, FreeKeysCommand.class, MigrateCommand.class,
-      EraseCommand.class,
+      EraseCommand.class, PauseCommand.class, ResumeCommand.class,
       FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
       ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
       BackupCommand.class, PreflightCommand.class, TypesCommand.class, DemoCommand.class, CompletionCommand.class);

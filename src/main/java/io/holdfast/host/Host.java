@@ -183,6 +183,8 @@ public final class Host implements Shareable {
     objects = new LocalObjects(vertx, shared, directory, options.getMaxObjects(), this::countActors, this::servicesOf);
     objects.setQuotas(options.getQuotas());
     actors = new HostedActors(vertx, shared, objects, directory, clock, this::router);
+    metrics.gauge("holdfast.pauses", "Pauses of reminders, tasks and schedules that an operator has yet to end",
+        () -> actors.pauses().current().names().size());
     Runnable warnOfMemory = HostStart.memoryWarning(options, directory, actors, ready.future());
     stopWatchingClasses = actors.classes().whenChanged(() -> {
       actors.classes().models().forEach(types::notePlanning);
@@ -286,6 +288,7 @@ public final class Host implements Shareable {
     actors.offered().look();
     actors.schemas().look();
     actors.migrations().look();
+    actors.pauses().poll();
     certificates.poll();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {

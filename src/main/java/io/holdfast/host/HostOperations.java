@@ -20,6 +20,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.Pause;
 import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
@@ -411,6 +412,11 @@ public interface HostOperations {
   Future<FreedKeys> freeKeys(String actors, @Default("null") Optional<String> key, @Default("\"\"") String user,
       @Default("false") boolean failed, @Default("null") Optional<String> error, @Default("false") boolean undone,
       @Default("false") boolean dryRun, @Default("\"\"") String after);
+
+  @Operation("Pauses or resumes work in the whole cluster, durably, and returns the pauses that then hold. 'name' is "
+      + "all for every reminder, task and schedule, TYPE/ for the reminders and tasks of a type of actors, or the name "
+      + "of a task. Running attempts still finish. Resuming ends only the pause with that name.")
+  Future<List<Pause>> setPaused(String name, boolean paused);
 
   @Operation("Has a type of actors store the version 'to' from now on, or without it the version of its latest class. "
       + "Returns that version, for migrate_actor. An earlier version needs the downgrade of the class, and holds "

@@ -55,6 +55,11 @@ public interface ObjectClient {
   /** Sends the call as any client's. Its answer may come on any thread. */
   void call(Call call);
 
+  /** Whether an operator has paused the jobs of all schedules. */
+  default boolean pausesSchedules() {
+    return false;
+  }
+
   /** For pools. */
   default PoolHost poolHost() {
     throw new Unavailable("this host runs no actors; use one that was started with 'holdfast serve'");

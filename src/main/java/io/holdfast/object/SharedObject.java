@@ -368,6 +368,12 @@ public abstract class SharedObject<F> {
     host.client().connect(session).onComplete(done -> host.run(() -> turn.next(() -> connected.accept(done))));
   }
 
+  /** As {@link ObjectClient#pausesSchedules}. */
+  @ApiStatus.Internal
+  protected final boolean hostPausesSchedules() {
+    return turn.live().host.client().pausesSchedules();
+  }
+
   /** As {@link ObjectClient#requireFit}. */
   @ApiStatus.Internal
   protected final void requireFit(ObjectCall call) {

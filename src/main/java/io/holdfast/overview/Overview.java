@@ -22,17 +22,28 @@ import org.jetbrains.annotations.ApiStatus;
  * @param losses what objects have dropped or failed to do in the last day, the latest first
  * @param partitions how many the cluster has; empty if it was not divided
  * @param backups the archives that {@code holdfast backup run} writes to; empty if there is none
+ * @param pauses what operators have paused; empty if nothing is. Paused work is not stuck
  */
 public record Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held,
     List<Queue> queues, List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately,
     Thresholds thresholds, List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses,
-    @AbsentIfEmpty Optional<Integer> partitions, @AbsentIfEmpty Optional<List<BackupStatus>> backups) {
+    @AbsentIfEmpty Optional<Integer> partitions, @AbsentIfEmpty Optional<List<BackupStatus>> backups,
+    @AbsentIfEmpty Optional<List<Pause>> pauses) {
 
   /** Hosts of version 0.1 tell no quotas, and those before 0.3 no actors and no losses. */
   public Overview {
     quotas = quotas == null ? List.of() : quotas;
     actors = actors == null ? List.of() : actors;
     losses = losses == null ? List.of() : losses;
+  }
+
+  /** Without pauses. */
+  public Overview(long time, String node, Rates rates, List<Stuck> stuck, List<Held> held, List<Queue> queues,
+      List<Client> clients, int clientsTotal, List<Node> nodes, List<Event> lately, Thresholds thresholds,
+      List<QuotaUse> quotas, List<ActorUse> actors, List<Loss> losses, Optional<Integer> partitions,
+      Optional<List<BackupStatus>> backups) {
+    this(time, node, rates, stuck, held, queues, clients, clientsTotal, nodes, lately, thresholds, quotas, actors,
+        losses, partitions, backups, Optional.empty());
   }
 
   /** Without backups. */

@@ -36,6 +36,7 @@ public final class OverviewBuilder {
   private final List<Stuck> stuck = new ArrayList<>();
   private final Set<String> stuckNames = new HashSet<>();
   private Optional<Integer> partitions = Optional.empty();
+  private List<Pause> pauses = List.of();
 
   /** @param views one of each host, with all that is in use there */
   public OverviewBuilder(List<NodeView> views, Thresholds thresholds) {
@@ -85,6 +86,11 @@ public final class OverviewBuilder {
   public OverviewBuilder withPartitions(int count, Optional<Stuck> stopped) {
     partitions = Optional.of(count);
     stopped.ifPresent(one -> stuck.add(0, one));
+    return this;
+  }
+
+  public OverviewBuilder withPauses(List<Pause> all) {
+    pauses = all;
     return this;
   }
 
@@ -158,7 +164,8 @@ public final class OverviewBuilder {
         clients(most), clients.size(), views.stream().map(NodeView::node).toList(),
         views.stream().flatMap(view -> view.lately().stream()).sorted(Comparator.comparingLong(Overview.Event::agoMs))
             .limit(most).toList(), thresholds, quotas(most), actors(most), losses.stream().limit(most).toList(),
-        partitions, Optional.of(backups).filter(some -> !some.isEmpty()));
+        partitions, Optional.of(backups).filter(some -> !some.isEmpty()),
+        Optional.of(pauses).filter(some -> !some.isEmpty()));
   }
 
   private List<ActorUse> actors(int most) {

@@ -104,6 +104,16 @@ class ActorsPageIT {
   }
 
   @Test
+  void aPauseHasABanner() {
+    await(objects.host().setPaused("cart/", true));
+    try {
+      browser.await(".pause", "holdfast resume cart/");
+    } finally {
+      await(objects.host().setPaused("cart/", false));
+    }
+  }
+
+  @Test
   void aFailureIsTextAndFitsOnAPhone() throws IOException {
     await(objects.actor(Cart.class, "x".repeat(200)).tell("stock/tea", "<img src=x>\u202e", Value.of(1), 1));
     browser.awaitHeading("Messages or reminders of actors have failed");

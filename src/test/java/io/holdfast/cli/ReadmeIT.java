@@ -93,7 +93,8 @@ class ReadmeIT {
     assertThat(type(blocks("bash", section))).as("commands with an output").isGreaterThanOrEqualTo(2);
 
     assertThat(post("ann/deposit", "{'amount':5}")).contains("Denied");
-    assertThat(post("bob/buy", "{'amount':5}")).contains("Denied");
+    assertThat(post("ann/buy", "{'order':'order-81','amount':50}")).doesNotContain("error"); // and buys nothing
+    assertThat(post("bob/buy", "{'order':'1','amount':5}")).contains("Denied");
     assertThat(post("bob/pay", "{'to':'ann','amount':5}")).contains("Denied");
     assertThat(post("ann/pay", "{'to':'bob','amount':-5}")).contains("cannot pay -5");
     assertThat(post("ann/pay", "{'to':'bob','amount':31}")).contains("cannot pay 31");

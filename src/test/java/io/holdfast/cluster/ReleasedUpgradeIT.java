@@ -123,6 +123,9 @@ class ReleasedUpgradeIT {
 
     for (TestHost host : hosts) {
       awaitAnswers();
+      if (host == hosts.get(1)) {
+        assertThat(hosts.get(0).run("pause all").toString()).contains("could ignore a pause");
+      }
       host.stop();
       awaitAnswers();
       startUpgraded(host);

@@ -38,6 +38,10 @@ final class PaymentService {
     formerCharges = charges(books());
   }
 
+  void assertUnused() {
+    assertThat(books()).as("the books of the bank").isEmpty();
+  }
+
   /** Checks that exactly these orders are charged and not refunded. */
   void assertCharged(Set<String> confirmed) {
     Map<String, Object> books = books();

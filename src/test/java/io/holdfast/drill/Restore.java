@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 /**
  * All disks are lost, and the cluster is restored: first from the archive, and then from each earlier copy. All copies
  * were made while orders were under way. The books are audited before each loss, and the customers return after it.
+ * Each restored cluster starts paused, and is resumed when its books are reconciled.
  */
 final class Restore implements Act {
   @Override
@@ -34,7 +35,7 @@ final class Restore implements Act {
     drill.hosts.killAll();
     drill.operator.killAll();
     String into = "restored-" + drill.copies.size();
-    drill.operator.run(copy.restore() + " --hosts 3 --data " + into);
+    drill.operator.run(copy.restore() + " --paused --hosts 3 --data " + into);
     int number = 0;
     for (TestHost host : drill.hosts.all()) {
       WorkDirectory.deleteAll(host.data());
@@ -42,7 +43,15 @@ final class Restore implements Act {
     }
     drill.start(copy.version());
     drill.checks.retainAll(copy.checks());
-    drill.customers.goBackTo(copy, drill.hosts.client());
+    reconcile(drill, copy);
+    assertThat(drill.operator.run("resume all @production")).contains("Nothing is paused.");
     drill.customers.start(drill.hosts);
+  }
+
+  /** Finds out how far each customer had come. The classes and workers run, but no task may reach the bank. */
+  private static void reconcile(Drill drill, Drill.Copy copy) throws Exception {
+    assertThat(drill.operator.run("top --once @production")).contains("PAUSED", "holdfast resume all");
+    drill.customers.goBackTo(copy, drill.hosts.client());
+    drill.bank.assertUnused();
   }
 }

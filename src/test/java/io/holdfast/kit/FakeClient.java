@@ -20,6 +20,16 @@ public final class FakeClient implements ObjectClient {
   private HoldfastException refusal;
   private String session = "";
   private int sessions;
+  private boolean isPaused;
+
+  public void setPaused(boolean paused) {
+    isPaused = paused;
+  }
+
+  @Override
+  public boolean pausesSchedules() {
+    return isPaused;
+  }
 
   /** From now on this answers all calls. */
   public void answers(Consumer<Call> anybody) {

@@ -43,6 +43,8 @@ public interface Customer {
   String RANG = " rang ";
   String RUN = " run ";
   String STEP = " step ";
+  String WOKE = " woke";
+  String DONE = " done";
 
   /** Tasks. */
   interface Work {
@@ -100,6 +102,12 @@ public interface Customer {
   @Internal
   Future<Boolean> ring(String id, String name, long lastMs);
 
+  /** Starts a reminder and a task, each of which books an id at once unless it is paused. */
+  Future<Boolean> postpone(String id);
+
+  @Internal
+  Future<Boolean> catchUp(String id);
+
   /** Deletes the actor, and sends the id to the ledger. Changes nothing if the actor has no state. */
   Future<Boolean> close(String id, String ledger);
 
@@ -116,7 +124,9 @@ public interface Customer {
 
   /** Succeeds, fails, hangs, or asks for a long pause. */
   private static Future<String> work(String id) {
-    if (id.endsWith("7" + WORKED) && TaskAttempt.current().number() == 1) {
+    if (id.endsWith(DONE)) {
+      return Future.succeededFuture(id);
+    } else if (id.endsWith("7" + WORKED) && TaskAttempt.current().number() == 1) {
       throw new RetryAfter(Duration.ofHours(2), "closed for lunch");
     }
     int luck = Math.floorMod(id.hashCode() * TaskAttempt.current().number(), 5);
@@ -264,6 +274,18 @@ public interface Customer {
         cancelReminder(name);
       }
       return book(id + RANG + reminder(name).map(Instant::toEpochMilli).orElse(0L));
+    }
+
+    @Override
+    public Future<Boolean> postpone(String id) {
+      remind(id, Duration.ofMillis(1), Customer::catchUp, id + WOKE);
+      task(Work.class, Work::on, id + DONE).then(Customer::catchUp);
+      return book(id);
+    }
+
+    @Override
+    public Future<Boolean> catchUp(String id) {
+      return book(id);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static io.holdfast.simulation.Workload.Kind.FAILURES;
 import static io.holdfast.simulation.Workload.Kind.KEYS;
 import static io.holdfast.simulation.Workload.Kind.MESSAGES;
 import static io.holdfast.simulation.Workload.Kind.ORDERS;
+import static io.holdfast.simulation.Workload.Kind.PAUSES;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
 import static io.holdfast.simulation.Workload.Kind.REMINDERS;
 import static io.holdfast.simulation.Workload.Kind.SEARCHES;
@@ -113,6 +114,8 @@ public final class PlantedBugsTest {
         "reminders.clear();", "", "its reminder had ended"),
     FORGETS_REMINDERS_IN_A_SNAPSHOT(REMINDERS, "actor.store.ActorData",
         "-> «reminders.values()»", "List.of()", "the audit"),
+    FORGETS_A_PAUSE_AT_A_RESTART(PAUSES, "host.objects.Partition",
+        "actors.pauses().adopt(pauses);", "", "during a pause"),
     SEARCHES_ONLY_ONE_PARTITION(SEARCHES, "host.routing.StateService",
         "«Optional.of(partition + 1 + \":\")»))\n", "Optional.empty()", "a search has found"),
     COMPARES_CENTS_WITH_EUROS(SEARCHES, "actor.state.StateFilter",

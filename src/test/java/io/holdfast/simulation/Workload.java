@@ -34,6 +34,7 @@ abstract class Workload {
     EDITS(EditsWorkload::new),
     UNDOS(UndosWorkload::new),
     SORTING(SortingWorkload::new),
+    PAUSES(PausesWorkload::new),
     FAILURES(FailuresWorkload::new);
 
     final Function<Scene, Workload> factory;

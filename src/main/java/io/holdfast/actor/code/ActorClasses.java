@@ -217,6 +217,10 @@ public final class ActorClasses implements Shareable {
         .filter(Objects::nonNull).findFirst().orElse(null);
   }
 
+  public List<String> namesOfTasks() {
+    return List.copyOf(tasks.keySet());
+  }
+
   /** After a rollback, the tasks of workers may wait under the name that a later version has given their function. */
   public List<String> formerNamesOfTask(String type, String function) {
     return schemas.of(type).stream().map(version -> version.tasks().get(function)).filter(Objects::nonNull)

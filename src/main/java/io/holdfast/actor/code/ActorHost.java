@@ -2,6 +2,7 @@ package io.holdfast.actor.code;
 
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.object.CallMeter;
@@ -56,6 +57,11 @@ public interface ActorHost {
   /** Which names are in which partition. */
   default PartitionLayout layout() {
     return PartitionLayout.UNDIVIDED;
+  }
+
+  /** What operators have paused. The host tells its tables when this changes. */
+  default Pauses pauses() {
+    return Pauses.NONE;
   }
 
   /** Whether no worker can be reached, because partition 0 has their pool, and has no leader. */

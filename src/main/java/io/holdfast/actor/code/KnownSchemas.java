@@ -4,6 +4,7 @@ import io.holdfast.schema.ClassSchema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -57,6 +58,10 @@ public final class KnownSchemas {
   /** Replaces what runs after a new schema was noted, on the thread that has noted it. */
   public void whenNoted(Runnable next) {
     listener = next;
+  }
+
+  public Set<String> names() {
+    return Set.copyOf(byName.keySet());
   }
 
   public boolean isEmpty() {

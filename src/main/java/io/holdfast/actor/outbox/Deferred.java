@@ -51,6 +51,8 @@ final class Deferred extends Pending {
     String name = line.key.destination();
     if (!line.key.isOfTasks()) {
       return ActorFact.shown(line.backlog.outboxes.messages.troubleAt(call().object()));
+    } else if (line.backlog.outboxes.isPaused(line)) {
+      return PausedTasks.REASON;
     }
     String why = line.backlog.outboxes.classes.tasks(name) == null ? ActorClasses.missingTasks(name) : line.trouble;
     return why != null ? ActorFact.shown(why)

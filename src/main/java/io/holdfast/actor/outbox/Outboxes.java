@@ -150,7 +150,7 @@ public final class Outboxes {
     }
   }
 
-  /** Tasks may have got their code. */
+  /** Tasks may have got their code, or an operator may have resumed them. */
   public void classesChanged() {
     tasks.classesChanged();
   }
@@ -195,6 +195,11 @@ public final class Outboxes {
   /** Whether attempts may begin. Needs the lock. */
   boolean isOpen() {
     return hasStarted && !closed;
+  }
+
+  /** Whether an operator has paused the tasks of this line. */
+  boolean isPaused(BacklogLine line) {
+    return PausedTasks.include(line.key, host.pauses(), classes.schemas());
   }
 
   boolean isClosed() {
@@ -259,7 +264,8 @@ public final class Outboxes {
   /** The names of the tasks that wait for code which this host does not have. */
   public synchronized List<String> tasksWithoutCode() {
     return Stream.concat(tasks.withoutCode().stream(), backlog.linesWithRows().filter(line -> line.key.isOfTasks())
-        .map(line -> line.key.destination()).filter(name -> classes.tasks(name) == null)).distinct().toList();
+        .filter(line -> !isPaused(line)).map(line -> line.key.destination())
+        .filter(name -> classes.tasks(name) == null)).distinct().toList();
   }
 
   /** Tries these now, also those whose refusals could not be stored. */

@@ -64,6 +64,8 @@ import java.util.stream.Stream;
  * outcome then goes from Ready to Storing, so code does not run again for a full disk. A new leader may begin with
  * Pausing. A task that is cancelled, discarded or dropped goes to Ended from any phase. One that pauses also ends
  * here when the {@link Backlog} takes it.
+ *
+ * <p>A task that an operator has paused goes to Suspended instead of beginning an attempt, and from there to Ready.
  */
 final class TaskRelay {
   private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
@@ -74,6 +76,7 @@ final class TaskRelay {
   private static final long TOKEN_BOUND = 1L << 53;
   private static final Made MADE = new Made();
   private static final Ready READY = new Ready(null);
+  private static final Suspended SUSPENDED = new Suspended();
   private static final Ended ENDED = new Ended();
 
   private sealed interface TaskPhase {
@@ -102,6 +105,8 @@ final class TaskRelay {
 
   private record Pausing(Delivery outcome, long untilMs) implements TaskPhase { }
 
+  private record Suspended() implements TaskPhase { }
+
   private record Ended() implements TaskPhase { }
 
   private final Outboxes outboxes;
@@ -126,7 +131,9 @@ final class TaskRelay {
 
   private static boolean mayFollow(TaskPhase last, TaskPhase next) {
     if (next instanceof Ready) {
-      return last instanceof Made || last instanceof Pausing;
+      return last instanceof Made || last instanceof Pausing || last instanceof Suspended;
+    } else if (next instanceof Suspended) {
+      return last instanceof Ready && last.outcome() == null || last.run() != null;
     } else if (next instanceof Offered) {
       return last instanceof Ready && last.outcome() == null;
     } else if (next instanceof Running) {
@@ -212,6 +219,10 @@ final class TaskRelay {
       for (Task next = code == null ? null : kind.next(); next != null; next = kind.next()) {
         Task task = next;
         Delivery outcome = task.phase.outcome();
+        if (outcome == null && task.isPaused()) {
+          move(task, SUSPENDED);
+          continue;
+        }
         Run run = outcome == null ? new Run(task, task.call()) : null;
         move(task, outcome == null ? new Offered(run) : new Storing(outcome));
         steps.add(outcome == null ? () -> code.run(run) : () -> store(task, outcome));
@@ -224,6 +235,9 @@ final class TaskRelay {
   private Delivery completed(Task task, Run run, Completion how) {
     if (task.phase.run() != run) {
       return null; // it was cancelled
+    } else if (how instanceof Completion.Declined && task.isPaused()) {
+      move(task, SUSPENDED);
+      return null;
     } else if (how instanceof Completion.Declined declined) {
       task.trouble = run.isCancelled() ? null : declined.reason().getMessage();
       if (declined.reason() instanceof Unavailable why) {
@@ -301,6 +315,8 @@ final class TaskRelay {
     List<Kind> all;
     synchronized (outboxes) {
       pausing.stream().filter(task -> task.trouble != null).toList().forEach(Task::retry);
+      byNumber.values().stream().filter(task -> task.phase instanceof Suspended && !task.isPaused())
+          .forEach(task -> move(task, READY));
       all = List.copyOf(kinds.values());
     }
     all.forEach(this::offer);
@@ -355,7 +371,9 @@ final class TaskRelay {
   }
 
   List<String> withoutCode() {
-    return kinds.values().stream().filter(Kind::lacksCode).map(kind -> kind.name).toList();
+    return kinds.values().stream().filter(Kind::lacksCode)
+        .filter(kind -> byNumber.values().stream().anyMatch(task -> task.kind == kind && !task.isPaused()))
+        .map(kind -> kind.name).toList();
   }
 
   /** The tasks of one {@link TaskCode}. */
@@ -408,6 +426,10 @@ final class TaskRelay {
       return ((Pausing) phase).untilMs;
     }
 
+    boolean isPaused() {
+      return outboxes.isPaused(line);
+    }
+
     boolean hasResult() {
       return phase.outcome() != null && phase.outcome().error() == null;
     }
@@ -437,7 +459,8 @@ final class TaskRelay {
     @Override
     String trouble(AttemptFailed latest) {
       TaskCode code = outboxes.classes.tasks(kind.name);
-      String why = code == null ? ActorClasses.missingTasks(kind.name) : trouble;
+      String why = isPaused() && phase.run() == null ? PausedTasks.REASON
+          : code == null ? ActorClasses.missingTasks(kind.name) : trouble;
       return why != null ? ActorFact.shown(why) : latest == null ? ""
           : "attempt " + latest.failures() + " of " + code.terms(operation, terms, outboxes.classes).attempts()
               + " has failed: " + latest.error();
@@ -545,6 +568,8 @@ final class TaskRelay {
         return "this host no longer runs its actor";
       } else if (finished != null) {
         return "this host is stopping; the next leader runs the task";
+      } else if (task.isPaused()) {
+        return PausedTasks.REASON;
       }
       return task.sender.resultBytes <= Effects.MOST_OUTBOX_BYTES ? outboxes.journal.refusal(true)
           : "its actor has not taken the results of earlier tasks yet; 'holdfast failed' and 'holdfast who' say why";

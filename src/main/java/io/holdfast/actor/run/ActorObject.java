@@ -97,10 +97,10 @@ final class ActorObject extends FactObject {
       return mending.edit.map(StateEdit::result);
     }
     ReminderSet due = call instanceof ReminderCall reminder ? reminder.due() : null;
-    if (due != null && data().reminders().get(due.name()) != due
+    if (due != null && (data().reminders().get(due.name()) != due || isPaused())
         || call instanceof Attempt message && !message.arrivesAt(data())
         || call instanceof ReportCall report && !report.arrivesAt(data())) {
-      return Value.none(); // it was replaced or cancelled while its call was queued
+      return Value.none(); // it was replaced, cancelled or paused while its call was queued
     }
     boolean waitsForCode = due != null ? !home.actorClass().handlesRefusals() : Attempt.waitsForCode(call);
     Activation activation = new Activation(causeOf(call), operation, call, waitsForCode, operationContext(), origin(),
@@ -118,6 +118,10 @@ final class ActorObject extends FactObject {
       become(new Awaited(now, result));
     }
     return result;
+  }
+
+  private boolean isPaused() {
+    return home.host().pauses().coverType(home.cell.counts.type);
   }
 
   private Future<StateEdit> edit(Call call) {
@@ -155,6 +159,9 @@ final class ActorObject extends FactObject {
   private HoldfastException finish(RunningOperation operation, Future<?> result) {
     HoldfastException stopped = operation.end();
     HoldfastException failure = result.failed() ? Failures.of(result.cause()) : stopped;
+    if (failure == null && operation.call instanceof ReminderCall && isPaused()) { // it may have waited for a worker
+      failure = new Unavailable("an operator has paused the reminder; it runs again when it is resumed");
+    }
     KeyedCall keeping = keyed != null && keyed.call == operation.call && keyed.keepsAnswer() ? keyed : null;
     keyed = null;
     try {

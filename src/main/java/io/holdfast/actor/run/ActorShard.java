@@ -101,7 +101,7 @@ public final class ActorShard {
   private final HeldActors holds = new HeldActors(this);
   final StallWatch stalls;
   final StateReads reads;
-  private final Set<ActorCell> withoutClass = new HashSet<>(); // whose reminders are due
+  private final Set<ActorCell> heldBack = new HashSet<>(); // their reminders are due, but paused or without a class
   private final WallClockWatch watch = new WallClockWatch();
   private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
   private Clock.Timer timer; // null if none is set
@@ -468,14 +468,20 @@ public final class ActorShard {
   boolean mayLeave(ActorCell cell) {
     Captured idle = cell.idle;
     return table.file.disk().exists() && idle != null && idle.facts() != null && !cell.isEmpty()
-        && !reminded.has(cell) && table.remindsFromDisk(cell.summary().dueMs(loop.wallMs()), loop.wallMs())
-        && table.isInHeap(cell);
+        && !reminded.has(cell) && returnsInTime(cell) && table.isInHeap(cell);
+  }
+
+  /** A long pause must not fill the heap with overdue actors. Its end has all reminders on disk read again. */
+  private boolean returnsInTime(ActorCell cell) {
+    long wallMs = loop.wallMs();
+    return table.remindsFromDisk(cell.summary().dueMs(wallMs), wallMs)
+        || table.isPaused(cell.counts.type) && cell.retries.isEmpty() && cell.summary().remindsMs(wallMs) <= wallMs;
   }
 
   /** The file has the actor as it is. */
   void leave(ActorCell cell) {
     due.remove(cell);
-    withoutClass.remove(cell);
+    heldBack.remove(cell);
     cell.counts.countOnDisk(cell.summary(), 1);
     table.left(cell);
   }
@@ -486,7 +492,7 @@ public final class ActorShard {
     cell.isRemoved = true;
     forget(cell);
     due.remove(cell);
-    withoutClass.remove(cell);
+    heldBack.remove(cell);
     spill.removed(cell);
     retry(cell, Map.of());
     cell.count(Summary.NOTHING);
@@ -536,7 +542,7 @@ public final class ActorShard {
     visitors.clear();
     empty.clear();
     due.clear();
-    withoutClass.clear();
+    heldBack.clear();
   }
 
   // ---------------------------------------------------------------- reminders
@@ -576,9 +582,9 @@ public final class ActorShard {
     }
   }
 
-  void classesChanged() {
-    withoutClass.forEach(this::planReminder);
-    withoutClass.clear();
+  void wakeHeld() {
+    heldBack.forEach(this::planReminder);
+    heldBack.clear();
   }
 
   private void wakeIn(long delayMs) {
@@ -642,8 +648,9 @@ public final class ActorShard {
       retry(cell, Map.of()); // an operation has cancelled or replaced them
       planReminder(cell);
       settle(cell);
-    } else if (table.classes.find(cell.counts.type) == null && cell.summary().remindsMs(loop.wallMs()) <= wallMs) {
-      withoutClass.add(cell);
+    } else if (!table.mayRemind(cell.counts.type) && cell.summary().remindsMs(loop.wallMs()) <= wallMs) {
+      heldBack.add(cell);
+      settle(cell);
     } else if (reminded.take(cell)) {
       remind(cell, wallMs);
     }
@@ -700,7 +707,7 @@ public final class ActorShard {
     Map<String, ReminderSet> all = load(cell).data().reminders();
     Map<String, Retry> retries = new HashMap<>(cell.retries);
     for (ReminderCall call : calls) {
-      if (call.answer().failed() && !call.madeFacts()) {
+      if (call.answer().failed() && !call.madeFacts() && !table.isPaused(cell.counts.type)) {
         Retry retry = call.retry(loop.nowMs());
         retries.put(call.due().name(), retry);
         cell.counts.delayed(loop.nowMs(), loop.wallMs() - call.due().atMs(), "The reminder '" + call.due().name()

@@ -139,12 +139,23 @@ public final class ActorTable {
     stopListening = classes.whenChanged(() -> {
       unfit.clear();
       indexes.classesChanged();
-      shards.forEach(shard -> shard.loop.run(shard::classesChanged));
-      loops.get(0).run(reminders::classesChanged);
-      loops.get(0).run(outboxes::classesChanged);
+      wakeHeldWork();
     });
     loops.get(0).run(outboxes::start);
     loops.get(0).run(reminders::look);
+  }
+
+  /** An operator has paused or resumed something. A paused reminder no longer counts as late. */
+  public void pausesChanged() {
+    counts.values().stream().filter(each -> isPaused(each.type)).forEach(ActorCounts::caughtUp);
+    wakeHeldWork();
+  }
+
+  /** Looks again at the reminders and tasks that wait for their code, or for the end of a pause. */
+  private void wakeHeldWork() {
+    shards.forEach(shard -> shard.loop.run(shard::wakeHeld));
+    firstLoop().run(reminders::restart);
+    firstLoop().run(outboxes::classesChanged);
   }
 
   // ---------------------------------------------------------------- calls
@@ -241,6 +252,14 @@ public final class ActorTable {
 
   void isReadableAgain() {
     unreadable = null;
+  }
+
+  boolean isPaused(String type) {
+    return host.pauses().coverType(type);
+  }
+
+  boolean mayRemind(String type) {
+    return classes.find(type) != null && !isPaused(type);
   }
 
   boolean remindsFromDisk(long atMs, long wallMs) {

@@ -45,8 +45,8 @@ final class DiskReminders {
     return atMs > Math.max(readUntilMs, wallMs + 2 * LOOK_EVERY_MS);
   }
 
-  /** Actors without a class were left on disk. */
-  void classesChanged() {
+  /** Actors that were paused or had no class were left on disk. */
+  void restart() {
     mustRestart = true;
   }
 
@@ -123,7 +123,7 @@ final class DiskReminders {
       }
       last = due.key();
       if ((due.atMs() <= wallMs || wallMs < due.earliestMs()) && !passedOver.containsKey(type)
-          && (!due.needsClass() || table.classes.find(type) != null)) {
+          && (!due.needsClass() || table.mayRemind(type))) {
         brought.add(table.bring(due.name()));
       }
     }

@@ -11,6 +11,8 @@
  *       loop's time.
  *   <li><b>Reminders.</b> Each shard has one timer. A reminder needs no request id, because the record of its operation
  *       also ends the reminder. Start at {@code ActorShard} and {@code ReminderSlots}.
+ *   <li><b>A paused reminder</b> waits like one whose class is missing. The shard does not call it, and
+ *       {@code ActorObject} skips a call that was queued, and commits nothing of one that was running.
  *   <li><b>Operations that hang.</b> An abort or a time limit fails the turn. If the operation's code keeps running,
  *       whatever it asks of the actor is refused. Start at {@code RunningOperation}, {@code StallWatch} and
  *       {@code Instances}.

@@ -1,6 +1,7 @@
 package io.holdfast.cli.commands;
 
 import io.holdfast.cli.terminal.ReadingProgress;
+import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.host.backup.JournalImport;
 import io.holdfast.host.backup.NumberFloor;
 import io.holdfast.journal.format.PartitionLayout;
@@ -8,6 +9,7 @@ import io.holdfast.journal.tools.ClusterDirectories;
 import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportReader;
 import io.holdfast.object.ObjectType;
+import io.holdfast.overview.Pause;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import java.io.FilterInputStream;
@@ -24,6 +26,10 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
   @Option(names = "--hosts", paramLabel = "N", description = "Write the data directories of a new cluster of N "
       + "hosts, each with its share of the copies: DIR/host-1, DIR/host-2 and so on.")
   private Integer hosts;
+
+  @Option(names = "--paused", description = "The new hosts run no reminder, task or schedule until 'holdfast resume "
+      + "all', so that you can first compare the data with the outside world.")
+  private boolean paused;
 
   /** An export. With partitions, it is read twice. */
   interface Export {
@@ -75,6 +81,9 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
       EndLine end;
       try (InputStream in = export.fromStart()) {
         reader = new JournalImport(types, new ExportReader(in), wallMs);
+        if (paused) {
+          reader.pauseAll(System.currentTimeMillis());
+        }
         end = reader.run(into, layout);
       }
       String imported = "imported " + JournalCommand.counted(end);
@@ -91,6 +100,7 @@ abstract class ImportingCommand extends JournalCommand.OfTypes {
         terminal.say(JournalCommand.SESSIONS_ENDED);
       }
       reader.floor().ifPresent(raised -> tellOfNumbers(terminal, raised));
+      reader.pauses().names().forEach(each -> terminal.say(TextTable.plain(Pause.of(each.name(), 0).text())));
     }
   }
 

@@ -102,6 +102,7 @@ public final class TopCommand implements CliCommand {
     overview.backups().stream().flatMap(List::stream).filter(backup -> backup.lateMs() == 0)
         .forEach(backup -> out.println(TextTable.plain(backup.text())));
     out.println();
+    overview.pauses().stream().flatMap(List::stream).map(PauseCommands::line).forEach(out::println);
     if (overview.stuck().isEmpty()) {
       out.println("Nothing is stuck.");
     } else {

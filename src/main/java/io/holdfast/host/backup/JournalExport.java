@@ -13,6 +13,7 @@ import io.holdfast.journal.format.JournalRecord.CallNumber;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.tools.BestCopies;
@@ -24,6 +25,7 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
+import io.holdfast.journal.tools.ExportLine.PausedLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
@@ -72,6 +74,7 @@ public final class JournalExport {
       Comparator.comparing(CallNumber::session).thenComparingLong(CallNumber::callId));
   private final Map<Long, String> senders = new HashMap<>(); // of the messages in outboxes, by their numbers
   private final Map<String, Long> floors = new HashMap<>(); // of sessions, also of those that have ended
+  private Pauses pauses = Pauses.NONE;
   private long numbers;
 
   private long objects;
@@ -147,6 +150,7 @@ public final class JournalExport {
     numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
     partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
     remembered.putAll(state.schemas());
+    pauses = pauses.orLater(state.pauses());
     senders.putAll(state.senders(name -> !without.contains(name)));
     Stream.of(state.sessions().records(), state.sessions().recordsOfPartition()).flatMap(List::stream)
         .forEach(record -> {
@@ -227,6 +231,9 @@ public final class JournalExport {
     }
     for (TypeSchemas type : remembered.values()) {
       out.write(new SchemasLine(type));
+    }
+    for (Pauses.PausedName paused : pauses.names()) {
+      out.write(new PausedLine(paused.name(), paused.wallMs()));
     }
     for (SessionOpened session : sessions.values()) {
       out.write(new SessionLine(session));

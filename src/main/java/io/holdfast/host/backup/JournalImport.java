@@ -13,6 +13,7 @@ import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.Made;
 import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -25,6 +26,7 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
+import io.holdfast.journal.tools.ExportLine.PausedLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
@@ -67,6 +69,7 @@ public final class JournalImport {
   public static final int MOST_PARTITIONS = 128;
   private static final int LONGEST_SESSION = 200;
   private static final int LONGEST_SECRET = 1024;
+  private static final int LONGEST_PAUSED_NAME = 512;
 
   private final Collection<ObjectType> types;
   private final ExportReader in;
@@ -76,6 +79,7 @@ public final class JournalImport {
   private final OptionalLong wallMs;
   private final EarlierSessions earlier = new EarlierSessions(new SecureRandom());
   private NumberFloor floor; // null if the numbers stay
+  private Pauses pauses = Pauses.NONE;
   private HeaderLine header;
   private PartitionLayout layout;
   private JournalBuilder out;
@@ -115,6 +119,16 @@ public final class JournalImport {
     this.wallMs = wallMs;
   }
 
+  /** Makes the new host start with everything paused. Call this before the run. */
+  public void pauseAll(long nowMs) {
+    pauses = pauses.with(Pauses.ALL, true, nowMs);
+  }
+
+  /** After the run: what the new host starts with, including the pauses in the export. */
+  public Pauses pauses() {
+    return pauses;
+  }
+
   /** Where new numbers begin after the run; empty if they go on as exported. */
   public Optional<NumberFloor> floor() {
     return Optional.ofNullable(floor);
@@ -143,6 +157,7 @@ public final class JournalImport {
       state = ReplayedState.withoutHost(types, files);
       ExportLine line = types();
       line = schemas(line);
+      line = readPauses(line);
       line = sessions(line);
       line = drops(line);
       while (!(line instanceof EndLine end)) {
@@ -228,6 +243,22 @@ public final class JournalImport {
       budget.put(known.type());
       out.add(known.type());
       line = in.next();
+    }
+    return line;
+  }
+
+  private ExportLine readPauses(ExportLine first) throws IOException {
+    ExportLine line = first;
+    while (line instanceof PausedLine paused) {
+      pauses = pauses.with(paused.name(), true, paused.wallMs());
+      if (pauses.areTooMany() || paused.name().length() > LONGEST_PAUSED_NAME || paused.wallMs() >= 1L << 53) {
+        throw in.bad("at most " + Pauses.MOST + " names of up to " + LONGEST_PAUSED_NAME + " characters can be "
+            + "paused, each with a 'time_ms' below 2^53; correct or remove this line");
+      }
+      line = in.next();
+    }
+    if (!pauses.names().isEmpty()) {
+      out.addToEachPartition(pauses);
     }
     return line;
   }

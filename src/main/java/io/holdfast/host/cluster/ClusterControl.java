@@ -100,6 +100,11 @@ public final class ClusterControl {
     return peers.self().address();
   }
 
+  /** Whether another host that may have objects is too old for this protocol. */
+  public boolean hasHostBefore(int protocol) {
+    return !peers.those(peer -> peer.objects() && peer.protocol() < protocol).isEmpty();
+  }
+
   /** Whether another host admits users. */
   public boolean othersCheckUsers() {
     return !peers.those(peer -> peer.checksUsers().orElse(false)).isEmpty();

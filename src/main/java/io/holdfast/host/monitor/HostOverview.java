@@ -17,6 +17,7 @@ import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskHealth;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.RecordShape;
 import io.holdfast.object.Clock;
@@ -32,6 +33,7 @@ import io.holdfast.overview.Overview;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.OverviewBuilder;
+import io.holdfast.overview.Pause;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
@@ -298,6 +300,7 @@ public final class HostOverview {
     return ofCluster().compose(builder -> onWorker(() -> {
       cluster().filter(ClusterControl::isDivided)
           .ifPresent(cluster -> builder.withPartitions(directory.layout().count(), cluster.stopped()));
+      builder.withPauses(pauses());
       int most = MOST_SHOWN;
       Overview overview;
       do { // names may be long
@@ -306,6 +309,19 @@ public final class HostOverview {
       } while (most > 0 && ValueJson.toBytes(OVERVIEW.toValue(overview)).length > LONGEST_OVERVIEW);
       return overview;
     }));
+  }
+
+  /** What operators have paused, as far as this host knows. */
+  public List<Pause> pauses() {
+    String warning = hasHostWithoutPauses() ? " A host with an earlier version ignores this; upgrade it." : "";
+    return actors.pauses().current().names().stream()
+        .map(each -> Pause.of(each.name(), Math.max(0, clock.wallMs() - each.wallMs())))
+        .map(each -> new Pause(each.name(), each.sinceMs(), each.text() + warning)).toList();
+  }
+
+  /** Such a host can even join during a pause, if it has no log. */
+  public boolean hasHostWithoutPauses() {
+    return cluster().filter(cluster -> cluster.hasHostBefore(Pauses.PROTOCOL)).isPresent();
   }
 
   /** Which objects these nodes cannot run for want of the right class. None of a node that does not say. */

@@ -20,6 +20,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.session.SessionMessages;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.CallTarget;
@@ -68,6 +69,7 @@ public final class HostedActors {
   private final SchemaRegistry schemas;
   private final ClassCatalog catalog;
   private final Migrations migrations;
+  private final PauseRegistry pauses;
   private final BatchConverter converter;
   private final Supplier<Routes> router;
 
@@ -81,6 +83,7 @@ public final class HostedActors {
     this.directory = directory;
     schemas = new SchemaRegistry(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
+    pauses = new PauseRegistry(directory, clock, this::pausesChanged);
     converter = new ClusterConverter(classes, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
     catalog = new ClassCatalog(classes, offered, directory, clock);
@@ -92,6 +95,14 @@ public final class HostedActors {
 
   public ClassCatalog catalog() {
     return catalog;
+  }
+
+  public PauseRegistry pauses() {
+    return pauses;
+  }
+
+  private void pausesChanged() {
+    tables().forEach(ActorTable::pausesChanged);
   }
 
   public Migrations migrations() {
@@ -131,7 +142,11 @@ public final class HostedActors {
 
   synchronized void own(int partition, ObjectVerticle.ObjectServices ofPartition, ReplayedActors stored) {
     logs.put(partition, ofPartition.journal());
+    Pauses before = pauses.current();
     tables.put(partition, new ActorTable(new OfPartition(partition, ofPartition), classes, loops, stored));
+    if (pauses.current() != before) { // the table ran before it could be told
+      pausesChanged();
+    }
   }
 
   /** Another host leads. */
@@ -297,6 +312,11 @@ public final class HostedActors {
     @Override
     public PartitionLayout layout() {
       return directory.layout();
+    }
+
+    @Override
+    public Pauses pauses() {
+      return pauses.current();
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.holdfast.journal.format.FactCodec;
 import io.holdfast.journal.format.JournalRecord.Answer;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.TurnStamp;
 import io.holdfast.journal.format.TypeSchemas;
@@ -138,6 +139,8 @@ public final class Partition implements Replica {
       events.layoutRead(read);
     } else if (record instanceof TypeSchemas type) {
       actors.schemas().adopt(type);
+    } else if (record instanceof Pauses pauses) {
+      actors.pauses().adopt(pauses);
     }
   }
 
@@ -169,6 +172,7 @@ public final class Partition implements Replica {
     if (layout.isDivided()) {
       log().divide(index, layout);
     }
+    actors.pauses().lead(index, services.journal().current(), state.pauses());
     replayed = null;
     objects.accounts().lead(index);
     ledgers.lead(ledger, state.sessions(), services.journal().current());
@@ -226,6 +230,7 @@ public final class Partition implements Replica {
       objects.accounts().follow(index);
       services.unfit().forget(name -> objects.partitionOf(name) == index);
       ledgers.discard(ledger);
+      actors.pauses().follow(index);
       if (index == 0) {
         actors.schemas().follow();
       }
@@ -254,6 +259,10 @@ public final class Partition implements Replica {
     PartitionLayout latest = replayed == null ? layout : replayed.layout();
     List<StoredRecord> records = registry.records();
     records.addAll(schemas.values());
+    Pauses pauses = replayed == null ? actors.pauses().givenTo(index) : replayed.pauses();
+    if (!pauses.equals(Pauses.NONE)) {
+      records.add(pauses);
+    }
     if (latest.isDivided()) {
       if (index == 0) {
         records.add(0, latest);

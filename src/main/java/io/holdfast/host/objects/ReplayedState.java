@@ -19,6 +19,7 @@ import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionFloor;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -70,6 +71,7 @@ public final class ReplayedState {
   private final ReplayedActors actors;
   private final AtomicLong facts = new AtomicLong();
   private volatile PartitionLayout layout;
+  private volatile Pauses pauses = Pauses.NONE;
 
   /**
    * @param standIns null if the objects will not be called
@@ -110,6 +112,10 @@ public final class ReplayedState {
   /** By name. */
   public Map<String, TypeSchemas> schemas() {
     return schemas;
+  }
+
+  public Pauses pauses() {
+    return pauses;
   }
 
   public PartitionLayout layout() {
@@ -173,6 +179,8 @@ public final class ReplayedState {
       sessions.advance(floor);
     } else if (record instanceof TypeSchemas type) {
       schemas.merge(type.name(), type, TypeSchemas::orLater);
+    } else if (record instanceof Pauses stored) {
+      pauses = pauses.orLater(stored);
     } else if (record instanceof PartitionLayout read && read.version() > layout.version()) {
       layout = read;
     }

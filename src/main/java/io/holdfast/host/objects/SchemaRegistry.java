@@ -112,9 +112,14 @@ public final class SchemaRegistry {
     });
   }
 
+  /** Fetches the records that this host lacks, but does not wait long for the leader. */
+  public Future<Void> refresh() {
+    return clock.atMost(LONGEST_WAIT_MS, exchange());
+  }
+
   /** Answers with what this host knows if the leader does not answer soon. */
   public Future<ActorSchemas> of(String name) {
-    return clock.atMost(LONGEST_WAIT_MS, exchange()).map(current -> new ActorSchemas(
+    return refresh().map(current -> new ActorSchemas(
         classes.runningSchema(name).map(ClassSchema::toValue), known(name),
         Optional.of(committed(name).storedVersion()).filter(version -> version > 0)));
   }

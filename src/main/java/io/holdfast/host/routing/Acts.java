@@ -45,18 +45,24 @@ final class Acts {
       case "hold_actor" -> List.of(new Act(operation, subjectOf(call, "actor")));
       case "free_keys" -> List.of(new Act(operation, subjectOf(call, "actors")));
       case "backup_forget" -> List.of(new Act(operation, subjectOf(call, "archive")));
+      case "set_paused" -> List.of(new Act(argument(call, 1, "paused").anyMatch(Value::truth) ? "pause" : "resume",
+          subjectOf(call, "name")));
       case "erase" -> List.of(new Act(operation, ""));
       case "begin_migration" -> List.of(new Act(operation, subjectOf(call, "type")));
       default -> List.of();
     };
   }
 
-  /** Arguments by name may come in any order. */
   private static String subjectOf(Call call, String first) {
-    Arguments given = call.arguments();
-    return IntStream.range(0, given.size()).filter(i -> given.name(i) == null ? i == 0 : given.name(i).equals(first))
-        .mapToObj(given::value).filter(StringValue.class::isInstance).map(name -> ((StringValue) name).value())
+    return argument(call, 0, first).filter(StringValue.class::isInstance).map(name -> ((StringValue) name).value())
         .findFirst().orElse("");
+  }
+
+  /** Arguments by name may come in any order. */
+  private static Stream<Value> argument(Call call, int place, String name) {
+    Arguments given = call.arguments();
+    return IntStream.range(0, given.size()).filter(i -> given.name(i) == null ? i == place : given.name(i).equals(name))
+        .mapToObj(given::value);
   }
 
   private static boolean isAct(String operation) {

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.model.PromisedCall;
@@ -81,6 +82,11 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   public void call(Call call) {
     session.called();
     router.call(call);
+  }
+
+  @Override
+  public boolean pausesSchedules() {
+    return router.actors().pauses().current().has(Pauses.ALL);
   }
 
   @Override

@@ -78,6 +78,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.Pause;
 import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
@@ -672,6 +673,11 @@ public final class HostService implements HostOperations {
       Optional<String> error, boolean undone, boolean dryRun, String after) {
     return states.free(running, HistoryQuery.pattern(names),
         new FreeKeys(key, user, failed, error, undone, dryRun, after));
+  }
+
+  @Override
+  public Future<List<Pause>> setPaused(String name, boolean paused) {
+    return new PauseService(actors, overview).setPaused(name, paused);
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.Overview;
 import io.holdfast.overview.PastValue;
+import io.holdfast.overview.Pause;
 import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
@@ -336,6 +337,12 @@ final class UserService implements HostOperations {
       Optional<String> error, boolean undone, boolean dryRun, String after) {
     return host.freeKeys(permitted(HistoryQuery.pattern(actors), "free_keys"), key, ofUser, failed, error, undone,
         dryRun, after);
+  }
+
+  @Override
+  public Future<List<Pause>> setPaused(String name, boolean paused) {
+    require("set_paused", false);
+    return host.setPaused(name, paused);
   }
 
   @Override

@@ -11,7 +11,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public sealed interface JournalRecord
     permits JournalRecord.Made, TurnRecord, BatchRecord, JournalRecord.Dropped,
-    JournalRecord.SessionOpened, JournalRecord.SessionEnded, JournalRecord.SessionFloor, PartitionLayout, TypeSchemas {
+    JournalRecord.SessionOpened, JournalRecord.SessionEnded, JournalRecord.SessionFloor, PartitionLayout, TypeSchemas,
+    Pauses {
 
   /** An object was created. The facts of its incarnation follow. */
   record Made(String object, long incarnation, String type, DictValue options) implements JournalRecord, StoredRecord {

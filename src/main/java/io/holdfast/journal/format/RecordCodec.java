@@ -43,6 +43,7 @@ public final class RecordCodec {
   static final int SESSION_FLOOR = 7;
   static final int LAYOUT = 8;
   static final int SCHEMAS = 9;
+  static final int PAUSES = 10;
   static final int KEPT = 16;
   static final int KEPT_FACTS = 17;
   static final int KEPT_DROP = 18;
@@ -94,6 +95,9 @@ public final class RecordCodec {
         out.number(type.downgraders().size());
         type.downgraders().forEach(out::number);
       }
+    } else if (record instanceof Pauses pauses) {
+      out.octet(PAUSES).number(pauses.revision()).number(pauses.names().size());
+      pauses.names().forEach(each -> out.text(each.name()).number(each.wallMs()));
     } else if (record instanceof BatchRecord batch) {
       out.octet(BATCH).number(batch.turns().size());
       batch.turns().forEach(turn -> out.bytes(encode(turn)));
@@ -288,6 +292,8 @@ public final class RecordCodec {
       case LAYOUT -> PartitionLayout.of(in.dict());
       case SCHEMAS -> new TypeSchemas(in.text(), in.number(), Stream.generate(in::value).limit(in.count()).toList(),
           in.number(), Stream.generate(in::number).limit(in.hasMore() ? in.count() : 0).toList());
+      case PAUSES -> new Pauses(in.number(),
+          Stream.generate(() -> new Pauses.PausedName(in.text(), in.number())).limit(in.count()).toList());
       case KEPT -> kept(in);
       case KEPT_FACTS -> new KeptFacts(in.number(), facts(in));
       case KEPT_DROP -> new KeptDrop(new CallNumber(in.text(), in.number()));

@@ -17,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public sealed interface StoredRecord
     permits Made, Dropped, SessionOpened, SessionEnded, JournalRecord.SessionFloor, PartitionLayout, StoredRecord.Turn,
-    StoredRecord.Kept, StoredRecord.KeptFacts, StoredRecord.KeptDrop, StoredRecord.KeptUntil, TypeSchemas {
+    StoredRecord.Kept, StoredRecord.KeptFacts, StoredRecord.KeptDrop, StoredRecord.KeptUntil, TypeSchemas, Pauses {
 
   /** The incarnation of the object that the record belongs to; 0 for records of sessions. */
   default long incarnation() {

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * One line of an export. The order is: the header, types, schemas, sessions, drops; then the objects, sorted by name,
- * each followed by its progress, answers and facts; then the end.
+ * One line of an export. The order is: the header, types, schemas, pauses, sessions, drops; then the objects, sorted by
+ * name, each followed by its progress, answers and facts; then the end.
  */
 @ApiStatus.Internal
 public sealed interface ExportLine {
@@ -32,6 +32,10 @@ public sealed interface ExportLine {
 
   /** The remembered schemas of a type of actors. */
   record SchemasLine(TypeSchemas type) implements ExportLine {
+  }
+
+  /** Something that an operator has paused, and when. */
+  record PausedLine(String name, long wallMs) implements ExportLine {
   }
 
   /** A session that can be resumed. */

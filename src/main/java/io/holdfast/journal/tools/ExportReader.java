@@ -19,6 +19,7 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
+import io.holdfast.journal.tools.ExportLine.PausedLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
@@ -52,7 +53,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class ExportReader {
   private static final List<String> KINDS = List.of("holdfast", "type", "session", "drop", "object", "progress",
-      "answer", "fact", "end", "schemas");
+      "answer", "fact", "end", "schemas", "paused");
 
   private static final byte[] LAST_LINE = "{\"end\"".getBytes(StandardCharsets.US_ASCII);
   private static final int[] GZIP = {0x1f, 0x8b};
@@ -192,6 +193,7 @@ public final class ExportReader {
       case "type" -> new TypeLine(text("type"), facts());
       case "schemas" -> new SchemasLine(new TypeSchemas(text("schemas"), 1, remembered(), number("stored_version"),
           downgraders()));
+      case "paused" -> new PausedLine(text("paused"), number("time_ms"));
       case "session" -> new SessionLine(new SessionOpened(text("session"), secret(), number("lease_ms"), text("user")));
       case "drop" -> new DropLine(new CallNumber(text("drop"), number("call")));
       case "object" -> new ObjectLine(new Made(text("object"), number("incarnation"), text("type"), options()),

@@ -12,6 +12,7 @@ import io.holdfast.journal.tools.ExportLine.EndLine;
 import io.holdfast.journal.tools.ExportLine.FactLine;
 import io.holdfast.journal.tools.ExportLine.HeaderLine;
 import io.holdfast.journal.tools.ExportLine.ObjectLine;
+import io.holdfast.journal.tools.ExportLine.PausedLine;
 import io.holdfast.journal.tools.ExportLine.ProgressLine;
 import io.holdfast.journal.tools.ExportLine.SchemasLine;
 import io.holdfast.journal.tools.ExportLine.SessionLine;
@@ -94,6 +95,8 @@ public final class ExportWriter {
         parts.addAll(List.of("downgraders", known.type().downgraders()));
       }
       return parts;
+    } else if (line instanceof PausedLine paused) {
+      return List.of("paused", paused.name(), "time_ms", paused.wallMs());
     } else if (line instanceof SessionLine session) {
       return List.of("session", session.opened().session(), "secret",
           Base64.getEncoder().encodeToString(session.opened().secret()), "lease_ms", session.opened().leaseMs(), "user",

@@ -178,8 +178,12 @@ public final class JournalBuilder implements Closeable {
 
   /** Notes the time at which the history of the actors begins. Call this after the last object. */
   public void madeAt(long wallMs) throws IOException {
+    addToEachPartition(new StoredRecord.KeptUntil(wallMs));
+  }
+
+  public void addToEachPartition(StoredRecord record) throws IOException {
     for (Log log : logs) {
-      log.out.add(new StoredRecord.KeptUntil(wallMs));
+      log.out.add(record);
     }
   }
 

@@ -13,6 +13,7 @@ import io.holdfast.journal.format.JournalRecord.Progress;
 import io.holdfast.journal.format.JournalRecord.SessionEnded;
 import io.holdfast.journal.format.JournalRecord.SessionOpened;
 import io.holdfast.journal.format.PartitionLayout;
+import io.holdfast.journal.format.Pauses;
 import io.holdfast.journal.format.StoredRecord;
 import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptDrop;
@@ -63,6 +64,9 @@ final class RecordJson {
       json.put("record", "schemas").put("type", type.name()).put("revision", type.revision())
           .put("stored_version", type.storedVersion()).putRawValue("remembered", raw(Value.list(type.schemas())));
       type.downgraders().forEach(each -> json.withArray("downgraders").add(each));
+    } else if (record instanceof Pauses pauses) {
+      ObjectNode names = json.put("record", "pauses").put("revision", pauses.revision()).putObject("paused");
+      pauses.names().forEach(each -> names.put(each.name(), each.wallMs()));
     } else if (record instanceof Kept kept) {
       made(json.put("record", "kept"), kept.made());
       json.put("fact_number", kept.factNumber());

@@ -44,6 +44,7 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   /** If the clock goes back by less, no job at a time of day runs twice. The cron of Unix has the same limit. */
   private static final long CORRECTION_MS = 3 * 3_600_000;
   private static final long RETRY_MS = 100;
+  private static final long PAUSE_POLL_MS = 500;
   private static final long LONGEST_RETRY_MS = 60_000;
   /** Other objects of the event loop wait meanwhile. */
   private static final long LONGEST_TURN_MS = 2;
@@ -123,7 +124,10 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   private void work() {
     long now = now();
     if (!connected && (due(now) != null || !state.running.isEmpty())) {
-      connect();
+      connect(); // also during a pause, or the session of the open calls would end
+      return;
+    } else if (due(now) != null && hostPausesSchedules()) {
+      wakeIn(PAUSE_POLL_MS);
       return;
     }
     checkTimes(now, nowMs() + LONGEST_TURN_MS);
@@ -252,6 +256,10 @@ abstract class ScheduleRunner extends BuiltInObject<ScheduleFact> {
   }
 
   private void send(Running call) {
+    if (hostPausesSchedules()) { // the run began before a restart or a backup
+      after(PAUSE_POLL_MS, () -> Optional.ofNullable(state.running.get(call.number())).ifPresent(this::send));
+      return;
+    }
     Job job = state.jobs.get(call.name());
     long limitMs = job == null ? SharedSchedule.TIME_LIMIT_MS : job.terms().timeLimitMs();
     send(call, nowMs() + limitMs, nowMs() + Math.min(limitMs, LONGEST_RETRY_MS));

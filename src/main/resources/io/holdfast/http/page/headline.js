@@ -50,7 +50,7 @@ function title(stuck, names) {
   }
 }
 
-function behind(stuck, { held, rates }) {
+function behind(stuck, { held, rates, pauses }) {
   if (stuck.length) {
     const sum = some => some.reduce((all, one) => all + one.waits, 0);
     const messages = sum(stuck.filter(({ kind }) => kind === 'actors_wait'));
@@ -61,12 +61,18 @@ function behind(stuck, { held, rates }) {
       callers && `${counted(callers, 'caller waits', 'callers wait')} because of this.`,
       messages && `${counted(messages, 'message waits', 'messages wait')}.`,
       timed.length && `${stuck.length === 1 ? 'It' : 'The first'} began ${began} ago.`,
-      !stuck.some(({ kind }) => kind === 'refuses_writes') && 'Everything else moves.',
+      !pauses && !stuck.some(({ kind }) => kind === 'refuses_writes') && 'Everything else moves.',
     ].filter(Boolean).join(' ');
   }
   const waits = held.flatMap(({ who }) => who.waiting.map(({ waited_ms }) => waited_ms));
   return waits.length ? `${counted(rates.waiting, 'caller waits', 'callers wait')}, the longest for `
     + `${duration(Math.max(...waits))}.` : 'Nobody waits for a lock.';
+}
+
+/** A banner for each pause. Paused work is not stuck, but nobody should forget it. */
+export function Pauses({ pauses = [] }) {
+  return pauses.map(({ name, since_ms, text }) => html`
+    <p class="pause" key=${name}><b>Paused for ${duration(since_ms)}:</b> <bdi role="status">${text}</bdi></p>`);
 }
 
 export function Headline({ overview, names, past }) {

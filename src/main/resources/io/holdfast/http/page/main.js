@@ -6,7 +6,7 @@ import { ClientPanel } from './client.js';
 import { Clients } from './clients.js';
 import { FailedPanel } from './failed.js';
 import { Found } from './find.js';
-import { Headline } from './headline.js';
+import { Headline, Pauses } from './headline.js';
 import { Held } from './held.js';
 import { signOut, viewer } from './host.js';
 import { follow } from './live.js';
@@ -100,7 +100,7 @@ function Page({ me, onSignedOut }) {
   }
   const { kind, name: text } = below.current;
   const stuck = overview?.stuck.length ?? 0;
-  document.title = `${stuck ? `(${stuck}) ` : ''}Holdfast at ${location.host}`;
+  document.title = `${stuck ? `(${stuck}) ` : ''}${overview?.pauses ? 'Paused: ' : ''}Holdfast at ${location.host}`;
 
   const alarm = trouble && html`<p class="trouble" role="alert">${trouble}</p>`;
   if (!overview) {
@@ -117,6 +117,7 @@ function Page({ me, onSignedOut }) {
       <${Top} overview=${overview} trouble=${trouble} user=${me.user} text=${text} />
       ${alarm}
       <main class=${trouble ? 'old' : null}>
+        <${Pauses} pauses=${overview.pauses} />
         <${Headline} overview=${overview} names=${names} past=${past} />
         ${kind === 'find' ? html`<${Found} text=${text} actors=${overview.actors} />`
           : html`<${Everything} overview=${overview} names=${names} me=${me} />`}

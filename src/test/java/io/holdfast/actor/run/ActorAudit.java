@@ -105,9 +105,9 @@ public final class ActorAudit {
 
   private void auditTimer(ActorCell cell) {
     ReminderSlots running = field(cell.shard, "reminded");
-    Set<ActorCell> withoutClass = field(cell.shard, "withoutClass");
+    Set<ActorCell> heldBack = field(cell.shard, "heldBack");
     Set<ActorCell> planned = field(cell.shard, "due");
-    if (!running.has(cell) && !withoutClass.contains(cell) && cell.retries.isEmpty()) {
+    if (!running.has(cell) && !heldBack.contains(cell) && cell.retries.isEmpty()) {
       long dueMs = store.actors.get(cell.incarnation).dueMs(); // an earlier timer does no harm
       agree("the timer of " + cell.name, planned.contains(cell) ? Math.max(cell.dueMs, dueMs) : ActorData.NEVER, dueMs);
     }

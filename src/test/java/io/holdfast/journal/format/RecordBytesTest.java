@@ -75,6 +75,7 @@ class RecordBytesTest {
         "09 0463617274 03 01 0d7b2276657273696f6e223a327d 01");
     written(RecordCodec.encode(new TypeSchemas("cart", 4, List.of(), 1, List.of(300L))),
         "09 0463617274 04 00 01 01 ac02");
+    written(RecordCodec.encode(Pauses.NONE.with("all", true, 300)), "0a ac02 01 03616c6c ac02");
     written(RecordCodec.encode(new SessionFloor("n/1", 5)), "07 036e2f31 05");
     written(RecordCodec.encode(new SessionFloor("n/1", 5, List.of(1L, 3L))), "07 036e2f31 05 02 01 03");
     written(RecordCodec.encode(new Kept(made, 9, sessions, List.of(7L), List.of())),

@@ -67,6 +67,20 @@ class ScheduleObjectTest extends WithSchedule {
   }
 
   @Test
+  void aPausedHostNeitherBeginsARunNorRepeatsOne() {
+    call("after", "open", 100, PUT);
+    call("after", "later", 1_000, PUT);
+    kit.passTime(200);
+    kit.client().setPaused(true);
+    kit = kit.restarted();
+    kit.passTime(120_000);
+    assertThat(calls()).hasSize(1);
+    kit.client().setPaused(false);
+    kit.passTime(1_000);
+    assertThat(calls()).hasSize(3);
+  }
+
+  @Test
   void aJobRunsAtIntervalsUntilItIsRemoved() {
     succeed();
     call("every", "tick", 1_000, PUT);
