@@ -91,6 +91,9 @@ class MessageTest {
         owner(term, cluster) []
         owner.decides()
         partition.move(kind, who, voters[])
+        pauses.change(name, isPaused) (revision, names[(name, wallMs)])
+        pauses.exchange(pauses(revision, names[(name, wallMs)])) (revision, names[(name, wallMs)])
+        pauses.store(pauses(revision, names[(name, wallMs)]))
         quotas.use()
         schemas.exchange(revisions, unstored[(name, schema)]) \
         [(name, revision, schemas[], storedVersion, downgraders[])]
