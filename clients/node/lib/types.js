@@ -4,7 +4,7 @@ const { errors } = require('./errors.js');
 const { TYPES } = require('./generated.js');
 const { WHOLE_READS, inPages } = require('./pages.js');
 const { map } = require('./pool-map.js');
-const { CALL, Operation, SharedObject } = require('./shared-object.js');
+const { CALL, Operation, SharedObject, TERMS } = require('./shared-object.js');
 
 /** `put_nowait` is `putNowait`, as in the Java client. */
 const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
@@ -110,6 +110,7 @@ function using(leaseName, releaseName) {
     const { token } = await this[CALL](lease, [], '{"lease_ms":0}'); // for as long as the session lives
     const { name } = await this.reference();
     const holder = this.with({ signal: undefined, timeout: undefined }); // an aborted user must still release it
+    const releaser = holder.with({ timeout: Math.max(this[TERMS].timeout ?? 0, release.timeout([])) });
     const lost = new AbortController();
     holder.lost(token).then((how) => {
       if (how !== 'released') lost.abort(new errors.NotOwner(`the lock '${name}' was lost: ${how}`));
@@ -118,11 +119,11 @@ function using(leaseName, releaseName) {
     try {
       result = await work({ lock: name, token, signal: lost.signal });
     } catch (error) {
-      await holder[CALL](release, []).catch(() => {}); // the first error counts
+      await releaser[CALL](release, []).catch(() => {}); // the first error counts
       throw error;
     }
     lost.signal.throwIfAborted();
-    await holder[CALL](release, []);
+    await releaser[CALL](release, []);
     return result;
   };
 }

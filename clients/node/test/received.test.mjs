@@ -149,6 +149,16 @@ test('calls that a lost lock guards are refused at once, with the reason', async
   assert.equal(all('put').length, 0);
 });
 
+for (const [timeout, ofRelease] of [[undefined, 30_000], [5_000, 30_000], [600_000, 600_000]]) {
+  test(`with a timeout of ${timeout}, using gives its release ${ofRelease} ms`, async () => {
+    await begin({ lease: [says({ token: 9, lease_ms: 0, waited_ms: 0 })], release: [says(null)] });
+    await door().with({ timeout }).using(async () => {});
+    const [{ timeout: left }] = all('release');
+    assert.ok(left > ofRelease / 2 && left <= ofRelease + 1, `${left} ms`);
+    assert.equal(all('lost')[0].timeout, undefined);
+  });
+}
+
 test('50,000 calls at once', async () => {
   await begin({ size: [says(0)] });
   const sizes = await Promise.all(Array.from({ length: 50_000 }, () => jobs().size()));

@@ -8,6 +8,7 @@ import { random } from '../../../clients/node/test/seeds.mjs';
 
 const CLIENTS = 4;
 const TURNS_OF_A_ROUND = 3;
+const LONGEST_RESTART_MS = 120_000; // on a busy machine, longer than the default deadline of a call
 const [address, key] = process.argv.slice(2);
 
 let going = true;
@@ -54,13 +55,14 @@ const WORK = [
 ];
 
 const clients = await Promise.all(Array.from({ length: CLIENTS }, () =>
-  connect(address, { key: Buffer.from(key, 'hex'), lease: 120_000, patience: 120_000 })));
+  connect(address, { key: Buffer.from(key, 'hex'), lease: LONGEST_RESTART_MS, patience: LONGEST_RESTART_MS })));
 const done = [];
 const tasks = clients.flatMap((client, i) => {
   const objects = {
     counter: client.counter('sum'), queue: client.queue('jobs'), dict: client.dict('table'), list: client.list('log'),
     lock: client.lock('door'), semaphore: client.semaphore('permits', { value: 3 }),
   };
+  for (const name in objects) objects[name] = objects[name].with({ timeout: LONGEST_RESTART_MS });
   return WORK.map(async (work, j) => {
     const task = i * WORK.length + j;
     for (done[task] = 0; going; look()) {

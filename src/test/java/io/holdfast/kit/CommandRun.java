@@ -159,7 +159,11 @@ public final class CommandRun implements AutoCloseable {
 
   /** Sends lines to its standard input. */
   public void type(String lines) throws IOException {
-    process().outputWriter(StandardCharsets.UTF_8).append(lines).append('\n').flush();
+    try {
+      process().outputWriter(StandardCharsets.UTF_8).append(lines).append('\n').flush();
+    } catch (IOException e) {
+      throw endsWithin(1_000) ? new IOException("the command has ended: " + ended(), e) : e;
+    }
   }
 
   public void endInput() throws IOException {
