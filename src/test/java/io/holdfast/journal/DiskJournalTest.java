@@ -221,7 +221,7 @@ class DiskJournalTest extends JournalOnDisk {
     fill(journal, replica, "ann", 1, 3);
     room.set(249); // less than a quarter of the reserve
     until("the journal to see that the disk is full", () -> journal.refusal() != null);
-    assertThat(journal.refusal()).contains("disk").contains("full").contains("free some space")
+    assertThat(journal.refusal()).contains("disk").contains("full").contains("Free some space")
         .contains("0.0 MiB free");
     Future<Void> waits = append(journal, Records.said("ann", 1, 4, "late")); // of a call that was let in before
     assertThat(waits.isComplete()).isFalse();

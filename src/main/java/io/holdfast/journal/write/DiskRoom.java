@@ -90,7 +90,7 @@ public final class DiskRoom {
   /** Why calls must be refused. @param less whether they only make data smaller */
   String refusal(boolean less) {
     return "the disk of the journal is full: " + megabytes(left.get()) + " free, " + megabytes(reserveBytes
-        / (less ? 2 : 1)) + " needed. " + (less ? "Free some space"
+        / (less ? 2 : 1)) + " needed. " + (less || !forLess() ? "Free some space"
         : "Take items out, or free some space") + ", and the host accepts changes again";
   }
 

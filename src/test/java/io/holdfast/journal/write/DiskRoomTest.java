@@ -31,8 +31,9 @@ class DiskRoomTest {
   @Test
   void aRefusalTellsHowMuchIsFreeAndHowMuchIsNeeded() {
     DiskRoom large = new DiskRoom(() -> 12_900_000, () -> now, 64 << 20);
-    assertThat(large.refusal(false)).contains("12.3 MiB free, 64.0 MiB needed").contains("Take items out");
+    assertThat(large.refusal(false)).contains("12.3 MiB free, 64.0 MiB needed").doesNotContain("Take items");
     assertThat(large.refusal(true)).contains("12.3 MiB free, 32.0 MiB needed").contains("Free some space");
+    assertThat(new DiskRoom(() -> 40 << 20, () -> now, 64 << 20).refusal(false)).contains("Take items out");
   }
 
   @Test

@@ -76,7 +76,7 @@ class RecordQueueTest {
     assertThat(submitted).hasSize(1);
     patient.remove().run();
     assertThat(submitted).as("there is no room").hasSize(1);
-    assertThat(log.refusal(false)).contains("free some space");
+    assertThat(log.refusal(false)).contains("Free some space");
     left = 1_000;
     room.look();
     log.goOn();
