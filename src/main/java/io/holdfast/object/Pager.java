@@ -40,6 +40,9 @@ public final class Pager {
   private static final int WINDOWS_IN_HEAP = 64;
   private static final int PAGES_IN_WINDOW = 16;
   private static final long LARGEST_PAGE = 1 << 20;
+  /** Each page is a file, which every checkpoint links. So further pages have a minimum size, whatever the window. */
+  private static final int MOST_TINY_PAGES = 256;
+  private static final long SMALLEST_FURTHER_PAGE = 16 << 10;
   /** What one call may bring into the heap. */
   private static final long MOST_WANTED_BYTES = HEAP_BYTES / 4;
   /** Answers of so many windows may wait for their clients while the heap is full. Taking items out is a way out. */
@@ -89,7 +92,8 @@ public final class Pager {
 
   /** How much heap the facts of one page should take. */
   public long pageBytes() {
-    return Math.max(1, Math.min(LARGEST_PAGE, windowBytes / PAGES_IN_WINDOW));
+    long least = pages.size() < MOST_TINY_PAGES ? 1 : SMALLEST_FURTHER_PAGE;
+    return Math.max(least, Math.min(LARGEST_PAGE, windowBytes / PAGES_IN_WINDOW));
   }
 
   /**

@@ -16,6 +16,7 @@ import io.holdfast.kit.KitRequest;
 import io.holdfast.kit.ObjectKit;
 import io.holdfast.kit.Seeds;
 import io.holdfast.kit.TestExtent;
+import io.holdfast.model.JavaValues;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.QuotaAccount;
@@ -105,6 +106,14 @@ class QueueOnDiskTest {
     begin(WINDOW);
     call("put_many", numbers(0, 30));
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aTinyShareOfTheHeapDoesNotMakeAFileForEachItem() {
+    begin(1);
+    call("put_many", numbers(0, 3_000)).result();
+    assertThat(directory.toFile().list().length).isBetween(100, 300);
+    assertThat(call("drain", 3_000).result()).isEqualTo(JavaValues.toValue(numbers(0, 3_000)));
   }
 
   @ParameterizedTest
