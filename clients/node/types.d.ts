@@ -805,21 +805,22 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
       object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
-      Integer | null; losses?: Integer | null; then?: string | null } | null; entries?: object | null; entries_token?:
-      Integer | null; versions?: { schemas: Integer; stored: Integer } | null; names?: readonly unknown[] | null;
-      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean |
-      null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V; effects: { deleted: boolean;
-      version: number; state: any | null; reminders: ({ name: string; at_ms: number; every_ms: number | null; op:
-      string; args: any; names?: string[] | null })[]; cancelled: string[]; to_actors: boolean[]; plans?: ({ message:
-      number | null; task: { function: string; args: any; name: string | null; timeout_ms: number; attempts: number;
-      first_pause_ms: number; longest_pause_ms: number; names?: string[] | null } | null; then: { op: string; args: any;
-      slot: any; names?: string[] | null } | null; or_else: { op: string; args: any; slot: any; names?: string[] | null
-      } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null; entries?: ({ name: string; cleared:
-      boolean; put: any[][]; removed: any[] })[] | null; names?: string[][] | null } | null; messages: ({ object:
-      string; op: string; args: any })[]; lacks: string | null; warnings?: string[] | null; error?: { type: string;
-      message: string; arguments: V[] | null; stack: string | null; instance: V | null } | null; verdict?: { unfit?:
-      string | null; code?: string | null; type?: string | null; is_final?: boolean | null; pause_ms?: number | null;
-      attributes?: any | null; fingerprint?: number | null } | null }>;
+      Integer | null; losses?: Integer | null; then?: string | null; paced?: boolean | null } | null; entries?: object |
+      null; entries_token?: Integer | null; versions?: { schemas: Integer; stored: Integer } | null; names?: readonly
+      unknown[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null;
+      takes_verdicts?: boolean | null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V;
+      effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number;
+      every_ms: number | null; op: string; args: any; names?: string[] | null })[]; cancelled: string[]; to_actors:
+      boolean[]; plans?: ({ message: number | null; task: { function: string; args: any; name: string | null;
+      timeout_ms: number; attempts: number; first_pause_ms: number; longest_pause_ms: number; names?: string[] | null }
+      | null; then: { op: string; args: any; slot: any; names?: string[] | null } | null; or_else: { op: string; args:
+      any; slot: any; names?: string[] | null } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null;
+      entries?: ({ name: string; cleared: boolean; put: any[][]; removed: any[] })[] | null; names?: string[][] | null }
+      | null; messages: ({ object: string; op: string; args: any })[]; lacks: string | null; warnings?: string[] | null;
+      error?: { type: string; message: string; arguments: V[] | null; stack: string | null; instance: V | null } | null;
+      verdict?: { unfit?: string | null; code?: string | null; type?: string | null; is_final?: boolean | null;
+      pause_ms?: number | null; attributes?: any | null; fingerprint?: number | null; throttled?: boolean | null } |
+      null }>;
 
   /**
    * Calls an operation that only reads, for the method of an actor that this session has taken. Returns its result
@@ -940,19 +941,19 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
       name: string; cleared: boolean; put: readonly (readonly unknown[])[]; removed: readonly unknown[] })[] | null;
       names?: readonly (readonly string[])[] | null } | null; warnings?: readonly string[] | null; verdict?: { unfit?:
       string | null; code?: string | null; type?: string | null; is_final?: boolean | null; pause_ms?: Integer | null;
-      attributes?: object | null; fingerprint?: Integer | null } | null })[], most?: Integer, wait?: number | null,
-      thread?: string): Promise<({ type: 'call_function'; id: number; function: string; args: V[]; named: any; attempt:
-      number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args: V[]; named: any; attempt:
-      number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string; args: V[]; named: any;
-      timeout: number | null } | { type: 'call_method'; id: number; object: string; method: string; args: V[]; named:
-      any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string; key: string; method:
-      string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean | null;
-      time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean | null;
-      task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null; then?:
-      string | null } | null; entries?: any | null; entries_token?: number | null; versions?: { schemas: number; stored:
-      number } | null; names?: any[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?:
-      boolean | null; takes_verdicts?: boolean | null }; args: V[]; named: any } | { type: 'forget_object'; object:
-      string } | { type: 'cancel_task'; id: number })[]>;
+      attributes?: object | null; fingerprint?: Integer | null; throttled?: boolean | null } | null })[], most?:
+      Integer, wait?: number | null, thread?: string): Promise<({ type: 'call_function'; id: number; function: string;
+      args: V[]; named: any; attempt: number; timeout: number | null } | { type: 'run_code'; id: number; code: V; args:
+      V[]; named: any; attempt: number; timeout: number | null } | { type: 'make_object'; id: number; typeid: string;
+      args: V[]; named: any; timeout: number | null } | { type: 'call_method'; id: number; object: string; method:
+      string; args: V[]; named: any; timeout: number | null } | { type: 'call_actor'; id: number; turn: { type: string;
+      key: string; method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean
+      | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean |
+      null; task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null;
+      then?: string | null; paced?: boolean | null } | null; entries?: any | null; entries_token?: number | null;
+      versions?: { schemas: number; stored: number } | null; names?: any[] | null; takes_batches?: boolean | null;
+      shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean | null }; args: V[]; named: any } |
+      { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,
@@ -2041,12 +2042,12 @@ export interface Host {
       ago_ms: number; text: string } | null; failed: number; last_failure: { ago_ms: number; text: string } | null;
       kept: number; stalls: ({ actor: string; since_ms: number; text: string; waits: number })[]; tasks: ({ name:
       string; running: number; waiting: number; retrying: number; failed_attempts: number; last_error: { ago_ms: number;
-      text: string } | null })[]; warnings: string[]; versions?: { version: number; downgraded: boolean; other_states:
-      number; other_entries: number } | null; indexes?: ({ paths: string[]; percent: number })[] | null })[]; losses: ({
-      object: string; type: string; outcome: 'dropped' | 'failed'; what: string; count: number; ago_ms: number; latest:
-      string })[]; partitions?: number | null; backups?: ({ archive: string; age_ms: number | null; every_ms: number;
-      silent_ms: number; problem: string; late_ms: number })[] | null; pauses?: ({ name: string; since_ms: number; text:
-      string })[] | null }>;
+      text: string } | null; rate_limited?: number | null })[]; warnings: string[]; versions?: { version: number;
+      downgraded: boolean; other_states: number; other_entries: number } | null; indexes?: ({ paths: string[]; percent:
+      number })[] | null })[]; losses: ({ object: string; type: string; outcome: 'dropped' | 'failed'; what: string;
+      count: number; ago_ms: number; latest: string })[]; partitions?: number | null; backups?: ({ archive: string;
+      age_ms: number | null; every_ms: number; silent_ms: number; problem: string; late_ms: number })[] | null; pauses?:
+      ({ name: string; since_ms: number; text: string })[] | null }>;
 
   /**
    * Returns the leader, the copies and the size of each partition; none if the cluster was not divided. The host

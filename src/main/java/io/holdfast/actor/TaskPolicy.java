@@ -29,6 +29,9 @@ public @interface TaskPolicy {
   /** The pauses double up to this length. */
   long longestPause() default 0;
 
-  /** The unit of the timeout and the pauses. */
+  /** How long a task may be {@link Throttled} before it fails. The default is one day. */
+  long throttledFor() default 0;
+
+  /** The unit of all times. */
   TimeUnit unit() default TimeUnit.SECONDS;
 }

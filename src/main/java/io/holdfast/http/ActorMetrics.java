@@ -49,6 +49,7 @@ final class ActorMetrics {
     return List.of(gaugeOfTasks(key, tags.and("state", "running"), TaskUse::running),
         gaugeOfTasks(key, tags.and("state", "waiting"), TaskUse::waiting),
         gaugeOfTasks(key, tags.and("state", "retrying"), TaskUse::retrying),
+        gaugeOfTasks(key, tags.and("state", "rate_limited"), use -> use.rateLimited().orElse(0L)),
         FunctionCounter.builder("holdfast.actor.task.attempts.failed", this,
             metrics -> metrics.latestTasks.get(key).failedAttempts()).tags(tags)
             .description("Attempts of tasks that have failed").register(registry));

@@ -8,6 +8,7 @@ import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.java.ActorDeployment;
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.run.ActorFileRepair;
 import io.holdfast.actor.run.ActorRepair;
 import io.holdfast.actor.run.ActorTable;
@@ -50,6 +51,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -356,6 +358,54 @@ class BacklogTest {
   }
 
   @Test
+  void aKeyWhoseTasksWaitOnDiskKeepsItsRateAndDelaysNoOtherKey() throws IOException {
+    Campaign.Provider provider = deployCampaigns();
+    IntStream.range(0, 4).forEach(actor -> call("campaign/" + actor, "mail", "declared", "busy", 100));
+    call("campaign/early", "mail", "declared", "early", 20);
+    assertThat(provider.acceptedMs.get("early")).hasSize(1);
+    provider.acceptedMs.clear();
+    restartFromSnapshot();
+    call("campaign/3", "withdraw", 99);
+    passFinely(1_000);
+    assertThat(provider.acceptedMs.get("early")).hasSize(19);
+    assertThat(life.table.outboxes.typesWithBacklog()).contains("campaign");
+    done(new ActorRepair(life.table).retry("campaign/2", ""));
+    assertThat(life.table.use().get(0).tasks().get(0).rateLimited().orElse(0L)).isEqualTo(419 - provider.accepted);
+    passFinely(20_000);
+    assertThat(provider.accepted).isEqualTo(provider.requests).isEqualTo(419);
+    assertThat(life.table.use().get(0).tasks().get(0).open()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void whileOlderHostsMayLeadTheOperatorIsWarnedOfRatesAndTheLogHasNothingNew(int protocol) {
+    Campaign.Provider provider = deployCampaigns();
+    life.protocol = protocol;
+    call("campaign/a", "mail", "reported", "acme", 21);
+    assertThat(life.table.problems()).filteredOn(text -> text.contains("may be exceeded")).hasSize(6 - protocol);
+    assertThat(log.stream().flatMap(record -> record instanceof StoredRecord.Turn turn ? turn.facts().stream() : null))
+        .filteredOn(fact -> new String(fact, StandardCharsets.UTF_8).contains("throttled_since_ms\":1"))
+        .hasSize(protocol - 5);
+    pass(2);
+    assertThat(provider.accepted).isEqualTo(21);
+  }
+
+  private Campaign.Provider deployCampaigns() {
+    Campaign.Provider provider = new Campaign.Provider();
+    provider.clock = () -> life.loop.nowMs();
+    Actors actors = Actors.of(Campaign.CampaignActor.class).withTasks(Campaign.Post.class, provider);
+    classes.add(this, actors.read(), actors.readTasks(new ActorDeployment((Vertx) null)));
+    return provider;
+  }
+
+  private void passFinely(int ms) {
+    for (int passed = 0; passed < ms; passed += 10) {
+      life.loop.advance(Duration.ofMillis(10));
+      done(Future.succeededFuture());
+    }
+  }
+
+  @Test
   void tasksWithoutCodeWaitOnDiskForIt() {
     deploy(false);
     outage = null;
@@ -421,6 +471,21 @@ class BacklogTest {
     String name = Actors.of(Hoard.HoardActor.class).withTasks(Hoard.Mail.class, this::serve)
         .readTasks(new ActorDeployment((Vertx) null)).get(0).name;
     classes.add(worker, List.of(), List.of(new TaskCode(name, 1) {
+      @Override
+      public RateRule rate(String operation, ActorClasses deployed) {
+        return RateRule.none(name);
+      }
+
+      @Override
+      protected boolean declaresRate(ActorClasses deployed) {
+        return false;
+      }
+
+      @Override
+      public Unavailable throttled(String message) {
+        return new Unavailable(message);
+      }
+
       @Override
       protected void begin(TaskRun run) {
         run.began();

@@ -6,6 +6,7 @@ import static io.holdfast.kit.Await.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.actor.Campaign;
 import io.holdfast.actor.Hoard;
 import io.holdfast.actor.Hoard.Input;
 import io.holdfast.client.SharedObjects;
@@ -167,6 +168,28 @@ class RestartHeapIT {
   private static long pending(SharedObjects client) {
     ActorUse use = use(client, "hoard");
     return use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum();
+  }
+
+  /** Each key has used its slot of this hour, and has tasks that wait. */
+  @Test
+  @ReleaseTest
+  void aHundredThousandKeysOfARateFitIntoTheHeap() throws Exception {
+    String heap = JAVA + "-Xmx256m";
+    TestHost host = single().plus("--classpath", Hoard.deployment().get(1),
+        "--actors", Campaign.CampaignActor.class.getName(), "--tasks", Campaign.Provider.class.getName());
+    SharedObjects client = start(host, heap);
+    NumberedJobs.call(3_000, 4, i -> client.actor(Campaign.class, "" + i).mail("hourly", i % 1_000 + " #", 100));
+    awaitOnlyLimitedTasks(client, 200_000);
+    awaitOnlyLimitedTasks(restart(host, client, heap), 100_000);
+    assertThat(host.log()).doesNotContain("OutOfMemory");
+  }
+
+  private static void awaitOnlyLimitedTasks(SharedObjects client, long count) throws Exception {
+    for (long open = count + 100_000; open >= count; open -= 10_000) { // in steps, because each wait has a time limit
+      long most = open;
+      until(most + " open tasks", () -> use(client, "campaign").tasks().get(0).open() <= most);
+    }
+    until("the rest is limited", () -> use(client, "campaign").tasks().get(0).rateLimited().orElse(0L) == count);
   }
 
   private SharedObjects restart(TestHost host, SharedObjects client, String javaOptions) throws Exception {

@@ -31,7 +31,7 @@ class ActorMetricsTest extends HttpHost {
   private static final ActorUse CARTS = new ActorUse("cart", 1_000_000, 7, 900_000, 3,
       Optional.of(new Event(2_500, "full")), 2,
       Optional.empty(), 5L, List.of(new ActorUse.Stall("cart/1", 40_000, "it hangs", 1)),
-      List.of(new TaskUse("payments", 4, 5, 6, 9, Optional.empty())));
+      List.of(new TaskUse("payments", 4, 5, 6, 9, Optional.empty(), Optional.of(8L))));
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ActorMetrics metrics = new ActorMetrics(registry);
@@ -53,6 +53,7 @@ class ActorMetricsTest extends HttpHost {
         "holdfast_actor_messages_failed_total{type=\"cart\"} 2.0",
         "holdfast_actor_tasks{state=\"running\",task=\"payments\",type=\"cart\"} 4.0",
         "holdfast_actor_tasks{state=\"waiting\",task=\"payments\",type=\"cart\"} 5.0",
+        "holdfast_actor_tasks{state=\"rate_limited\",task=\"payments\",type=\"cart\"} 8.0",
         "holdfast_actor_tasks{state=\"retrying\",task=\"payments\",type=\"cart\"} 6.0",
         "holdfast_actor_task_attempts_failed_total{task=\"payments\",type=\"cart\"} 9.0");
     assertThat(Files.readString(Path.of("docs/reference/metrics.md")))

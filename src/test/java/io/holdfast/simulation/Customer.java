@@ -16,6 +16,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
+import io.holdfast.simulation.RatesWorkload.Letters;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -83,6 +84,9 @@ public interface Customer {
   /** Makes a request of the ledger, a request of the other customer, and a task. */
   Future<Boolean> order(String id, String ledger, String other);
 
+  /** Makes a batch of tasks that have a rate. */
+  Future<Boolean> write(String id, String tenant);
+
   /** Throws unless the number of bookings is even. */
   @Internal
   Future<String> take(String id, String ledger);
@@ -114,7 +118,8 @@ public interface Customer {
   /** The classes of a host that runs this version. */
   static SimulatedHost.Deployment deployment(long version) {
     return new SimulatedHost.Deployment(() -> (version == 1 ? Actors.of(InEuros.class) : Actors.of(InCents.class))
-        .withTasks(Work.class, Customer::work, 2), List.of(Ledger.TYPE));
+        .withTasks(Work.class, Customer::work, 2).withTasks(Letters.class, RatesWorkload::post, 2),
+        List.of(Ledger.TYPE));
   }
 
   /** The euros that the booking of this id adds. */
@@ -233,6 +238,14 @@ public interface Customer {
       task(Work.class, Work::on, id + WORKED).timeout(Duration.ofMillis(300)).attempts(3)
           .pauses(Duration.ofMillis(50), Duration.ofMillis(400))
           .then(Customer::got, ledger).orElse(Customer::cancel, id + WORKED, ledger);
+      return book(id);
+    }
+
+    @Override
+    public Future<Boolean> write(String id, String tenant) {
+      for (int letter = 0; letter < RatesWorkload.BATCH; letter++) {
+        task(Letters.class, Letters::post, tenant, id + STEP + letter).attempts(1);
+      }
       return book(id);
     }
 

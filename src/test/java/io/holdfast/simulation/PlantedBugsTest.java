@@ -9,6 +9,7 @@ import static io.holdfast.simulation.Workload.Kind.MESSAGES;
 import static io.holdfast.simulation.Workload.Kind.ORDERS;
 import static io.holdfast.simulation.Workload.Kind.PAUSES;
 import static io.holdfast.simulation.Workload.Kind.QUEUE;
+import static io.holdfast.simulation.Workload.Kind.RATES;
 import static io.holdfast.simulation.Workload.Kind.REMINDERS;
 import static io.holdfast.simulation.Workload.Kind.SEARCHES;
 import static io.holdfast.simulation.Workload.Kind.SORTING;
@@ -104,6 +105,8 @@ public final class PlantedBugsTest {
         "run.began();", "", "cannot go from Offered"),
     COMMITS_WHILE_AN_OPERATION_RUNS(ORDERS, "actor.run.ActorObject",
         "last = «become(IDLE)»;", "phase", "broke"),
+    IGNORES_A_DECLARED_RATE(RATES, "actor.rate.Pacer",
+        "return «rule.isDeclared()» ||", "false", "is exceeded"),
     FORGETS_KEYS_IN_A_SNAPSHOT(KEYS, "actor.store.ActorData",
         "answers.generations()", "List.of()", "the audit"),
     KEEPS_NO_EXCEPTION_FOR_A_KEY(KEYS, "actor.run.ActorObject",

@@ -26,6 +26,7 @@ abstract class Workload {
     QUEUE(QueueWorkload::new),
     MESSAGES(MessagesWorkload::new),
     ORDERS(OrdersWorkload::new),
+    RATES(RatesWorkload::new),
     KEYS(KeysWorkload::new),
     DELETIONS(DeletionsWorkload::new),
     REMINDERS(RemindersWorkload::new),

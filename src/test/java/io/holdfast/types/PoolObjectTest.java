@@ -764,7 +764,7 @@ class PoolObjectTest {
     return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
         Map.of(), 0, Optional.empty(), Optional.of(timeoutMs), Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.of(losses),
-            Optional.empty())))));
+            Optional.empty(), Optional.empty())))));
   }
 
   private KitCall takeAttempt(String worker) {

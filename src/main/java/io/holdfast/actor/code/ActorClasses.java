@@ -106,6 +106,14 @@ public final class ActorClasses implements Shareable {
     return offer.equals(before) && made.schema().equals(known.schema()) ? known : made;
   }
 
+  /** Returns these new offers as they are to be stored; see {@code ActorRules.keepRatesIn}. */
+  public synchronized DictValue withKnownRates(DictValue types) {
+    Map<Value, Value> all = new LinkedHashMap<>(types.entries());
+    all.replaceAll((type, offer) -> ofWorkers.containsKey(type) ? ofWorkers.get(type).rules().keepRatesIn(offer)
+        : offer);
+    return new DictValue(all);
+  }
+
   /** How many types of workers there would be with these. */
   public synchronized long countWith(DictValue types) {
     return Stream.concat(ofWorkers.keySet().stream(), types.entries().keySet().stream()).distinct().count();
@@ -230,6 +238,10 @@ public final class ActorClasses implements Shareable {
   public static String missingTasks(String name) {
     return "this host has no code for the tasks '" + HoldfastException.shortened(name) + "'; deploy it on every host, "
         + "with 'serve --tasks' or Actors.withTasks, or start a worker that has it";
+  }
+
+  public List<String> tasksWithRates() {
+    return tasks.values().stream().filter(code -> code.declaresRate(this)).map(code -> code.name).sorted().toList();
   }
 
   public List<String> problemsOfTasks() {

@@ -1,11 +1,14 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.rate.LocalPacer;
+import io.holdfast.actor.rate.Pacer;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.Call;
 import io.holdfast.model.CallData;
 import io.holdfast.object.CallMeter;
+import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.QuotaAccount;
@@ -67,6 +70,11 @@ public interface ActorHost {
   /** Whether no worker can be reached, because partition 0 has their pool, and has no leader. */
   default boolean missesPool() {
     return false;
+  }
+
+  /** Returns what decides when tasks with a rate begin. A table asks once. */
+  default Pacer pacer(Clock clock) {
+    return new LocalPacer(clock);
   }
 
   /** Whether a new actor may have this name here. Not while the cluster decides which partition gets it. */

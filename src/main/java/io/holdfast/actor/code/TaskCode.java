@@ -1,6 +1,8 @@
 package io.holdfast.actor.code;
 
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.ActorRules;
 import java.util.Optional;
@@ -18,7 +20,7 @@ public abstract class TaskCode {
   private static final int GIVEN_UP_PER_PLACE = 10;
 
   public final String name;
-  final int atOnce;
+  public final int atOnce;
   private final Rota<TaskRun> waiting = new Rota<>(TaskRun::actor); // this and the rest: guarded by this
   private int placed;
   private int givenUp; // attempts that have ended, but whose threads have not returned
@@ -39,6 +41,15 @@ public abstract class TaskCode {
 
   /** Returns the stored terms of a task, with what the code that is deployed now overrides. */
   public abstract TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes);
+
+  /** Returns how often these tasks may begin, as the code that is deployed now says. Cheap. */
+  public abstract RateRule rate(String operation, ActorClasses classes);
+
+  /** Whether one of these tasks has a rate, or a key for it. */
+  protected abstract boolean declaresRate(ActorClasses classes);
+
+  /** Returns the error that the code's own {@code Throttled} with this message would become. */
+  public abstract HoldfastException throttled(String message);
 
   /** How users set a timeout that reaches stored tasks, for errors. */
   protected abstract String timeoutOption();
@@ -66,19 +77,23 @@ public abstract class TaskCode {
   private void beginNext() {
     for (TaskRun next = place(); next != null; next = place()) {
       TaskRun run = next;
-      run.loop().run(() -> {
-        String whyNot = run.whyNotNow();
-        if (isReplaced() || run.isCancelled()) {
-          run.stopped();
-        } else if (whyNot != null) {
-          run.cannotRun(whyNot);
-        } else {
-          run.placedAt(this);
-          begin(run);
-        }
-        run.answer().onComplete(ended -> release()); // last, so that a thread which goes on is counted before
-      });
+      run.loop().run(() -> run.checkRate(this, isAllowed -> beginAtPlace(run, isAllowed)));
     }
+  }
+
+  private void beginAtPlace(TaskRun run, boolean isAllowed) {
+    String whyNot = run.whyNotNow();
+    if (isReplaced() || run.isCancelled()) {
+      run.stopped();
+    } else if (whyNot != null) {
+      run.cannotRun(whyNot);
+    } else if (!isAllowed) {
+      run.end(new TaskRun.Completion.TooEarly());
+    } else {
+      run.placedAt(this);
+      begin(run);
+    }
+    run.answer().onComplete(ended -> release()); // last, so that a thread which goes on is counted before
   }
 
   /** Null if none waits, or none may begin. */

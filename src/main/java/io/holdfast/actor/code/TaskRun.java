@@ -15,6 +15,7 @@ import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus;
 
 /** An attempt of a task, as its {@link TaskCode} sees it. The first method that ends it counts. Runs on its loop. */
@@ -28,6 +29,12 @@ public abstract class TaskRun extends PromisedCall {
 
     /** It has not run to its end, and does not count as an attempt. Unless it backs off, its pauses stay short. */
     record Declined(HoldfastException reason, boolean backsOff) implements Completion { }
+
+    /** Its rate has not let it begin. */
+    record TooEarly() implements Completion { }
+
+    /** Its service has refused it because of a rate limit. It does not count as an attempt. */
+    record Throttling(HoldfastException error, long pauseMs) implements Completion { }
   }
 
   /** 1 for the first attempt. */
@@ -83,6 +90,9 @@ public abstract class TaskRun extends PromisedCall {
   /** Why it must not begin now; null if it may. */
   public abstract String whyNotNow();
 
+  /** It has a place at this code. Tells soon, on its loop, whether its rate lets it begin. */
+  protected abstract void checkRate(TaskCode runner, Consumer<Boolean> then);
+
   public abstract void began();
 
   /** Answers this call, unless it is answered. */
@@ -130,6 +140,12 @@ public abstract class TaskRun extends PromisedCall {
   /** Its code has failed, and has named the next pause. */
   public final void retryAfter(HoldfastException error, long pauseMs) {
     reports.thenEnd(() -> failed(error, true, Math.max(1, Math.min(pauseMs, TaskTerms.LONGEST_MS))));
+  }
+
+  /** Its code reports a rate limit. */
+  public final void throttled(HoldfastException error, long pauseMs) {
+    long longestMs = code.rate(operation(), classes()).throttledMs();
+    reports.thenEnd(() -> end(new Completion.Throttling(error, Math.max(1, Math.min(pauseMs, longestMs)))));
   }
 
   /** Fails it, although its code may still run. The reports that wait are dropped. */

@@ -114,7 +114,7 @@ public final class JavaActorClass implements ActorClass {
         Optional.ofNullable(limit).map(given -> given.unit().toMillis(given.value())), Optional.empty(),
         Optional.empty(), Optional.ofNullable(implementation.getAnnotation(ChangesTo.class))
             .or(() -> Optional.ofNullable(declaration.getAnnotation(ChangesTo.class))).map(ChangesTo::value),
-        Optional.empty(), Optional.empty(), Optional.empty(), Optional.ofNullable(fingerprint));
+        Optional.empty(), Optional.empty(), Optional.empty(), Optional.ofNullable(fingerprint), Optional.empty());
     schema = describe(Map.of(), state.strictness().isStrict()); // warnings wait for the first instance
   }
 

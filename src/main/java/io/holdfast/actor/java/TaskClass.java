@@ -4,15 +4,20 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.DoNotRetry;
 import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.TaskPolicy;
+import io.holdfast.actor.TaskRate;
+import io.holdfast.actor.Throttled;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.scope.Recorder;
 import io.holdfast.actor.store.TaskTerms;
+import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Arguments;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.binding.CallSchemas;
@@ -21,13 +26,19 @@ import io.holdfast.model.call.CallSpan;
 import io.holdfast.object.Failures;
 import io.holdfast.object.OperationContext;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.Fields;
 import io.holdfast.schema.Strictness;
 import io.holdfast.schema.Warnings;
+import io.holdfast.types.pool.OfferedRate;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,6 +70,7 @@ public final class TaskClass extends TaskCode {
   private final Strictness strictness;
   private final ActorDeployment deployment;
   private final Map<Method, TaskTerms> policies = new HashMap<>();
+  private final Map<String, RateRule> rates = new HashMap<>(); // by operation
 
   /** @throws IllegalArgumentException if the interface breaks a rule; the message says what to change */
   public TaskClass(Class<?> declaration, Object implementation, int atOnce, ActorDeployment deployment) {
@@ -72,10 +84,39 @@ public final class TaskClass extends TaskCode {
     VersionMarks.report(schemas.ignoredMarks(), strictness);
     VersionMarks.report(VersionMarks.ofMethods(implementation.getClass(), model), strictness);
     model.operations().forEach(operation -> readPolicy(operation.method()));
+    model.operations().forEach(operation -> rates.put(operation.name(), readRate(operation)));
     for (Method own : implementation.getClass().getMethods()) {
-      if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(TaskPolicy.class)) {
-        throw new IllegalArgumentException("@TaskPolicy has no effect on " + own + "; put it on the method of " + this);
+      for (Class<? extends Annotation> mark : List.of(TaskPolicy.class, TaskRate.class)) {
+        if (!own.getDeclaringClass().isInterface() && own.isAnnotationPresent(mark)) {
+          throw new IllegalArgumentException("@" + mark.getSimpleName() + " has no effect on " + own
+              + "; put it on the method of " + this);
+        }
       }
+    }
+  }
+
+  private RateRule readRate(OperationModel operation) {
+    Method method = operation.method();
+    Optional<TaskRate> rate = Optional.ofNullable(method.getAnnotation(TaskRate.class));
+    long throttledMs = Optional.ofNullable(method.getAnnotation(TaskPolicy.class))
+        .filter(its -> its.throttledFor() != 0).map(its -> its.unit().toMillis(its.throttledFor()))
+        .orElse(OfferedRate.THROTTLED_MS);
+    Optional<Long> limit = rate.map(TaskRate::value).filter(count -> count != Long.MAX_VALUE);
+    Optional<String> key = rate.map(TaskRate::key).filter(given -> !given.isEmpty());
+    long perMs = rate.map(its -> its.unit().toMillis(its.per())).orElse(1_000L);
+    List<String> names = Stream.of(method.getParameters()).map(Parameter::getName).toList();
+    try {
+      if (rate.isPresent() && limit.isEmpty() && (key.isEmpty() || perMs != 1_000)) {
+        throw new BadArguments("the rate does not say how many attempts it allows");
+      } else if (key.isPresent() && !names.contains(key.get())) {
+        throw new BadArguments("the key '" + key.get() + "' is not among the parameters " + names
+            + (names.contains("arg0") ? ", which have their names only if you compile with -parameters" : ""));
+      }
+      return RateRule.of(new OfferedRate(name + "." + operation.name(), limit, perMs, key.map(Names::snakeCase),
+          throttledMs), key.isEmpty() ? Fields.UNKNOWN : schema.call(operation.name()).parameters());
+    } catch (BadArguments e) {
+      throw new IllegalArgumentException(e.getMessage() + "; correct the annotation of " + this + "."
+          + method.getName());
     }
   }
 
@@ -99,6 +140,23 @@ public final class TaskClass extends TaskCode {
   public TaskTerms terms(String operation, TaskTerms stored, ActorClasses classes) {
     return Optional.ofNullable(model.among(() -> classes.schemas().of(name)).find(operation))
         .map(found -> policies.get(found.method())).map(stored::overriddenBy).orElse(stored);
+  }
+
+  @Override
+  public RateRule rate(String operation, ActorClasses classes) {
+    RateRule own = rates.get(operation);
+    return own != null ? own : Optional.ofNullable(model.among(() -> classes.schemas().of(name)).find(operation))
+        .map(renamed -> rates.get(renamed.name())).orElseGet(() -> RateRule.none(name));
+  }
+
+  @Override
+  protected boolean declaresRate(ActorClasses classes) {
+    return rates.values().stream().anyMatch(RateRule::isDeclared);
+  }
+
+  @Override
+  public HoldfastException throttled(String message) {
+    return Failures.of(new Throttled(Duration.ZERO, message));
   }
 
   @Override
@@ -255,6 +313,11 @@ public final class TaskClass extends TaskCode {
 
     private void failed(Throwable thrown) {
       boolean mayRetry = causeOf(thrown, DoNotRetry.class).isEmpty();
+      Optional<Throttled> throttled = causeOf(thrown, Throttled.class);
+      if (mayRetry && throttled.isPresent()) {
+        run.throttled(Failures.of(thrown), TimeUnit.MILLISECONDS.convert(throttled.get().pause()));
+        return;
+      }
       causeOf(thrown, RetryAfter.class).filter(named -> mayRetry).ifPresentOrElse(
           named -> run.retryAfter(Failures.of(thrown), TimeUnit.MILLISECONDS.convert(named.pause())),
           () -> run.threw(Failures.of(thrown), mayRetry));

@@ -81,7 +81,7 @@ final class BacklogFetch {
       synchronized (outboxes) {
         wanted = inOrder.stream().filter(this::isWanted).toList();
         if (data.outbox().size() > LARGE_OUTBOX && line.preferred.isEmpty() && line.key.receiver() != Receiver.OBJECT
-            && line.preferredSender != sender.incarnation) {
+            && line.preferredSender != sender.incarnation && !outboxes.tasks.lanes.hasSlot(numbers.first())) {
           preferOthers(data);
         }
       }

@@ -1,7 +1,6 @@
 package io.holdfast.actor.outbox;
 
 import io.holdfast.actor.store.ActorCounts;
-import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.BacklogIndex;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
 import io.holdfast.actor.store.BacklogIndex.Receiver;
@@ -36,12 +35,15 @@ final class BacklogLine {
   String trouble;
   private final Outboxes outboxes;
   private final ActorCounts counts;
+  /** The tasks that have a slot of their rate. They are read before all others, or the slot would be lost. */
+  private final Deque<Row> urgent = new ArrayDeque<>(0);
   private long newBytes;
   private long fetchedBytes;
   private Row cursor = BacklogRows.START; // goes round, so that each row gets its turn
   private int fetchSize = 1; // grows while the senders are small
   private boolean isBusy; // whether a look is about to run, or a fetch runs
   private long idleUntilMs; // no row is due before
+  private long resumedAt = Integer.MIN_VALUE; // in the past, and counts down
   private Clock.Timer timer;
 
   BacklogLine(Backlog backlog, LineKey key, BacklogRows rows) {
@@ -103,6 +105,20 @@ final class BacklogLine {
         one.bytes));
   }
 
+  /** The same for a task that waits for its rate. It is not read before {@link #resume}. */
+  void deferLimited(Pending task) {
+    put(new Row(0, task.number, task.sender.incarnation, BacklogRows.LIMITED, backlog.rowMs(task.sinceMs), task.bytes));
+  }
+
+  void resume(long number, boolean hasSlot) {
+    // Each time is new, so that a fetch that has just read this task does not take the row for one that is left over.
+    Row row = rows.get(Row.at(0, number)).dueAt(--resumedAt);
+    if (hasSlot) {
+      urgent.add(row);
+    }
+    put(row);
+  }
+
   void put(Row row) {
     Row former = rows.set(row, row);
     BacklogIndex.count(key, counts, row, 1);
@@ -110,7 +126,7 @@ final class BacklogLine {
     if (former == null && rows.size() == 1) {
       backlog.rowsChanged(this);
     }
-    if (row.dueMs() != ActorData.NEVER) {
+    if (row.dueMs() < BacklogRows.LIMITED) {
       wake(row.dueMs());
     }
   }
@@ -206,8 +222,9 @@ final class BacklogLine {
     List<Row> chosen = new ArrayList<>();
     long nowMs = nowMs();
     long room = room();
-    while (room >= 0 && chosen.size() < LONGEST_FETCH && !preferred.isEmpty()) {
-      Row row = rows.get(preferred.remove());
+    Deque<Row> first = urgent.isEmpty() ? preferred : urgent;
+    while (room >= 0 && chosen.size() < LONGEST_FETCH && !first.isEmpty()) {
+      Row row = rows.get(first.remove());
       if (row != null && row.dueMs() <= nowMs && roomAtTarget(row) >= 0) {
         chosen.add(row);
         room -= row.bytes();

@@ -5,6 +5,7 @@ import io.holdfast.actor.store.ActorData;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
+import io.holdfast.actor.store.BacklogRows;
 import io.holdfast.actor.store.BacklogRows.Row;
 import io.holdfast.model.ObjectCall;
 import io.holdfast.model.PromisedCall;
@@ -29,6 +30,7 @@ final class Deferred extends Pending {
 
   void remove() {
     line.remove(row);
+    line.backlog.outboxes.tasks.leftBacklog(number);
   }
 
   @Override
@@ -56,6 +58,8 @@ final class Deferred extends Pending {
     }
     String why = line.backlog.outboxes.classes.tasks(name) == null ? ActorClasses.missingTasks(name) : line.trouble;
     return why != null ? ActorFact.shown(why)
+        : latest != null && latest.wasThrottled() ? RateLanes.WAITS + ": " + latest.error()
+        : latest == null && row.dueMs() == BacklogRows.LIMITED ? RateLanes.WAITS
         : latest == null ? "" : "attempt " + latest.failures() + " has failed: " + latest.error();
   }
 
@@ -63,7 +67,7 @@ final class Deferred extends Pending {
   @Override
   void retry() {
     Row now = line.rows.get(row);
-    if (now != null) {
+    if (now != null && now.dueMs() != BacklogRows.LIMITED) {
       line.put(now.dueAt(Math.min(0, now.dueMs()) - 1));
     }
   }

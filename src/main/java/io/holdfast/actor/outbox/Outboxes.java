@@ -3,7 +3,9 @@ package io.holdfast.actor.outbox;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorHost;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.rate.Pacer;
 import io.holdfast.actor.store.ActorData;
+import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
@@ -57,7 +59,8 @@ public final class Outboxes {
   final Journal journal;
   final Loop loop;
   public final MessageRelay messages;
-  private final TaskRelay tasks;
+  final Pacer pacer;
+  final TaskRelay tasks;
   final Backlog backlog;
   private final Map<Long, OutboxOwner> owners = new HashMap<>(); // with messages in the relays, by incarnation
   private boolean hasStarted;
@@ -69,6 +72,7 @@ public final class Outboxes {
     this.classes = classes;
     this.journal = journal;
     this.loop = loop;
+    pacer = host.pacer(loop);
     messages = new MessageRelay(this);
     tasks = new TaskRelay(this, failureLog);
     backlog = new Backlog(this, senders);
@@ -90,7 +94,9 @@ public final class Outboxes {
       Pending one = note(sender, fact, data.outcomes().of(fact.number()), data.traces().of(fact), latest);
       if (one instanceof Deferred && latest != null) {
         one.line.defer(one, 0, loop.nowMs() + latest.leftMs(loop.wallMs()));
-        BacklogIndex.report(one.line.key, sender.counts, sender.name, latest, loop);
+        if (!latest.wasThrottled()) {
+          BacklogIndex.report(one.line.key, sender.counts, sender.name, latest, loop);
+        }
       } else {
         one.durable();
       }
@@ -266,6 +272,13 @@ public final class Outboxes {
     return Stream.concat(tasks.withoutCode().stream(), backlog.linesWithRows().filter(line -> line.key.isOfTasks())
         .filter(line -> !isPaused(line)).map(line -> line.key.destination())
         .filter(name -> classes.tasks(name) == null)).distinct().toList();
+  }
+
+  /** Warns while a host that knows no rates could run tasks that have one. */
+  public Optional<String> problemOfRates() {
+    List<String> names = journal.protocol() < ActorFact.PROTOCOL_OF_RATES ? classes.tasksWithRates() : List.of();
+    return names.stream().findFirst().map(name -> "The rates of tasks such as " + name + " may be exceeded, because "
+        + "the cluster still allows hosts before version 0.7, which ignore them; finish the upgrade of all hosts.");
   }
 
   /** Tries these now, also those whose refusals could not be stored. */

@@ -9,11 +9,14 @@ import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
 import io.holdfast.actor.code.TaskRun.Completion;
 import io.holdfast.actor.outbox.OutboxOwner.Delivery;
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorFact;
 import io.holdfast.actor.store.ActorFact.AttemptFailed;
 import io.holdfast.actor.store.ActorFact.MessageSent;
 import io.holdfast.actor.store.ActorFact.OutcomeExpected;
+import io.holdfast.actor.store.BacklogRows;
+import io.holdfast.actor.store.BacklogRows.Row;
 import io.holdfast.actor.store.TaskCounts;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -44,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +59,8 @@ import java.util.stream.Stream;
  * task pauses by itself. Guarded by the lock of its {@link Outboxes}.
  *
  * <pre>
+ *        Limited
+ *          ▲ ▼
  * Made ─► Ready ─► Offered ─► Running ─► Storing ─► Ended
  *           ▲         │          │          │
  *           └──── Pausing ◄──────┴──────────┘
@@ -66,6 +72,9 @@ import java.util.stream.Stream;
  * here when the {@link Backlog} takes it.
  *
  * <p>A task that an operator has paused goes to Suspended instead of beginning an attempt, and from there to Ready.
+ *
+ * <p>A task is Limited while it waits in the {@link RateLanes}, and the backlog may take it then, too. If its rate does
+ * not let it begin when it gets its place, it goes from Offered back to Ready.
  */
 final class TaskRelay {
   private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
@@ -77,6 +86,7 @@ final class TaskRelay {
   private static final Made MADE = new Made();
   private static final Ready READY = new Ready(null);
   private static final Suspended SUSPENDED = new Suspended();
+  private static final Limited LIMITED = new Limited();
   private static final Ended ENDED = new Ended();
 
   private sealed interface TaskPhase {
@@ -96,6 +106,8 @@ final class TaskRelay {
 
   private record Ready(Delivery outcome) implements TaskPhase { }
 
+  private record Limited() implements TaskPhase { }
+
   /** It waits for a place at its code. */
   private record Offered(Run run) implements TaskPhase { }
 
@@ -109,6 +121,7 @@ final class TaskRelay {
 
   private record Ended() implements TaskPhase { }
 
+  final RateLanes lanes;
   private final Outboxes outboxes;
   private final Loop loop;
   private final FailureLog failureLog;
@@ -125,21 +138,23 @@ final class TaskRelay {
     this.outboxes = outboxes;
     this.failureLog = failureLog;
     loop = outboxes.loop;
+    lanes = new RateLanes(outboxes, this);
   }
 
   // ---------------------------------------------------------------- the phases
 
   private static boolean mayFollow(TaskPhase last, TaskPhase next) {
     if (next instanceof Ready) {
-      return last instanceof Made || last instanceof Pausing || last instanceof Suspended;
+      return last instanceof Made || last instanceof Pausing || last instanceof Suspended
+          || last instanceof Limited || last instanceof Offered;
     } else if (next instanceof Suspended) {
       return last instanceof Ready && last.outcome() == null || last.run() != null;
-    } else if (next instanceof Offered) {
+    } else if (next instanceof Offered || next instanceof Limited) {
       return last instanceof Ready && last.outcome() == null;
     } else if (next instanceof Running) {
       return last instanceof Offered;
     } else if (next instanceof Storing) {
-      return last instanceof Running || last instanceof Ready && last.outcome() != null;
+      return last instanceof Running || last instanceof Ready;
     } else if (next instanceof Pausing) {
       return last instanceof Made || last instanceof Storing || last.run() != null;
     }
@@ -151,6 +166,7 @@ final class TaskRelay {
     assert Thread.holdsLock(outboxes) && mayFollow(task.phase, next)
         : loop.defect("the task " + task.number + " cannot go from " + task.phase.getClass().getSimpleName() + " to "
             + next.getClass().getSimpleName());
+    boolean endsSlot = task.phase instanceof Offered || next instanceof Ended;
     count(task, -1);
     task.phase = next;
     count(task, 1);
@@ -168,6 +184,9 @@ final class TaskRelay {
       outboxes.left(task);
       assert task.sender.messages > 0 || task.sender.resultBytes == 0 : loop.defect("a result has outlived its task");
     }
+    if (endsSlot) {
+      lanes.endSlot(task.number);
+    }
   }
 
   private void count(Task task, int sign) {
@@ -178,7 +197,9 @@ final class TaskRelay {
       task.kind.ready.remove(task);
     } else if (phase instanceof Pausing) {
       include(pausing, task, sign > 0);
-      task.counts.pausing.addAndGet(sign);
+      (task.throttledSinceMs == null ? task.counts.pausing : task.counts.limited).addAndGet(sign);
+    } else if (phase instanceof Limited) {
+      task.counts.limited.addAndGet(sign);
     } else if (phase instanceof Running) {
       task.counts.running.addAndGet(sign);
     }
@@ -204,8 +225,12 @@ final class TaskRelay {
     task.counts.open.incrementAndGet();
     if (latest != null) {
       task.failures = latest.failures();
-      task.counts.waits(loop.nowMs() - Math.max(0, loop.wallMs() - latest.atMs()),
-          "The task " + task + " has failed: " + latest.error());
+      if (latest.wasThrottled()) {
+        task.throttledSinceMs = latest.throttledSinceMs().orElse(latest.atMs());
+      } else {
+        task.counts.waits(loop.nowMs() - Math.max(0, loop.wallMs() - latest.atMs()),
+            "The task " + task + " has failed: " + latest.error());
+      }
       move(task, new Pausing(null, loop.nowMs() + latest.leftMs(loop.wallMs())));
     }
     return task;
@@ -221,6 +246,9 @@ final class TaskRelay {
         Delivery outcome = task.phase.outcome();
         if (outcome == null && task.isPaused()) {
           move(task, SUSPENDED);
+          continue;
+        } else if (outcome == null && needsSlot(task, code)) {
+          limit(task, code, steps);
           continue;
         }
         Run run = outcome == null ? new Run(task, task.call()) : null;
@@ -250,6 +278,15 @@ final class TaskRelay {
       return null;
     }
     task.trouble = null;
+    if (how instanceof Completion.TooEarly) {
+      task.hasLostSlot = lanes.hasSlot(task.number);
+      move(task, READY);
+      return null;
+    } else if (how instanceof Completion.Throttling throttling) {
+      move(task, new Storing(throttled(task, run, throttling)));
+      return task.phase.outcome();
+    }
+    task.throttledSinceMs = null;
     move(task, new Storing(how instanceof Completion.Threw threw
         ? new Delivery(run.message, null, threw.error(), threw.isFinal() ? null : new AttemptFailed(task.number,
             run.number, 0, threw.pauseMs(), ActorFact.shown(threw.error())))
@@ -317,6 +354,7 @@ final class TaskRelay {
       pausing.stream().filter(task -> task.trouble != null).toList().forEach(Task::retry);
       byNumber.values().stream().filter(task -> task.phase instanceof Suspended && !task.isPaused())
           .forEach(task -> move(task, READY));
+      lanes.classesChanged();
       all = List.copyOf(kinds.values());
     }
     all.forEach(this::offer);
@@ -352,8 +390,92 @@ final class TaskRelay {
     synchronized (outboxes) {
       underWay = byNumber.values().stream().map(task -> task.phase.run()).filter(Objects::nonNull).toList();
       setPauseTimer();
+      lanes.setTimer();
     }
     underWay.forEach(Call::cancel);
+  }
+
+  // ---------------------------------------------------------------- rates
+
+  private boolean needsSlot(Task task, TaskCode code) {
+    return outboxes.pacer.paces(code.rate(task.operation, outboxes.classes)) && !lanes.hasSlot(task.number);
+  }
+
+  /** Puts a task into the lane of its key, or adds the step that fails it. */
+  private void limit(Task task, TaskCode code, List<Runnable> steps) {
+    RateRule rule = code.rate(task.operation, outboxes.classes);
+    ObjectCall call = task.call();
+    long key = rule.keyOf(call.args());
+    if (lanes.hasExpired(task, key)) {
+      Delivery outcome = new Delivery(new MessageSent(task.number, call, false), null, code.throttled("the task " + task
+          + " was given up, because all attempts with its key were throttled for " + rule.throttledMs() + " ms; check "
+          + "the quota of the service that it calls"), null);
+      move(task, new Storing(outcome));
+      steps.add(() -> store(task, outcome));
+    } else {
+      boolean first = task.hasLostSlot;
+      task.hasLostSlot = false;
+      move(task, LIMITED);
+      lanes.add(task, rule, key, first);
+    }
+  }
+
+  private Delivery throttled(Task task, Run run, Completion.Throttling how) {
+    long sinceMs = Objects.requireNonNullElse(task.throttledSinceMs, loop.wallMs());
+    task.throttledSinceMs = sinceMs;
+    return new Delivery(run.message, null, how.error(), loop.wallMs() - sinceMs >= run.rate.rule.throttledMs() ? null
+        : new AttemptFailed(task.number, task.failures, 0, how.pauseMs(), ActorFact.shown(how.error()),
+            Optional.of(sinceMs).filter(stored -> outboxes.journal.protocol() >= ActorFact.PROTOCOL_OF_RATES)));
+  }
+
+  /** Returns when a task was made. Empty unless it waits for its rate, here or in that line. */
+  OptionalLong limitedSinceMs(BacklogLine line, long number) {
+    Task task = byNumber.get(number);
+    if (task != null) {
+      return task.phase instanceof Limited ? OptionalLong.of(task.sinceMs) : OptionalLong.empty();
+    }
+    Row row = line.rows.get(Row.at(0, number));
+    return row != null && row.dueMs() == BacklogRows.LIMITED ? OptionalLong.of(line.backlog.loopMs(row.sinceMs()))
+        : OptionalLong.empty();
+  }
+
+  /** Lets a task wait for its rate in the backlog, if others need its room. */
+  void makeRoom(long number) {
+    Task task = byNumber.get(number);
+    if (task != null && task.phase instanceof Limited && !task.isWithdrawn && !task.hasLostWorker
+        && task.line.needsRoomOf(task)) {
+      task.line.trouble = task.trouble;
+      task.line.deferLimited(task);
+      move(task, ENDED);
+    }
+  }
+
+  /** A task has left its lane. */
+  void resume(BacklogLine line, long number) {
+    Task task = byNumber.get(number);
+    if (task != null) {
+      move(task, READY);
+    } else {
+      line.resume(number, lanes.hasSlot(number));
+    }
+  }
+
+  /** A deferred message or task was fetched, or has ended. */
+  void leftBacklog(long number) {
+    if (!byNumber.containsKey(number)) {
+      lanes.endSlot(number);
+    }
+  }
+
+  /** Begins what is ready of the tasks with this name. Call this without the lock. */
+  void offer(String name) {
+    Kind kind;
+    synchronized (outboxes) {
+      kind = kinds.get(name);
+    }
+    if (kind != null) {
+      offer(kind);
+    }
   }
 
   // ---------------------------------------------------------------- for the operator
@@ -409,6 +531,8 @@ final class TaskRelay {
     private int failures;
     private int losses; // only its attempts use this, on the sender's loop
     private volatile boolean hasLostWorker; // in its latest attempt
+    private boolean hasLostSlot;
+    private Long throttledSinceMs; // on the wall clock; null unless its latest attempt was throttled
     private int waits; // how often in a row its code has declined
     private String trouble; // why it has the last time; null if it has not
 
@@ -461,7 +585,9 @@ final class TaskRelay {
       TaskCode code = outboxes.classes.tasks(kind.name);
       String why = isPaused() && phase.run() == null ? PausedTasks.REASON
           : code == null ? ActorClasses.missingTasks(kind.name) : trouble;
-      return why != null ? ActorFact.shown(why) : latest == null ? ""
+      return why != null ? ActorFact.shown(why)
+          : latest == null ? phase instanceof Limited ? RateLanes.WAITS : ""
+          : latest.wasThrottled() ? RateLanes.WAITS + ": " + latest.error()
           : "attempt " + latest.failures() + " of " + code.terms(operation, terms, outboxes.classes).attempts()
               + " has failed: " + latest.error();
     }
@@ -502,12 +628,15 @@ final class TaskRelay {
   private final class Run extends TaskRun {
     private final Task task;
     private final MessageSent message;
+    private final boolean hasSlot;
+    private RateCheck rate; // null until it has a place
 
     Run(Task task, ObjectCall call) {
       super(new CallData(CallTarget.of(call.object()), call.op(), Arguments.of(call.args()), Caller.anonymous(),
           NO_DEADLINE, null, null, task.trace), task.terms, task.failures + 1);
       this.task = task;
       message = new MessageSent(task.number, call, false);
+      hasSlot = lanes.hasSlot(task.number);
     }
 
     @Override
@@ -576,6 +705,12 @@ final class TaskRelay {
     }
 
     @Override
+    protected void checkRate(TaskCode code, Consumer<Boolean> then) {
+      rate = new RateCheck(outboxes.pacer, code.rate(task.operation, outboxes.classes), message.call().args(), loop());
+      rate.start(hasSlot, then);
+    }
+
+    @Override
     public void began() {
       synchronized (outboxes) {
         if (task.phase.run() == this) {
@@ -589,6 +724,9 @@ final class TaskRelay {
     protected void end(Completion how) {
       if (isAnswered()) {
         return;
+      }
+      if (rate != null) {
+        rate.ended(how);
       }
       task.resultBytes = how instanceof Completion.Done done ? Weight.of(done.result(), Effects.MOST_CALL_BYTES) : 0;
       Delivery outcome;
@@ -608,8 +746,10 @@ final class TaskRelay {
         task.counts.failed(loop.nowMs(), sentence);
         failureLog.warn(task.sender.counts.type + " task " + this, sentence, Refusal.stackOf(threw.error()));
         fail(threw.error());
+      } else if (how instanceof Completion.Throttling throttling) {
+        fail(throttling.error());
       } else {
-        fail(((Completion.Declined) how).reason());
+        fail(how instanceof Completion.Declined declined ? declined.reason() : new Unavailable(RateLanes.WAITS));
       }
     }
   }

@@ -14,6 +14,8 @@
  *       of messages for each destination. For every other message, the {@code Backlog} has a compact row in the heap,
  *       so counts and watermarks need no disk. A {@code BacklogFetch} reads the message when its {@code BacklogLine}
  *       has room. Followers keep the same rows ({@code BacklogIndex}).
+ *   <li><b>Rates.</b> A task with a rate waits in the {@code RateLanes} for a slot, and passes a {@code RateCheck} just
+ *       before it begins. The package {@code actor.rate} says why it takes both.
  *   <li><b>An attempt of a task</b> begins and ends on the loop of its actor. If the task's method returns no
  *       {@code Future}, it runs on a thread of its own, which may outlive the attempt.
  *   <li><b>The loops of one {@code ActorTable} share its {@code Outboxes}.</b> The lock of {@code Outboxes} guards

@@ -484,6 +484,7 @@ public final class ActorTable {
     outboxes.tasksWithoutCode().forEach(task -> problems.put("/" + task, "The tasks of " + task + " wait: "
         + ActorClasses.missingTasks(task) + "."));
     classes.problemsOfTasks().forEach(problem -> problems.put(problem, problem));
+    outboxes.problemOfRates().ifPresent(problem -> problems.put(problem, problem));
     return Stream.concat(problems.values().stream(), Stream.of(file.trouble(), unreadable).filter(Objects::nonNull)
         .filter(what -> !file.isLost()) // the journal reports that, with its repair
         .map(what -> "I" + what.substring(1) + ".")).toList();

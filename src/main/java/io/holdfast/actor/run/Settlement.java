@@ -279,7 +279,7 @@ final class Settlement {
     List<ActorFact> ended = waiting.stream().map(one -> data.outcomes().failureOf(one.number))
         .filter(latest -> latest != null && latest.leftMs(home.clock().wallMs()) > 0)
         .<ActorFact>map(latest -> new AttemptFailed(latest.number(), latest.failures(), latest.atMs(), 0,
-            latest.error())).toList();
+            latest.error(), latest.throttledSinceMs())).toList();
     if (!ended.isEmpty()) {
       commit.add(ended);
     }

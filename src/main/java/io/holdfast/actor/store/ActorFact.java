@@ -37,6 +37,8 @@ public sealed interface ActorFact {
   int PROTOCOL_OF_ANSWERS = 5;
   /** From this one on, an outcome may have a {@link Fallback}. */
   int PROTOCOL_OF_FALLBACKS = 6;
+  /** The first one whose hosts know the rates of tasks. */
+  int PROTOCOL_OF_RATES = 6;
   int LONGEST_ERROR = 500;
 
   /** Returns an error as facts store it, and as operators read it. */
@@ -206,11 +208,23 @@ public sealed interface ActorFact {
    *
    * @param failures how many have, with this one
    * @param atMs when, in milliseconds since 1970
+   * @param throttledSinceMs when the first of the throttled attempts in a row has ended; empty unless this is one.
+   *     They are not among the failures
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)
-  record AttemptFailed(long number, int failures, long atMs, long pauseMs, String error) implements ActorFact {
+  record AttemptFailed(long number, int failures, long atMs, long pauseMs, String error,
+      @SinceProtocol(PROTOCOL_OF_RATES) @AbsentIfEmpty Optional<Long> throttledSinceMs) implements ActorFact {
+    public AttemptFailed(long number, int failures, long atMs, long pauseMs, String error) {
+      this(number, failures, atMs, pauseMs, error, Optional.empty());
+    }
+
+    /** A log of an earlier protocol shows that only if no attempt has failed. */
+    public boolean wasThrottled() {
+      return throttledSinceMs.isPresent() || failures == 0;
+    }
+
     public AttemptFailed at(long wallMs) {
-      return new AttemptFailed(number, failures, wallMs, pauseMs, error);
+      return new AttemptFailed(number, failures, wallMs, pauseMs, error, throttledSinceMs);
     }
 
     /** A wall clock that was ahead does not make the pause longer. */

@@ -78,7 +78,7 @@ public final class BacklogIndex {
       Row row = new Row(key.targetOf(message), message.number(), incarnation,
           latest == null ? 0 : latest.atMs() + pauseMs, pauseMs, weigh(message));
       lines.computeIfAbsent(key, first -> new BacklogRows()).set(row, row);
-      if (latest != null) {
+      if (latest != null && !latest.wasThrottled()) {
         failures.merge(key, Map.entry(actor, latest),
             (one, other) -> one.getValue().atMs() > other.getValue().atMs() ? one : other);
       }
@@ -133,7 +133,8 @@ public final class BacklogIndex {
     if (row != null && key.isOfTasks()) {
       TaskCounts tasks = counts.tasks(key.destination);
       tasks.open.addAndGet(sign);
-      tasks.pausing.addAndGet(row.dueMs() > 0 && row.dueMs() != ActorData.NEVER ? sign : 0);
+      tasks.pausing.addAndGet(row.dueMs() > 0 && row.dueMs() < BacklogRows.LIMITED ? sign : 0);
+      tasks.limited.addAndGet(row.dueMs() == BacklogRows.LIMITED ? sign : 0);
     } else if (row != null) {
       counts.waiting.addAndGet(sign);
     }

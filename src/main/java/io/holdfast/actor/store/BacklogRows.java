@@ -17,6 +17,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class BacklogRows {
   /** Comes before all rows. */
   public static final Row START = Row.at(Long.MIN_VALUE, Long.MIN_VALUE);
+  /** The due time of a task that waits for its rate. */
+  public static final long LIMITED = ActorData.NEVER - 1;
   private static final Comparator<Row> ORDER = (one, other) -> other.compareWith(one.target, one.number);
   private static final int LONGEST_CHUNK = 64;
   private static final int NUMBER = 1;

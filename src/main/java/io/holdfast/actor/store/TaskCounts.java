@@ -12,6 +12,7 @@ public final class TaskCounts {
   public final AtomicLong open = new AtomicLong();
   public final AtomicLong running = new AtomicLong();
   public final AtomicLong pausing = new AtomicLong();
+  public final AtomicLong limited = new AtomicLong();
   private long failedAttempts; // this and the rest: guarded by this
   private long errorMs;
   private String error;
@@ -32,7 +33,8 @@ public final class TaskCounts {
   synchronized TaskUse use(String name, long nowMs) {
     long now = running.get();
     long later = pausing.get();
-    return new TaskUse(name, now, Math.max(0, open.get() - now - later), later, failedAttempts,
-        Optional.ofNullable(error).map(what -> new Event(nowMs - errorMs, what)));
+    long forRate = limited.get();
+    return new TaskUse(name, now, Math.max(0, open.get() - now - later - forRate), later, failedAttempts,
+        Optional.ofNullable(error).map(what -> new Event(nowMs - errorMs, what)), Optional.of(forRate));
   }
 }

@@ -21,7 +21,7 @@ final class OlderAnswers {
     boolean isUnfit = error.type().equals("TypeError") && error.getMessage().contains(". It did not run");
     return new ActorVerdict(Optional.ofNullable(isUnfit ? ActorVerdict.CALL : null),
         Optional.ofNullable(parts.group(4)), Optional.of(parts.group(3)), Optional.of(parts.group(1) != null),
-        Optional.ofNullable(parts.group(2)).map(Long::valueOf), Optional.empty(), Optional.empty());
+        Optional.ofNullable(parts.group(2)).map(Long::valueOf), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Why the workers cannot read the arguments. Empty if they lack something else, such as code for an entry. */

@@ -12,6 +12,7 @@ import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.preflight.Trial;
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateMending;
 import io.holdfast.actor.store.ActorFact.StateSet;
@@ -31,6 +32,7 @@ import io.holdfast.object.Clock;
 import io.holdfast.object.ObjectType;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.schema.ClassSchema;
+import io.holdfast.schema.ClassSchema.CallSchema;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorEffects;
 import io.holdfast.types.pool.ActorEffects.NewEntries;
@@ -46,6 +48,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +71,7 @@ public final class WorkerClass implements ActorClass {
   private final Optional<ClassSchema> schema;
   private final Warnings warnings = new Warnings();
   private final ReadAhead readAhead = new ReadAhead();
+  final Map<String, RateRule> rates = new HashMap<>(); // by function
 
   /** Reads a {@link HostedClass} that workers offer, and throws if it breaks a rule. */
   public WorkerClass(Value typeName, Value offer) {
@@ -75,6 +79,9 @@ public final class WorkerClass implements ActorClass {
     HostedClass described = JavaValues.toJava(offer, HostedClass.class);
     rules = ActorRules.in(offer).orElse(ActorRules.UNKNOWN);
     schema = rules.parseSchema();
+    rules.taskRates().orElse(Map.of()).forEach((function, rate) -> rates.put(function, RateRule.of(rate,
+        schema.map(its -> its.tasks().getOrDefault(function, its.call(function))).orElse(CallSchema.UNTYPED)
+            .parameters())));
     described.requireFitForActors(name);
     List<String> internal = rules.internal().orElse(List.of());
     HostedClass.requireFitAsInternal(name, internal);

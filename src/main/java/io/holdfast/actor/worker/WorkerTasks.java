@@ -3,6 +3,7 @@ package io.holdfast.actor.worker;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.TaskCode;
 import io.holdfast.actor.code.TaskRun;
+import io.holdfast.actor.rate.RateRule;
 import io.holdfast.actor.store.TaskTerms;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
@@ -22,6 +23,7 @@ import io.holdfast.types.pool.TaskError;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -40,11 +42,13 @@ final class WorkerTasks extends TaskCode {
 
   private final String type;
   private final String function;
+  private final RateRule withoutRate;
 
   WorkerTasks(String type, String function, int atOnce) {
     super(ActorRules.nameOfTasks(type, function), atOnce);
     this.type = type;
     this.function = function;
+    withoutRate = RateRule.none(name);
   }
 
   @Override
@@ -56,6 +60,23 @@ final class WorkerTasks extends TaskCode {
   }
 
   @Override
+  public RateRule rate(String operation, ActorClasses classes) {
+    return classes.find(type) instanceof WorkerClass code ? code.rates.getOrDefault(function, withoutRate)
+        : withoutRate;
+  }
+
+  @Override
+  protected boolean declaresRate(ActorClasses classes) {
+    return rate(RUN, classes).isDeclared();
+  }
+
+  @Override
+  public HoldfastException throttled(String message) {
+    return new Failed("Throttled", message, List.of(message), "", null, List.of(), // libraries use that name, too
+        DictValue.of("__class__", "holdfast.actors.tasks.Throttled"));
+  }
+
+  @Override
   protected String timeoutOption() {
     return "@holdfast.task(timeout=…)";
   }
@@ -63,7 +84,8 @@ final class WorkerTasks extends TaskCode {
   @Override
   protected void begin(TaskRun run) {
     AttemptOfTask attempt = new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
-        Optional.of(run.losses()), run.takerOfResult());
+        Optional.of(run.losses()), run.takerOfResult(),
+        Optional.of(true).filter(known -> rate(RUN, run.classes()) != withoutRate));
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
     offer(run, attempt, function, what -> offerUnderFormerName(run, attempt,
@@ -119,6 +141,8 @@ final class WorkerTasks extends TaskCode {
     boolean isFinal = verdict.isFinal().orElse(false);
     if (error.type().equals(ActorTurn.TOO_LONG)) {
       run.tookTooLong();
+    } else if (!isFinal && verdict.throttled().orElse(false)) {
+      run.throttled(WorkerTurn.errorOf(error, verdict), verdict.pauseMs().orElse(0L));
     } else if (!isFinal && verdict.pauseMs().isPresent()) {
       run.retryAfter(WorkerTurn.errorOf(error, verdict), verdict.pauseMs().get());
     } else {

@@ -198,9 +198,10 @@ public final class TopCommand implements CliCommand {
   }
 
   private static void printTasks(PrintStream out, List<ActorUse> types) {
-    TextTable tasks = new TextTable("TASKS", Column.ACTOR_TYPE, "RUNNING", "WAITING", "RETRYING", "FAILED ATTEMPTS");
+    TextTable tasks = new TextTable("TASKS", Column.ACTOR_TYPE, "RUNNING", "WAITING", "RETRYING", "FAILED ATTEMPTS",
+        "RATE-LIMITED");
     types.forEach(type -> type.tasks().forEach(use -> tasks.add(use.name(), type.type(), use.running(), use.waiting(),
-        use.retrying(), use.failedAttempts())));
+        use.retrying(), use.failedAttempts(), use.rateLimited().orElse(0L))));
     tasks.print(out);
     types.forEach(type -> type.tasks().forEach(use -> use.lastError().ifPresent(error ->
         out.println(TextTable.plain("Latest failure, " + Ages.text(error.agoMs()) + " ago: " + error.text())))));

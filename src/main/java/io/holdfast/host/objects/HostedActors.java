@@ -6,6 +6,7 @@ import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.BatchConverter;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.outbox.MessageRelay;
+import io.holdfast.actor.rate.Pacer;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.store.ReplayedActors;
@@ -28,6 +29,7 @@ import io.holdfast.model.Names;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.CallMeter;
+import io.holdfast.object.Clock;
 import io.holdfast.object.Loop;
 import io.holdfast.object.ObjectLimits;
 import io.holdfast.object.ObjectType;
@@ -71,6 +73,7 @@ public final class HostedActors {
   private final Migrations migrations;
   private final PauseRegistry pauses;
   private final BatchConverter converter;
+  private final Pacer pacer;
   private final Supplier<Routes> router;
 
   public HostedActors(Vertx vertx, ObjectVerticle.ObjectServices services, LocalObjects objects, Directory directory,
@@ -87,6 +90,7 @@ public final class HostedActors {
     converter = new ClusterConverter(classes, directory, clock, this::route);
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
     catalog = new ClassCatalog(classes, offered, directory, clock);
+    pacer = new ClusterPacer(directory, clock);
   }
 
   public SchemaRegistry schemas() {
@@ -317,6 +321,11 @@ public final class HostedActors {
     @Override
     public Pauses pauses() {
       return pauses.current();
+    }
+
+    @Override
+    public Pacer pacer(Clock clock) {
+      return pacer;
     }
 
     @Override

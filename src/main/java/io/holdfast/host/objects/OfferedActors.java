@@ -79,8 +79,9 @@ public final class OfferedActors {
         throw new TooLarge("workers have offered " + MOST_TYPES + " types of actors, the limit; remove unused ones "
             + "with 'holdfast call " + NAME + " pop TYPE'");
       }
-      return call("", "create", Value.of("dict"), Value.of(NAME)).compose(made -> call(NAME, "update", types))
-          .compose(stored -> read());
+      return call("", "create", Value.of("dict"), Value.of(NAME))
+          .compose(made -> hasRead ? Future.<Void>succeededFuture() : read())
+          .compose(known -> call(NAME, "update", classes.withKnownRates(types))).compose(stored -> read());
     }).compose(known -> clock.atMost(LONGEST_TELLING_MS,
         Future.join(schemas.exchange(), Future.join(directory.otherNodes().stream().map(this::tell).toList()))));
   }

@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
@@ -85,6 +87,25 @@ public final class ParameterNames {
     }
     List<Value> names = last(stored);
     return names != null && names.size() == stored.size() - 1 ? names : null;
+  }
+
+  /**
+   * Finds the stored argument of a parameter that has had these names.
+   *
+   * @param position counts only if the call was stored without names; -1 for none
+   */
+  public static Optional<Value> find(Value args, List<Value> names, int position) {
+    List<Value> items = Objects.requireNonNullElse(itemsOf(args), List.of());
+    List<Value> stored = items.isEmpty() ? null : namesIn(items.get(items.size() - 1));
+    for (Value name : names) {
+      int index = stored == null ? position : stored.indexOf(name);
+      if (args instanceof DictValue named && named.entries().containsKey(name)) {
+        return Optional.of(named.entries().get(name));
+      } else if (index >= 0 && index < items.size() - (stored == null ? 0 : 1)) {
+        return Optional.of(items.get(index));
+      }
+    }
+    return Optional.empty();
   }
 
   public static Arguments strip(Arguments stored) {

@@ -28,10 +28,6 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact> implements SharedLimiter {
-  private static final long HIGHEST_LIMIT = 1_000_000_000;
-  private static final long LONGEST_MS = 30L * 24 * 60 * 60 * 1000;
-  private static final int PORTIONS = 100;
-
   sealed interface LimiterFact permits Taken, Returned {
   }
 
@@ -53,15 +49,9 @@ public final class LimiterObject extends BuiltInObject<LimiterObject.LimiterFact
   private final WaitLine waiting = openWhile(() -> true); // each caller has a condition of its own
 
   LimiterObject(@Changeable long limit, @Changeable @Default("1000") long perMs) {
-    if (limit < 1 || limit > HIGHEST_LIMIT) {
-      throw new BadArguments("'limit' is 1 to " + HIGHEST_LIMIT + " permits, not " + limit);
-    }
-    if (perMs < 1 || perMs > LONGEST_MS) {
-      throw new BadArguments("'per_ms' is 1 to " + LONGEST_MS + " milliseconds, not " + perMs);
-    }
     this.limit = limit;
     this.perMs = perMs;
-    portionMs = Math.max(1, perMs / PORTIONS);
+    portionMs = Math.max(1, (long) new Rate(limit, perMs).portionMs());
     tellsUse();
   }
 

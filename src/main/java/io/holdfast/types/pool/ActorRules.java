@@ -10,9 +10,11 @@ import io.holdfast.schema.IndexSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -28,13 +30,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param taskTerms by function; workers before version 0.5 tell none
  * @param schema the document of a {@link ClassSchema}; empty for workers of version 0.4, and if it is too large
  * @param fingerprint a hash of its code, which stays the same through a restart; empty if it is not known
+ * @param taskRates by function; workers before version 0.7 tell none
  */
 @ApiStatus.Internal
 public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     @AbsentIfEmpty Optional<List<String>> internal, @AbsentIfEmpty Optional<Map<String, Integer>> tasks,
     @AbsentIfEmpty Optional<String> changesTo, @AbsentIfEmpty Optional<StateOutline> state,
     @AbsentIfEmpty Optional<Map<String, OfferedTerms>> taskTerms, @AbsentIfEmpty Optional<Value> schema,
-    @AbsentIfEmpty Optional<Long> fingerprint) {
+    @AbsentIfEmpty Optional<Long> fingerprint, @AbsentIfEmpty Optional<Map<String, OfferedRate>> taskRates) {
   /** The highest limit for the tasks of one name. */
   public static final int MOST_AT_ONCE = 2_000;
   /** Of a worker that tells none. */
@@ -65,7 +68,7 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
   /** Without anything else. */
   public ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs) {
     this(handlesRefusals, timeLimitMs, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Parses the schema, or makes one of the outline. Empty unless its workers check mended states. */
@@ -80,6 +83,27 @@ public record ActorRules(boolean handlesRefusals, Optional<Long> timeLimitMs,
     } catch (IllegalArgumentException unfit) {
       throw new BadArguments(unfit.getMessage());
     }
+  }
+
+  /**
+   * Returns the next description of this class, with these rates for the tasks of which it tells none. So a worker
+   * cannot lift a rate by being too old for rates, or by lacking the function.
+   */
+  public Value keepRatesIn(Value described) {
+    if (taskRates.isEmpty() || !(described instanceof DictValue offer && offer.get(KEY) instanceof DictValue rules)) {
+      return described;
+    }
+    ActorRules next = in(offer).orElseThrow();
+    Map<String, OfferedRate> rates = new TreeMap<>(taskRates.get());
+    rates.keySet().retainAll(next.tasks.orElse(Map.of()).keySet());
+    next.taskRates.ifPresent(rates::putAll);
+    return with(offer, KEY, with(rules, "task_rates", JavaValues.toValue(rates)));
+  }
+
+  private static DictValue with(DictValue dict, String key, Value value) {
+    Map<Value, Value> entries = new LinkedHashMap<>(dict.entries());
+    entries.put(Value.of(key), value);
+    return new DictValue(entries);
   }
 
   /** What hosts call the tasks of a function. Each type has its own, so they need no permission besides its offer. */

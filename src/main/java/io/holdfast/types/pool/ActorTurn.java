@@ -60,10 +60,12 @@ public record ActorTurn(String type, String key, String method, long version, Di
    * @param token by which its reports find it. Absent if a host is too old for reports and for named pauses
    * @param losses how many workers were lost while they ran this task
    * @param then the continuation that takes the result
+   * @param paced true if the hosts know the {@link OfferedRate} of its function
    */
   @ApiStatus.Internal
   public record AttemptOfTask(String id, int number, boolean wantsResult, @AbsentIfEmpty Optional<Long> token,
-      @AbsentIfEmpty Optional<Integer> losses, @AbsentIfEmpty Optional<String> then) {
+      @AbsentIfEmpty Optional<Integer> losses, @AbsentIfEmpty Optional<String> then,
+      @AbsentIfEmpty Optional<Boolean> paced) {
   }
 
   /**

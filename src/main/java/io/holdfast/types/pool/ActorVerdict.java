@@ -16,19 +16,20 @@ import org.jetbrains.annotations.ApiStatus;
  * @param pauseMs before the next attempt of the task
  * @param attributes those of the exception that are plain data. Nobody opens the pickle of a user's exception
  * @param fingerprint of the code that has raised the error, unless its class names that error as a refusal
+ * @param throttled true if the pause is that of a rate limit, and the attempt does not count
  */
 @ApiStatus.Internal
 public record ActorVerdict(@AbsentIfEmpty Optional<String> unfit, @AbsentIfEmpty Optional<String> code,
     @AbsentIfEmpty Optional<String> type, @AbsentIfEmpty Optional<Boolean> isFinal,
     @AbsentIfEmpty Optional<Long> pauseMs, @AbsentIfEmpty Optional<DictValue> attributes,
-    @AbsentIfEmpty Optional<Long> fingerprint) {
+    @AbsentIfEmpty Optional<Long> fingerprint, @AbsentIfEmpty Optional<Boolean> throttled) {
   public static final String CALL = "call";
   public static final String ACTOR = "actor";
   public static final String TYPE = "type";
 
   public static ActorVerdict declining(String what) {
     return new ActorVerdict(Optional.of(what), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   public boolean declines(String what) {

@@ -143,7 +143,7 @@ final class Workforce {
       entry.put(Value.of(ActorRules.KEY), JavaValues.toValue(new ActorRules(rules.handlesRefusals(),
           rules.timeLimitMs(), Optional.of(List.copyOf(internal)).filter(names -> !names.isEmpty()),
           Optional.of(tasks).filter(names -> !names.isEmpty()), rules.changesTo(), rules.state(),
-          rules.taskTerms(), rules.schema(), rules.fingerprint())));
+          rules.taskTerms(), rules.schema(), rules.fingerprint(), rules.taskRates())));
     }
     return DictValue.of(type, new DictValue(entry));
   }

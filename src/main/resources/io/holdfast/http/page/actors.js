@@ -11,10 +11,12 @@ function Note({ label, event: { text } }) {
   return html`<tr class="remark"><td colspan="6"><b>${label}</b> <bdi>${plain(text)}</bdi></td></tr>`;
 }
 
-function Tasks({ use: { name, running, waiting, retrying, failed_attempts: failed, last_error: error } }) {
+function Tasks({ use }) {
+  const { name, running, waiting, retrying, rate_limited: limited, failed_attempts: failed, last_error: error } = use;
   return html`
     <tr class="remark tasks"><td colspan="6"><b>Tasks of <${Name} text=${name} />:</b> ${number(running)} running,
       ${' '}${number(waiting)} waiting, ${number(retrying)} retrying,${' '}
+      ${limited > 0 && `${number(limited)} rate-limited, `}
       <span class=${failed && retrying ? 'alarm' : ''}>${counted(failed, 'failed attempt', 'failed attempts')}</span>
       ${error && html`<br />Latest failure, ${duration(error.ago_ms)} ago: <bdi>${plain(error.text)}</bdi>`}</td></tr>`;
 }

@@ -114,6 +114,8 @@ class MessageTest {
         session.settle(id, operation, calls[])
         session.settle-here(id, operation, calls[])
         session.settle-in(id, operation, calls[])
+        tasks.pace(all[(step, key, amount, ageMs, throttledMs, rate(limit, perMs))]) [(slots, waitMs, refusedForMs)]
+        tasks.throttled(group)
         """.replace("CLIENT", "(name, language, address, oneTask)")
         .replace("SESSION", "(id, secret, leaseMs, user, connections, client(name, language, address, oneTask))")
         .lines().toList());
