@@ -5,6 +5,7 @@ import io.holdfast.actor.run.ActorTable;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.backup.BackupReports;
+import io.holdfast.host.backup.Backups;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.cluster.ClusterDirectory;
 import io.holdfast.host.cluster.LocalParts;
@@ -30,10 +31,19 @@ import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
+import io.holdfast.host.routing.ClassService;
+import io.holdfast.host.routing.ClusterService;
 import io.holdfast.host.routing.Erasures;
+import io.holdfast.host.routing.HistoryService;
 import io.holdfast.host.routing.HostService;
+import io.holdfast.host.routing.MonitorService;
+import io.holdfast.host.routing.ObjectService;
 import io.holdfast.host.routing.ObjectsAddress;
+import io.holdfast.host.routing.PauseService;
+import io.holdfast.host.routing.ReadService;
+import io.holdfast.host.routing.RepairService;
 import io.holdfast.host.routing.Router;
+import io.holdfast.host.routing.StateService;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
 import io.holdfast.journal.Journal;
@@ -126,7 +136,7 @@ public final class Host implements Shareable {
   private final Promise<Host> ready = Promise.promise();
   private final Promise<Void> joined = Promise.promise();
   private final KnownTypes types;
-  private final HostService service;
+  private final ObjectService service;
   private final Directory directory;
   private final LocalObjects objects;
   private final HostedActors actors;
@@ -206,10 +216,20 @@ public final class Host implements Shareable {
     overview = new HostOverview(vertx, clock, options, directory, inUse, objects, actors, sessions,
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
-    service = new HostService(options, types, objects, actors, directory, platform::newId, standIns,
-        () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size())), overview, clock,
-        new Erasures(directory, partitions, overview::cluster, clock, platform::newId), archives);
-    router = new Router(objects, actors, directory, service, sessions, ledgers, audit);
+    service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock);
+    StateService states = new StateService(actors, directory, clock);
+    ClusterService ofCluster = new ClusterService(directory, overview,
+        new Backups(() -> directory.copy(options.getJournal()), platform::newId, clock), archives);
+    HostService operations = new HostService(service, states, ofCluster,
+        new ReadService(actors, states),
+        new ClassService(actors),
+        new HistoryService(actors, directory),
+        new RepairService(actors, directory),
+        new PauseService(actors, overview),
+        new Erasures(directory, partitions, ofCluster, clock, platform::newId),
+        new MonitorService(options, objects, directory, overview,
+            () -> actors.countedIn(metrics.stats(directory.nodeId(), sessions.size()))));
+    router = new Router(objects, actors, directory, service, operations, sessions, ledgers, audit);
     address = new ObjectsAddress(vertx, router, sessions, clock, directory.nodeId(), !options.isCallsOnly(),
         this::listensHere);
     ofVerticles = new VerticleObjects(vertx, router, objects);
@@ -604,7 +624,7 @@ public final class Host implements Shareable {
 
   /** What is stuck, and why, and what is in use. In a cluster this host asks the others. */
   public Future<Overview> overview() {
-    return service.overview();
+    return overview.overview();
   }
 
   /**

@@ -42,10 +42,10 @@ import java.util.stream.Collectors;
 final class AccessFilter {
   private final Router router;
   private final LocalObjects objects;
-  private final HostService host;
+  private final ObjectService host;
   private final Connections sessions;
 
-  AccessFilter(Router router, LocalObjects objects, HostService host, Connections sessions) {
+  AccessFilter(Router router, LocalObjects objects, ObjectService host, Connections sessions) {
     this.router = router;
     this.objects = objects;
     this.host = host;
@@ -55,7 +55,7 @@ final class AccessFilter {
   void call(Call call, Principal user) {
     Session session = call.caller().session() == null ? null : sessions.find(call.caller().session());
     if (call.target().name().isEmpty()) {
-      router.call(call, new UserService(host.of(call), user, session));
+      router.callHost(call, user, session);
       return;
     }
     // Not in pass(), because a planned call runs in a session that others share. A guard would change the object.

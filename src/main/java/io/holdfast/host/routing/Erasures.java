@@ -1,10 +1,8 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.error.HoldfastException.BadArguments;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.HostOperations.ClusterHost;
-import io.holdfast.host.HostOperations.ClusterStatus;
 import io.holdfast.host.cluster.ClusterControl;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.Scheduler;
@@ -14,6 +12,7 @@ import io.holdfast.host.routing.OwnErasures.Report;
 import io.holdfast.overview.Erasure;
 import io.holdfast.overview.HostErasure;
 import io.holdfast.wire.LruMap;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
@@ -32,31 +31,32 @@ public final class Erasures {
   private static final long LONGEST_ANSWER_MS = 10_000;
 
   private final Messenger messenger;
+  private final ClusterService cluster;
   private final Scheduler clock;
   private final Supplier<String> ids;
   private final Set<String> begun = Collections.synchronizedSet(Collections.newSetFromMap(new LruMap<>(REMEMBERED)));
 
-  /** @param cluster empty if this host is alone */
-  public Erasures(Directory directory, Partitions partitions, Supplier<Optional<ClusterControl>> cluster,
+  public Erasures(Directory directory, Partitions partitions, ClusterService cluster,
       Scheduler clock, Supplier<String> ids) {
     messenger = directory;
+    this.cluster = cluster;
     this.clock = clock;
     this.ids = ids;
-    new OwnErasures(directory, partitions, clock, () -> cluster.get().flatMap(ClusterControl::problem)
+    new OwnErasures(directory, partitions, clock, () -> cluster.overview().cluster().flatMap(ClusterControl::problem)
         .map(problem -> Report.of(HostErasure.FAILED, problem))
         .or(() -> directory.ready().succeeded() ? Optional.empty() // it may not have opened all its copies yet
             : Optional.of(Report.of(HostErasure.AWAY, "it is starting; wait until it is ready"))));
   }
 
-  /** Returns the id of a new erasure. The first {@link #status} begins it. */
-  String newId() {
+  @Needs(Grant.HOST)
+  Future<Erasure> erase(HostCall asked) {
     String id = ids.get();
     begun.add(id);
-    return id;
+    return eraseStatus(asked, id);
   }
 
-  /** @param cluster gives its hosts; not called if this host is alone */
-  Future<Erasure> status(String id, Supplier<Future<ClusterStatus>> cluster) {
+  @Needs(value = Grant.HOST, as = "erase")
+  Future<Erasure> eraseStatus(HostCall asked, String id) {
     if (!begun.contains(id)) {
       throw new BadArguments("this host knows no such erasure: it has restarted since, or another host has begun it; "
           + "begin another one");
@@ -66,12 +66,12 @@ public final class Erasures {
           .map(own -> erasure(id, List.of(own)));
     }
     // During the first round, a host that has answered may get a new copy from one that has not erased it yet.
-    return round(id, cluster).compose(first -> first.over() ? round(id, cluster) : Future.succeededFuture(first));
+    return round(asked, id).compose(first -> first.over() ? round(asked, id) : Future.succeededFuture(first));
   }
 
-  private Future<Erasure> round(String id, Supplier<Future<ClusterStatus>> cluster) {
-    return cluster.get().compose(status -> Future.all(status.hosts().stream().map(host -> ask(id, host)).toList())
-        .map(all -> {
+  private Future<Erasure> round(HostCall asked, String id) {
+    return cluster.clusterStatus(asked).compose(status ->
+        Future.all(status.hosts().stream().map(host -> ask(id, host)).toList()).map(all -> {
           List<HostErasure> hosts = all.list();
           if (!status.available() && hosts.stream().allMatch(host -> host.state().equals(HostErasure.ERASED))) {
             throw new Unavailable("this host may not know all voters now. " + status.summary());
@@ -89,7 +89,7 @@ public final class Erasures {
         : Future.succeededFuture(Report.of(HostErasure.AWAY, "it is not in the cluster now; start it, or remove it "
             + "with 'holdfast cluster remove' and wipe its disk"));
     return clock.atMost(LONGEST_ANSWER_MS, answer).map(over -> answer.succeeded() ? answer.result()
-        : answer.cause() instanceof NoSuchOperation
+        : PeerFeature.ERASURE.isLacking(answer.cause())
             ? Report.of(HostErasure.FAILED, "it runs version " + host.version() + ", which cannot erase; upgrade it")
             : Report.of(HostErasure.AWAY, "it does not answer; check that it runs, and its network"))
         .map(said -> new HostErasure(host.id(), host.address(), said.state(), said.percent(), said.detail(),

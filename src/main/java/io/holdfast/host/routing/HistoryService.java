@@ -4,7 +4,6 @@ import io.holdfast.actor.history.HistoryLimits;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.history.OpenHistories;
 import io.holdfast.error.HoldfastException;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.NodeLink;
@@ -13,20 +12,24 @@ import io.holdfast.host.objects.HostedActors;
 import io.holdfast.journal.Journal;
 import io.holdfast.journal.files.CommittedEntries;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.HistoryPage;
 import io.holdfast.overview.TurnPage;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Reads the history of actors at the leaders of their partitions. Thread-safe. */
-final class HistoryService {
+@ApiStatus.Internal
+public final class HistoryService {
   /** Pages that this host reads, or has yet to. */
   static final int MOST_PAGES = 16;
-  private static final String TOO_OLD =
-      "a leader has an earlier version of Holdfast, which keeps no history; upgrade it";
 
   /** Has a {@link HistoryQuery}, and gives a {@link HistoryPage}. */
   @Message.Topic("actors.history")
@@ -43,29 +46,57 @@ final class HistoryService {
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
 
-  HistoryService(HostedActors actors, Directory directory) {
+  public HistoryService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
     directory.answerAsLeader(ReadHistory.class, partition -> (from, said) -> here(partition, said.query, false));
     directory.answerAsLeader(ReadTurns.class, partition -> (from, said) -> here(partition, said.query, true));
   }
 
-  Future<HistoryPage> changes(HistoryQuery query) {
-    return query.page(directory.layout(), this::changes).map(TurnPage::toChanges);
+  @Needs(Grant.OWN_CHECK)
+  Future<HistoryPage> actorHistory(HostCall asked, List<String> names, long sinceMs, String after, int limit,
+      boolean reverse, boolean values) {
+    return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)
+        .page(directory.layout(), this::changes).map(TurnPage::toChanges);
+  }
+
+  @Needs(Grant.OWN_CHECK)
+  Future<TurnPage> actorTurns(HostCall asked, List<String> names, long sinceMs, String after, int limit,
+      boolean reverse, boolean values) {
+    return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)
+        .page(directory.layout(), this::turns);
+  }
+
+  /** As a search, a history never looks at other actors. */
+  private static List<String> watched(HostCall asked, List<String> actors) {
+    return actors.stream().map(HistoryQuery::pattern).flatMap(pattern -> {
+      if (asked.isTrusted()) {
+        return Stream.of(pattern);
+      }
+      List<String> allowed = !pattern.endsWith("*") ? List.of(asked.watched(pattern)) : StateService.ranges(
+          pattern.substring(0, pattern.length() - 1), asked.user().readable(ActorNames.type(pattern), HostCall.WATCH))
+          .stream().filter(range -> range.equals(HistoryQuery.pattern(range))).toList(); // TYPE/ would mean all
+      if (allowed.isEmpty()) {
+        throw asked.user().denied(pattern, HostCall.WATCH);
+      }
+      return allowed.stream();
+    }).toList();
   }
 
   private Future<TurnPage> changes(int partition, HistoryQuery query) {
-    return directory.askLeader(partition, new ReadHistory(JavaValues.toValue(query))).recover(e -> Future.failedFuture(
-        e instanceof NoSuchOperation ? new Unavailable(TOO_OLD) : HoldfastException.ofCallNotMade(e)))
+    return PeerFeature.HISTORY.required(read(partition, new ReadHistory(JavaValues.toValue(query))))
         .map(page -> TurnPage.of(JavaValues.toJava(page, HistoryPage.class)));
   }
 
   /** A leader of version 0.5 tells only the changes of states and entries. */
-  Future<TurnPage> turns(HistoryQuery query) {
-    return query.page(directory.layout(), (partition, own) ->
-        directory.askLeader(partition, new ReadTurns(JavaValues.toValue(own))).compose(
-            page -> Future.succeededFuture(JavaValues.toJava(page, TurnPage.class)), e -> e instanceof NoSuchOperation
-                ? changes(partition, own) : Future.failedFuture(HoldfastException.ofCallNotMade(e))));
+  private Future<TurnPage> turns(int partition, HistoryQuery query) {
+    return PeerFeature.TURNS.orElse(read(partition, new ReadTurns(JavaValues.toValue(query)))
+        .map(page -> JavaValues.toJava(page, TurnPage.class)), () -> changes(partition, query));
+  }
+
+  private Future<Value> read(int partition, Message<Value> request) {
+    return directory.askLeader(partition, request)
+        .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e)));
   }
 
   private Future<Value> here(int partition, Value asked, boolean showsAll) {

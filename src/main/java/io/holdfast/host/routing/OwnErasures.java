@@ -1,6 +1,5 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Messenger;
@@ -12,6 +11,7 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.snapshot.Eraser;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.overview.HostErasure;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,15 +152,13 @@ final class OwnErasures {
   }
 
   private Future<Eraser.Marked> askFirstMark(int partition) {
-    return messenger.askLeader(partition, new FirstMark()).recover(e -> e instanceof NoSuchOperation
-        ? messenger.askLeader(partition, new Mark(true)).map(index -> new Eraser.Marked(index, null))
-        : Future.failedFuture(e));
+    return PeerFeature.FIRST_MARK.orElse(messenger.askLeader(partition, new FirstMark()),
+        () -> messenger.askLeader(partition, new Mark(true)).map(index -> new Eraser.Marked(index, null)));
   }
 
   private static <T> Future<T> explained(Future<T> ofLeader) {
-    return ofLeader.recover(e -> Future.failedFuture(new Unavailable(
-        e instanceof NoSuchOperation ? "the leader runs a version of Holdfast that cannot erase; upgrade it"
-            : "the leader cannot store an entry: " + e.getMessage())));
+    return ofLeader.recover(e -> Future.failedFuture(PeerFeature.ERASURE.isLacking(e) ? PeerFeature.ERASURE.tooOld()
+        : new Unavailable("the leader cannot store an entry: " + e.getMessage())));
   }
 
   private Report report(Map<Integer, Eraser.Pass> passes) {

@@ -15,12 +15,15 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The operation {@code set_paused}. It refuses a pause that would not hold, such as that of a mistyped name. */
-record PauseService(HostedActors actors, HostOverview overview) {
+@ApiStatus.Internal
+public record PauseService(HostedActors actors, HostOverview overview) {
   private static final int MOST_LISTED = 100;
 
-  Future<List<Pause>> setPaused(String name, boolean paused) {
+  @Needs(Grant.HOST)
+  Future<List<Pause>> setPaused(HostCall asked, String name, boolean paused) {
     if (paused && overview.hasHostWithoutPauses()) {
       throw new Unavailable(PauseRegistry.OLDER_HOSTS);
     }

@@ -8,7 +8,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.host.HostOperations;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.host.objects.LocalObject;
@@ -55,8 +54,10 @@ public final class Router implements Routes {
   private final LocalObjects objects;
   private final HostedActors actors;
   private final Directory directory;
-  private final HostService host;
-  private final HostService hostAlone; // for other nodes
+  private final ObjectService host;
+  private final HostService operations;
+  private final HostCall trusted;
+  private final HostCall hostAlone; // for other nodes
   private final Connections sessions;
   private final Ledgers ledgers;
   private final AccessFilter accessFilter;
@@ -66,8 +67,8 @@ public final class Router implements Routes {
   private volatile boolean parksOutsideCalls;
   private final List<Call> parked = new ArrayList<>(); // guarded by itself
 
-  public Router(LocalObjects objects, HostedActors actors, Directory directory, HostService host,
-      Connections sessions, Ledgers ledgers, AuditLog audit) {
+  public Router(LocalObjects objects, HostedActors actors, Directory directory, ObjectService host,
+      HostService operations, Connections sessions, Ledgers ledgers, AuditLog audit) {
     this.ledgers = ledgers;
     this.audit = audit;
     this.actors = actors;
@@ -75,7 +76,9 @@ public final class Router implements Routes {
     this.objects = objects;
     this.directory = directory;
     this.host = host;
-    hostAlone = host.alone();
+    this.operations = operations;
+    trusted = HostCall.trusted(directory, false);
+    hostAlone = HostCall.trusted(directory, true);
     accessFilter = new AccessFilter(this, objects, host, sessions);
   }
 
@@ -108,9 +111,9 @@ public final class Router implements Routes {
     if (hasMisplacedKey(call)) {
       call.fail(IdempotencyKey.refusalOf(call));
     } else if (isBatch(call)) {
-      atFirstObject(call, batch -> call(batch, host));
+      atFirstObject(call, batch -> call(batch, trusted));
     } else {
-      call(call, host);
+      call(call, trusted);
     }
   }
 
@@ -160,16 +163,20 @@ public final class Router implements Routes {
     return inner;
   }
 
-  /** @param service runs the host's own operations for this caller */
-  void call(Call call, HostOperations service) {
+  /** Routes a user's call of the host itself. {@link HostService} checks the permission. */
+  void callHost(Call call, Principal user, Session session) {
+    call(call, new HostCall(call, user, session, false, directory));
+  }
+
+  private void call(Call call, HostCall asked) {
     sessions.enters(call);
     if (closed || !opened) { // before it is open, the journal may still bring the object back
       call.fail(new Unavailable(call + " did not run: this host " + (closed ? "has stopped, or is stopping"
           : "is starting; try again in a moment")));
     } else if (call.caller().session() != null && partitionOf(call) > 0) { // which trusts this node to know the session
-      ledgers.own().admit(call, () -> routeOnce(call, service));
+      ledgers.own().admit(call, () -> routeOnce(call, asked));
     } else {
-      routeOnce(call, service);
+      routeOnce(call, asked);
     }
   }
 
@@ -177,11 +184,11 @@ public final class Router implements Routes {
     return directory.layout().partitionOf(call.target().name());
   }
 
-  private void routeOnce(Call call, HostOperations service) {
+  private void routeOnce(Call call, HostCall asked) {
     if (call.caller().repeatable() && changesNames(call)) {
-      callOnce(call, service);
+      callOnce(call, asked);
     } else {
-      route(call, service);
+      route(call, asked);
     }
   }
 
@@ -190,15 +197,15 @@ public final class Router implements Routes {
   }
 
   /** No object can remember the calls that make or drop it, so the session remembers them. */
-  private void callOnce(Call call, HostOperations service) {
+  private void callOnce(Call call, HostCall asked) {
     Session session = sessions.borrowFor(call);
     if (session == null) {
-      route(call, service); // is refused there
+      route(call, asked); // is refused there
       return;
     }
     Future<Value> answer;
     try {
-      answer = session.once(call, first -> route(first, service));
+      answer = session.once(call, first -> route(first, asked));
     } catch (HoldfastException refused) {
       call.fail(refused);
       return;
@@ -212,8 +219,8 @@ public final class Router implements Routes {
     }).onFailure(e -> call.fail(Call.errorOf(e)));
   }
 
-  private void route(Call call, HostOperations service) {
-    if (!callHere(call, service)) {
+  private void route(Call call, HostCall asked) {
+    if (!callHere(call, asked)) {
       String name = call.target().name();
       objects.whenGone(name).onSuccess(gone -> directory.call(call))
           .onFailure(e -> call.fail(Missing.of(call.target(), e)));
@@ -232,7 +239,7 @@ public final class Router implements Routes {
     return true;
   }
 
-  private boolean callHere(Call call, HostOperations service) {
+  private boolean callHere(Call call, HostCall asked) {
     if (answersRepeatedDrop(call)) {
       return true;
     }
@@ -246,7 +253,7 @@ public final class Router implements Routes {
       return true;
     }
     if (name.isEmpty()) {
-      HostService.run(call, service, actors().classes());
+      operations.run(asked.of(call), actors().classes());
       return true;
     }
     LocalObject beingMade = objects.entry(name);

@@ -1,5 +1,6 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.KeyRelease;
 import io.holdfast.actor.run.StateSearch;
@@ -35,17 +36,21 @@ import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Clock;
 import io.holdfast.overview.ActorUndo;
+import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
+import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
 import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
+import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.wire.OlderHost;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,20 +61,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Reads, searches and mends the states of actors, wherever they run. A search goes through one partition after the
  * other. Its cursor says where it is, so the host keeps nothing for it, and any host can go on with it. Thread-safe.
  */
-final class StateService {
+@ApiStatus.Internal
+public final class StateService {
   /** Pages that this host reads, or has yet to. */
   static final int MOST_PAGES = 64;
   private static final int READS_THROUGH_FAILOVERS = 3;
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
   private static final int MOST_TYPES = 1_000;
   private static final Pattern CALL_CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
-  private static final Unavailable TOO_OLD = new Unavailable(
-      "a leader has an earlier version of Holdfast, which cannot do this; upgrade it");
 
   /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
   @Message.Topic("actors.states")
@@ -96,7 +101,7 @@ final class StateService {
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
 
-  StateService(HostedActors actors, Directory directory, Clock clock) {
+  public StateService(HostedActors actors, Directory directory, Clock clock) {
     this.actors = actors;
     this.directory = directory;
     sorted = new SortedSearches(actors, directory, clock);
@@ -131,47 +136,56 @@ final class StateService {
         : Future.failedFuture(HoldfastException.ofCallNotMade(e)));
   }
 
-  /** It has the caller's request id, so the actor recognises a repeat. */
-  Future<Void> mend(Call asked, String actor, StateMend mend) {
-    return call(asked, asked.caller(), actor, StateCalls.MEND, mend).mapEmpty();
+  @Needs(Grant.EDIT)
+  Future<Void> mendState(HostCall asked, String actor, long number, List<Value> changes, Optional<DictValue> state,
+      Optional<Long> version, boolean delete) {
+    return once(asked, actor, StateCalls.MEND, new StateMend(number, changes, state, version, delete)).mapEmpty();
   }
 
-  Future<Void> mend(Call asked, String actor, EntryMend mend) {
-    return call(asked, asked.caller(), actor, StateCalls.MEND_ENTRY, mend).mapEmpty();
+  @Needs(value = Grant.EDIT, as = "mend_state")
+  Future<Void> mendEntry(HostCall asked, String actor, long number, String name, Value key, List<Value> changes,
+      Optional<Value> value, Optional<Long> version, boolean delete) {
+    return once(asked, actor, StateCalls.MEND_ENTRY, new EntryMend(number, name, key, changes, value, version, delete))
+        .mapEmpty();
   }
 
-  Future<Long> revert(Call asked, String actor, StateCalls.Revert revert) {
-    return call(asked, asked.caller(), actor, StateCalls.REVERT, revert)
-        .map(number -> JavaValues.toJava(number, Long.class));
+  @Needs(Grant.EDIT)
+  Future<Long> revertActor(HostCall asked, String actor, long number, Optional<PastValue> state,
+      List<ChangedEntries> entries) {
+    return once(asked, actor, StateCalls.REVERT, new StateCalls.Revert(number, state, entries))
+        .map(next -> JavaValues.toJava(next, Long.class));
   }
 
-  /** A leader of version 0.5 gives the error that its own clients get, so that they fall back in the same way. */
-  Future<Long> undo(Call asked, String actor, ActorUndo undo) {
-    return call(asked, asked.caller(), actor, StateCalls.UNDO, undo)
-        .recover(why -> Future.failedFuture(why == TOO_OLD ? new NoSuchOperation(why.getMessage()) : why))
-        .map(number -> JavaValues.toJava(number, Long.class));
+  @Needs(value = Grant.EDIT, as = "revert_actor")
+  Future<Long> undoActor(HostCall asked, String actor, ActorUndo undo) {
+    undo.calledOperations().forEach(each -> asked.require(Grant.ACTOR, each, actor)); // the user gives their arguments
+    return once(asked, actor, StateCalls.UNDO, undo).map(number -> JavaValues.toJava(number, Long.class));
   }
 
-  Future<Void> hold(Call asked, String actor, long ms) {
-    return call(asked, Caller.anonymous(), actor, StateCalls.HOLD, new StateCalls.HoldCalls(ms)).mapEmpty();
+  @Needs(value = Grant.EDIT, as = "revert_actor")
+  Future<Void> holdActor(HostCall asked, String actor, long timeMs) {
+    return call(asked.call(), Caller.anonymous(), actor, StateCalls.HOLD, new StateCalls.HoldCalls(timeMs)).mapEmpty();
   }
 
   /** One key is freed once, by the caller's request id: a second time might free the key of its repeat. */
-  Future<FreedKeys> free(Call asked, String pattern, FreeKeys keys) {
+  @Needs(Grant.OWN_CHECK)
+  Future<FreedKeys> freeKeys(HostCall asked, String names, Optional<String> key, String user, boolean failed,
+      Optional<String> error, boolean undone, boolean dryRun, String after) {
+    String pattern = HistoryQuery.pattern(names);
+    asked.require(Grant.ACTOR, "free_keys", pattern); // no name has a star, so only a grant for all of them covers one
+    FreeKeys keys = new FreeKeys(key, user, failed, error, undone, dryRun, after);
     boolean isOne = !pattern.endsWith("*");
     if (keys.key().isPresent() ? !isOne || keys.failed() || keys.undone() || keys.error().isPresent()
         : !keys.user().isEmpty() || !keys.failed() && (!keys.undone() || keys.error().isPresent())) {
       throw new BadArguments("give one actor with a 'key' and its 'user'; or else 'undone', or 'failed' with or "
           + "without an 'error'");
     } else if (isOne) {
-      return call(asked, asked.caller(), pattern, StateCalls.FREE_KEYS, keys)
-          .map(said -> JavaValues.toJava(said, FreedKeys.class));
+      return once(asked, pattern, StateCalls.FREE_KEYS, keys).map(said -> JavaValues.toJava(said, FreedKeys.class));
     }
     Matcher cursor = cursor(CALL_CURSOR, keys.after());
     int partition = Integer.parseInt(cursor.group(1));
-    return directory.askLeader(partition, new FreeKeysOf(pattern.substring(0, pattern.length() - 1),
-        JavaValues.toValue(keys.after(cursor.group(2)))))
-        .recover(e -> Future.failedFuture(e instanceof NoSuchOperation ? TOO_OLD : e)).map(said -> {
+    return PeerFeature.FREE_KEYS.required(directory.askLeader(partition, new FreeKeysOf(
+        pattern.substring(0, pattern.length() - 1), JavaValues.toValue(keys.after(cursor.group(2)))))).map(said -> {
           FreedKeys step = JavaValues.toJava(said, FreedKeys.class);
           return new FreedKeys(step.counts(), next(partition, step.next()));
         });
@@ -184,16 +198,21 @@ final class StateService {
   }
 
   /** A repeat does no harm, so it has no request id, and the actor keeps no answer for it. */
-  Future<MigrationStep> migrate(Call asked, String actor, Migrate step) {
-    return call(asked, Caller.anonymous(), actor, StateCalls.MIGRATE, step)
+  @Needs(value = Grant.EDIT_TYPE, as = "begin_migration")
+  Future<MigrationStep> migrateActor(HostCall asked, String actor, long version, Optional<Value> after) {
+    return call(asked.call(), Caller.anonymous(), actor, StateCalls.MIGRATE, new Migrate(version, after))
         .map(done -> JavaValues.toJava(done, MigrationStep.class));
   }
 
-  /** A leader of version 0.5 gives the error that its own clients get, so that a rollback need not wait for it. */
-  Future<MigrationTrial> tryMigration(Call asked, String actor, Migrate step) {
-    return call(asked, Caller.anonymous(), actor, StateCalls.TRY_MIGRATION, step)
-        .recover(why -> Future.failedFuture(why == TOO_OLD ? new NoSuchOperation(why.getMessage()) : why))
+  @Needs(value = Grant.EDIT_TYPE, as = "begin_migration")
+  Future<MigrationTrial> tryMigration(HostCall asked, String actor, long version, Optional<Value> after) {
+    return call(asked.call(), Caller.anonymous(), actor, StateCalls.TRY_MIGRATION, new Migrate(version, after))
         .map(done -> JavaValues.toJava(done, MigrationTrial.class));
+  }
+
+  /** It has the caller's request id, so the actor recognises a repeat. */
+  private Future<Value> once(HostCall asked, String actor, String operation, Record argument) {
+    return call(asked.call(), asked.call().caller(), actor, operation, argument);
   }
 
   private Future<Value> call(Call asked, Caller caller, String actor, String operation, Record argument) {
@@ -203,7 +222,10 @@ final class StateService {
         Arguments.positional(JavaValues.toValue(argument)), caller, asked.deadlineMs(), null, asked.origin(),
         asked.data().trace()));
     actors.route(call);
-    return call.answer().recover(e -> Future.failedFuture(e instanceof NoSuchOperation no ? lacks(actor, no) : e));
+    PeerFeature feature = operation.equals(StateCalls.UNDO) ? PeerFeature.UNDO
+        : operation.equals(StateCalls.TRY_MIGRATION) ? PeerFeature.MIGRATION_TRIALS : PeerFeature.STATES;
+    return feature.required(call.answer()
+        .recover(e -> Future.failedFuture(e instanceof NoSuchOperation no ? lacks(actor, no) : e)));
   }
 
   /** The error is about the type of the object. Only that of an actor is also the beginning of its name. */
@@ -211,7 +233,7 @@ final class StateService {
     String type = ActorNames.type(actor);
     boolean isActor = OlderHost.isAbout(operation, type) && (actors.reserves(actor)
         || BuiltInTypes.all().stream().noneMatch(builtIn -> builtIn.name().equals(type)));
-    return isActor && !directory.isAlone() ? TOO_OLD
+    return isActor && !directory.isAlone() ? operation
         : new WrongType("'" + actor + "' is an object, but no actor; read it with its own operations");
   }
 
@@ -263,8 +285,8 @@ final class StateService {
     boolean isLast = partition == directory.partitions() - 1 || !directory.layout().spreadsActor(asked.type() + "/");
     Value query = JavaValues.toValue(new StateQuery(asked.type(), asked.names(), asked.where(), asked.after(),
         asked.limit(), asked.checks(), isLast));
-    return askLeader(partition, query, reader).recover(e -> Future.failedFuture(
-        e instanceof NoSuchOperation ? TOO_OLD : HoldfastException.ofCallNotMade(e))).compose(said -> {
+    return PeerFeature.STATES.required(askLeader(partition, query, reader))
+        .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e))).compose(said -> {
           FoundStates found = JavaValues.toJava(said, FoundStates.class);
           StatePage page = found.page();
           if (page.next().isPresent() || isLast) {
@@ -281,12 +303,14 @@ final class StateService {
   private Future<Value> askLeader(int partition, Value query, StateReader reader) {
     return reader == null ? directory.askLeader(partition, new SearchStates(query))
         : directory.askLeader(partition, new SearchStatesAs(query, JavaValues.toValue(reader))).recover(why ->
-            why instanceof NoSuchOperation && reader.fields().isPresent() ? askLeader(partition, query, null)
-                : Future.failedFuture(why));
+            PeerFeature.READER_VERSIONS.isLacking(why) && reader.fields().isPresent()
+                ? askLeader(partition, query, null) : Future.failedFuture(why));
   }
 
-  /** Returns a page of the calls that actors have stored for these types. */
-  Future<StoredCallPage> calls(List<String> types, String after, int limit) {
+  /** It shows the arguments of every sender, so the permission to read the host's metrics is not enough. */
+  @Needs(Grant.HOST)
+  Future<StoredCallPage> storedCalls(HostCall asked, List<String> types, String after, int limit) {
+    HostService.requireLimit(limit);
     if (types.isEmpty() || types.size() > MOST_TYPES
         || types.stream().anyMatch(type -> type == null || type.length() > Names.MAX_LENGTH || type.contains("/"))) {
       throw new BadArguments("'types' takes 1 to " + MOST_TYPES + " names of types, without a slash");
@@ -294,12 +318,10 @@ final class StateService {
     Matcher cursor = cursor(CALL_CURSOR, after);
     int partition = Integer.parseInt(cursor.group(1));
     Value query = JavaValues.toValue(new CallQuery(Set.copyOf(types), cursor.group(2), limit));
-    return directory.askLeader(partition, new SearchCalls(query)).recover(e -> Future.failedFuture(
-        e instanceof NoSuchOperation ? new NoSuchOperation("a leader is too old to list stored calls; upgrade it")
-            : HoldfastException.ofCallNotMade(e))).map(said -> {
-              StoredCallPage page = JavaValues.toJava(said, StoredCallPage.class);
-              return new StoredCallPage(page.calls(), next(partition, page.next()));
-            });
+    return PeerFeature.STORED_CALLS.required(directory.askLeader(partition, new SearchCalls(query)))
+        .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e)))
+        .map(said -> JavaValues.toJava(said, StoredCallPage.class))
+        .map(page -> new StoredCallPage(page.calls(), next(partition, page.next())));
   }
 
   private Matcher cursor(Pattern form, String after) {

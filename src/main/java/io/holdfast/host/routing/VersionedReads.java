@@ -1,7 +1,5 @@
 package io.holdfast.host.routing;
 
-import io.holdfast.actor.code.ValueBatch;
-import io.holdfast.actor.code.ValueBatch.VersionedValue;
 import io.holdfast.actor.state.StateFilter;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.TooLarge;
@@ -13,7 +11,6 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
 import io.holdfast.overview.StateReader;
-import io.holdfast.overview.StoredState;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.ListValue;
@@ -23,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The host's {@code read_as} and {@code matching_states}, for one call. */
 final class VersionedReads {
@@ -51,8 +49,9 @@ final class VersionedReads {
     this.reader = reader;
   }
 
-  /** The host and the search check the caller's permissions. */
-  Future<Value> read(String name, Value arguments, HostOperations host, PermittedSearches searches) {
+  /** The reads check the caller's permissions. */
+  Future<Value> read(String name, Value arguments, Function<Object[], Future<?>> ofActor,
+      PermittedSearches searches) {
     if (name == null || !READS.contains(name)) {
       throw new BadArguments("'operation' is one of " + String.join(", ", READS) + "; call any other directly");
     }
@@ -62,12 +61,7 @@ final class VersionedReads {
     if (name.endsWith("_states")) {
       return search(operation, given, searches);
     }
-    Future<Value> stored;
-    try {
-      stored = ((Future<?>) operation.run(host, Arguments.of(arguments))).map(operation::resultValue);
-    } catch (Throwable refused) {
-      return Future.failedFuture(refused);
-    }
+    Future<Value> stored = ofActor.apply(given).map(operation::resultValue);
     String type = ActorNames.type(actor);
     boolean follows = Arguments.of(arguments).size() == given.length; // it has given a wait
     return stored.compose(answer -> name.equals("actor_entries")
@@ -116,18 +110,5 @@ final class VersionedReads {
       StateFilter filter = new StateFilter(where, versions, true, false);
       return states.stream().map(each -> filter.matchesUpgraded(each.version(), (DictValue) each.value())).toList();
     });
-  }
-
-  /** The host's {@code convert_states}. */
-  static Future<List<Value>> converted(HostedActors actors, List<StoredState> states, long version) {
-    if (states.size() > MOST_STATES || states.stream().anyMatch(each -> each == null || each.state().isEmpty())
-        || states.stream().map(each -> HostService.typeOfActor(each.actor())).distinct().count() != 1) {
-      throw new BadArguments("'states' has 1 to " + MOST_STATES + " states of actors of one type; pass each as "
-          + "actor_state gives it");
-    }
-    return actors.convert(new ValueBatch(ActorNames.type(states.get(0).actor()), Optional.empty(), version,
-        states.stream().map(each -> new VersionedValue(ActorNames.key(each.actor()), each.version(),
-            each.state().get())).toList()))
-        .map(all -> all.stream().map(each -> each.value().orElse(Value.none())).toList());
   }
 }

@@ -6,19 +6,23 @@ import io.holdfast.host.link.Message;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.model.JavaValues;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.MessagePage;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus;
 
-/** Merges what the leaders of all partitions list of failed and waiting messages. Thread-safe. */
-final class FailedListing {
+/** Lists, retries and discards the failed and waiting messages of actors, and aborts operations. Thread-safe. */
+@ApiStatus.Internal
+public final class RepairService {
   record Query(String prefix, String after, int limit) {
   }
 
@@ -34,15 +38,38 @@ final class FailedListing {
   private final HostedActors actors;
   private final Directory directory;
 
-  FailedListing(HostedActors actors, Directory directory) {
+  public RepairService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
     directory.answer(ListFailed.class,
         (from, said) -> here(JavaValues.toJava(said.query, Query.class)).map(JavaValues::toValue));
   }
 
+  @Needs(Grant.ACTOR)
+  Future<Integer> retryMessages(HostCall asked, String actor, String id) {
+    return asked.atLeader(actors, actor, table -> new ActorRepair(table).retry(actor, id));
+  }
+
+  @Needs(Grant.ACTOR)
+  Future<Integer> discardMessages(HostCall asked, String actor, String id, boolean waiting) {
+    return asked.atLeader(actors, actor, table -> new ActorRepair(table).discard(actor, id, waiting));
+  }
+
+  @Needs(Grant.ACTOR)
+  Future<Optional<String>> abortOperation(HostCall asked, String actor) {
+    return asked.atLeader(actors, actor, table -> new ActorRepair(table).abort(actor));
+  }
+
+  @Needs(Grant.OWN_CHECK)
+  Future<MessagePage> failedMessages(HostCall asked, String prefix, String after, int limit) {
+    HostService.requireLimit(limit);
+    return everywhere(new Query(prefix, after, limit)).map(page -> new MessagePage(page.messages().stream()
+        .filter(each -> asked.user().may(each.actor(), ActorNames.type(each.actor()), "failed_messages", true))
+        .toList(), page.next()));
+  }
+
   /** A page without a partition would look complete, so it fails then. */
-  Future<MessagePage> everywhere(Query query) {
+  private Future<MessagePage> everywhere(Query query) {
     return here(query).compose(own -> {
       List<Future<Part>> parts = new ArrayList<>(List.of(Future.succeededFuture(own)));
       if (own.partitions.size() < directory.layout().count()) {
