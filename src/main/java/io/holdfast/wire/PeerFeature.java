@@ -19,8 +19,13 @@ import org.jetbrains.annotations.ApiStatus;
 public enum PeerFeature {
   ERASURE(5, "erase its files", Unavailable::new),
   HISTORY(5, "keep a history", Unavailable::new),
+  MIGRATIONS(5, "migrate", Unavailable::new),
   STORED_CALLS(5, "list stored calls", NoSuchOperation::new),
   STATES(6, "read or edit actors in this way", Unavailable::new),
+  CODE_ADMISSION(6, "check new code against a rollback", Unavailable::new),
+  WATERMARKS(6, "say which answers it still needs", Unavailable::new),
+  PAUSES(6, "pause work", Unavailable::new),
+  TASK_RATES(6, "limit the rate of tasks", Unavailable::new),
   FIRST_MARK(6, "mark where an erasure begins", Unavailable::new),
   FREE_KEYS(6, "free idempotency keys", Unavailable::new),
   MIGRATION_TRIALS(6, "try a migration", NoSuchOperation::new),

@@ -12,6 +12,7 @@ import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.write.ReplicatedLog.Voter;
 import io.holdfast.overview.Overview.Reason;
 import io.holdfast.overview.Overview.Stuck;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,9 +101,9 @@ public final class ClusterControl {
     return peers.self().address();
   }
 
-  /** Whether another host that may have objects is too old for this protocol. */
-  public boolean hasHostBefore(int protocol) {
-    return !peers.those(peer -> peer.objects() && peer.protocol() < protocol).isEmpty();
+  /** Whether another host that may have objects is too old for this feature. */
+  public boolean hasHostWithout(PeerFeature feature) {
+    return !peers.those(peer -> peer.objects() && !feature.isIn(peer.protocol())).isEmpty();
   }
 
   /** Whether another host admits users. */

@@ -17,7 +17,6 @@ import io.holdfast.host.session.ClientInfo;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Session;
 import io.holdfast.journal.DiskHealth;
-import io.holdfast.journal.format.Pauses;
 import io.holdfast.model.ClientId;
 import io.holdfast.model.RecordShape;
 import io.holdfast.object.Clock;
@@ -37,6 +36,7 @@ import io.holdfast.overview.Pause;
 import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -321,7 +321,7 @@ public final class HostOverview {
 
   /** Such a host can even join during a pause, if it has no log. */
   public boolean hasHostWithoutPauses() {
-    return cluster().filter(cluster -> cluster.hasHostBefore(Pauses.PROTOCOL)).isPresent();
+    return cluster().filter(cluster -> cluster.hasHostWithout(PeerFeature.PAUSES)).isPresent();
   }
 
   /** Which objects these nodes cannot run for want of the right class. None of a node that does not say. */

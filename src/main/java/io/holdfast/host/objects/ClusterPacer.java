@@ -2,9 +2,9 @@ package io.holdfast.host.objects;
 
 import io.holdfast.actor.rate.LocalPacer;
 import io.holdfast.actor.rate.Pacer;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -62,9 +62,8 @@ final class ClusterPacer extends Pacer {
     List<Unsent> batch = Stream.generate(unsent::remove).limit(Math.min(unsent.size(), LARGEST_BATCH)).toList();
     PaceRequests requests = new PaceRequests(batch.stream().map(Unsent::request).toList());
     underWay++;
-    clock.here(directory.askLeader(0, requests))
-        // A leader of version 0.6 keeps no paces. A rate for each host is then better than none.
-        .recover(why -> why instanceof NoSuchOperation ? answerHere(requests) : Future.failedFuture(why))
+    // A leader of version 0.6 keeps no paces. A rate for each host is then better than none.
+    PeerFeature.TASK_RATES.orElse(clock.here(directory.askLeader(0, requests)), () -> answerHere(requests))
         .onComplete(done -> {
           underWay--;
           for (int i = 0; i < batch.size(); i++) {

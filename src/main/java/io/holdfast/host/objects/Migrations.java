@@ -7,12 +7,12 @@ import io.holdfast.actor.state.ActorMigration;
 import io.holdfast.actor.worker.WorkerClass;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Message;
 import io.holdfast.host.link.Scheduler;
 import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.model.Call;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,8 +88,7 @@ public final class Migrations {
     if (to.orElse(1L) < 1) {
       throw new BadArguments("versions start at 1; leave 'to' out for the version of the class");
     }
-    return directory.askLeader(0, new BeginMigration(type, to.orElse(0L))).recover(why -> Future.failedFuture(
-        why instanceof NoSuchOperation ? new Unavailable("the leader is too old to migrate; upgrade all hosts") : why));
+    return PeerFeature.MIGRATIONS.required(directory.askLeader(0, new BeginMigration(type, to.orElse(0L))));
   }
 
   private Future<Long> decide(String type, long to) {
@@ -124,7 +123,7 @@ public final class Migrations {
     return clock.ask(() -> directory.askLeader(0, new AdmitCode(type, fingerprint))).transform(answer -> {
       if (answer.succeeded()) {
         schemas.adopt(answer.result());
-      } else if (!(answer.cause() instanceof NoSuchOperation)) { // a leader of version 0.5 admits all
+      } else if (!PeerFeature.CODE_ADMISSION.isLacking(answer.cause())) { // a leader of version 0.5 admits all
         return Future.failedFuture(new Unavailable("the call had no effect, because this host cannot learn whether the "
             + "rollback of " + type + " goes on (" + answer.cause().getMessage() + "); try again in a moment"));
       }

@@ -2,7 +2,6 @@ package io.holdfast.host.session;
 
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Denied;
-import io.holdfast.error.HoldfastException.NoSuchOperation;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.link.Messenger;
 import io.holdfast.host.link.NodeCall;
@@ -23,6 +22,7 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.object.BusCall;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.value.Value;
+import io.holdfast.wire.PeerFeature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -331,7 +331,7 @@ public final class Ledger implements SessionLedger {
     return Future.all(IntStream.range(0, messenger.partitions()).filter(other -> other != partition)
         .mapToObj(other -> messenger.askLeader(other, new SessionMessages.AskOutboxFloor()).compose(
             messages -> keepDelivered(new Sender.OtherOutbox(other), messages).map(isAll -> isAll ? null : other),
-            e -> e instanceof NoSuchOperation ? Future.succeededFuture() : Future.failedFuture(new Unavailable(
+            e -> PeerFeature.WATERMARKS.isLacking(e) ? Future.succeededFuture() : Future.failedFuture(new Unavailable(
                 "partition " + other + " has not said which answers it still needs: " + e.getMessage()))))
         .toList()).map(all -> all.<Integer>list().stream().filter(Objects::nonNull).toList());
   }
