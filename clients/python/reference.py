@@ -160,6 +160,12 @@ def fields(kind: Class) -> str:
                      if isinstance(node, ast.AnnAssign) and not code(node.target).startswith("_"))
 
 
+def used_by_tools() -> List[str]:
+    """The operations of the host that ``operations.md`` lists apart."""
+    listed = PAGE.with_name("operations.md").read_text(encoding="utf-8").split("### Used by Holdfast's tools")[1]
+    return re.findall(r"^\| `(\w+)\(", listed, re.MULTILINE)
+
+
 def section(kind: Class) -> Iterator[str]:
     """What the class inherits from one with a section of its own is left to that section."""
     parent = next((each for each in ancestors(kind)[1:] if each in DOCUMENTED), None)
@@ -171,7 +177,12 @@ def section(kind: Class) -> Iterator[str]:
     if fields(kind):
         yield "Fields: %s." % fields(kind)
     constructor = [member(methods(own)["__init__"], title(kind))] if kind in CONSTRUCTED else []
-    yield from table_of([*constructor, *public(own).values()])
+    members = public(own)
+    of_tools = [members.pop(name) for name in used_by_tools()] if kind is _operations.HostOperations else []
+    yield from table_of([*constructor, *members.values()])
+    if of_tools:
+        yield "Holdfast's commands and this package call the following operations for you:"
+        yield from table_of(of_tools)
     special = [name for name in methods(own) if name.startswith("__") and name not in ("__init__", "__reduce__")]
     if special:
         yield "Special methods: %s." % ", ".join("`%s`" % name for name in special)

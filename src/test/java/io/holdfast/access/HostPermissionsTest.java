@@ -1,9 +1,12 @@
 package io.holdfast.access;
 
 import static io.holdfast.kit.Await.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.host.HostOperations;
+import io.holdfast.host.routing.ClassService;
+import io.holdfast.host.routing.HostService;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.GeneratedFile;
 import io.holdfast.kit.HostPerClass;
@@ -17,6 +20,7 @@ import io.holdfast.model.TypeModel;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -59,6 +63,18 @@ class HostPermissionsTest extends HostPerClass {
           Value.list(SAMPLES.get("reader"), Value.of(read), sample(HOST.operation(read))));
     }
     GeneratedFile.check(Path.of("src/test/resources/host-permissions.txt"), table.toString(), getClass());
+  }
+
+  @Test
+  void anOperationWithoutADeclaredPermissionKeepsAHostFromStarting() {
+    record Unmarked() {
+      Future<List<String>> reload() {
+        return Future.succeededFuture(List.of());
+      }
+    }
+    assertThatThrownBy(() -> new HostService(new Unmarked())).hasMessageContainingAll("reload", "@Needs");
+    assertThatThrownBy(() -> new HostService(new ClassService(null), new ClassService(null)))
+        .hasMessageContaining("only once");
   }
 
   private static Value sample(OperationModel operation) {

@@ -11,6 +11,7 @@ import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** {@code docs/operations.md}, written from the declarations. */
@@ -54,6 +55,10 @@ final class OperationsPage {
 
       """;
 
+  private static final Set<String> FOR_TOOLS = Set.of("backup", "backup_read", "backup_report", "backup_forget",
+      "cluster_time", "begin_migration", "migrate_actor", "try_migration", "stored_calls", "undo_actor", "hold_actor",
+      "convert_states", "read_as", "matching_states", "require_reading");
+
   private OperationsPage() {
   }
 
@@ -70,13 +75,16 @@ final class OperationsPage {
     for (ObjectType type : types) {
       section(page, type.name(), type.model());
       options(page, type.options());
-      operations(page, type.model());
+      operations(page, type.model().operations());
     }
     section(page, "Every object", ObjectOperations.MODEL);
-    operations(page, ObjectOperations.MODEL);
+    operations(page, ObjectOperations.MODEL.operations());
     section(page, "The host", host);
     page.append("Send these calls to `holdfast.objects`, without the name of an object.\n\n");
-    operations(page, host);
+    operations(page, host.operations().stream().filter(each -> !FOR_TOOLS.contains(each.name())).toList());
+    page.append("\n### Used by Holdfast's tools\n\nThe [commands](commands.md) and the client libraries call these "
+        + "operations for you. A program that calls them directly keeps working in later versions.\n\n");
+    operations(page, FOR_TOOLS.stream().sorted().map(host::operation).toList());
     return page.append("\n<!-- written by OperationsPageTest from the declarations -->\n").toString();
   }
 
@@ -112,9 +120,9 @@ final class OperationsPage {
     page.append("\n");
   }
 
-  private static void operations(StringBuilder page, TypeModel model) {
+  private static void operations(StringBuilder page, Iterable<OperationModel> operations) {
     page.append("| operation | | Python | what it does |\n|---|---|---|---|\n");
-    for (OperationModel operation : model.operations()) {
+    for (OperationModel operation : operations) {
       page.append("| ").append(code(signature(operation))).append(" | ").append(flags(operation)).append(" | ")
           .append(operation.python().stream().map(OperationsPage::code).collect(Collectors.joining(" ")))
           .append(" | ").append(cell(operation.doc())).append(" |\n");
