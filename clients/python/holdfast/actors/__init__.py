@@ -27,6 +27,7 @@ from .paths import indexes_in
 from .refusals import Refusals, refusals_of
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
+from .unchanged import unchanged_in
 from .uses import Use, require_called, use_of_attribute, use_of_result
 
 A = TypeVar("A", bound="Actor")
@@ -193,7 +194,9 @@ class Actor:
     With `time_limit=30`, a method that a worker has run for so many seconds fails with Timeout. With
     `changes_to="cart-changes"`, each change of a state is put into that queue. A strict class can have
     `indexes=[("customer", "placed")]`, which make searches fast. With `refusals=[SoldOut]`, the repeat of a call with
-    an idempotency key gets only these exceptions again; any other leaves the key free."""
+    an idempotency key gets only these exceptions again; any other leaves the key free. With
+    `unchanged_fields=["customer", "placed"]`, conversions must keep these fields, and their indexes also serve earlier
+    versions."""
 
     _type: ClassVar[str] = ""  # empty for a base of other classes
     _version: ClassVar[int] = 1
@@ -202,6 +205,7 @@ class Actor:
     _holdfast_limit_ms: ClassVar[Optional[int]] = None
     _holdfast_changes_to: ClassVar[Optional[str]] = None
     _holdfast_indexes: ClassVar[List[List[str]]] = []
+    _holdfast_unchanged: ClassVar[Dict[str, int]] = {}
     _holdfast_refusals: ClassVar[Optional[Refusals]] = None
     _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
@@ -210,16 +214,19 @@ class Actor:
                           changes_to: Optional[str] = None, strict: Optional[bool] = None,
                           indexes: Optional[Sequence[Sequence[str]]] = None,
                           refusals: Union[Type[BaseException], Sequence[Type[BaseException]], None] = None,
+                          unchanged_fields: Union[Sequence[str], Dict[str, int], None] = None,
                           **others: Any) -> None:
         given: Dict[str, Any] = {"time_limit": time_limit, "changes_to": changes_to, "strict": strict,
-                                 "indexes": indexes, "refusals": refusals}
+                                 "indexes": indexes, "refusals": refusals, "unchanged_fields": unchanged_fields}
         theirs = keywords_of(cls.__mro__[cls.__mro__.index(Actor) + 1:], given)
         super().__init_subclass__(**others, **theirs)
-        time_limit, changes_to, strict, indexes, refusals = (None if name in theirs else each
-                                                             for name, each in given.items())
+        time_limit, changes_to, strict, indexes, refusals, unchanged_fields = (
+            None if name in theirs else each for name, each in given.items())
         cls._holdfast_refusals = refusals_of(cls, refusals)
         if indexes is not None:
             cls._holdfast_indexes = indexes_in(cls.__name__, indexes)
+        if unchanged_fields is not None:
+            cls._holdfast_unchanged = unchanged_in(cls.__name__, unchanged_fields)
         if strict is not None:
             if not isinstance(strict, bool):
                 raise TypeError("%s has strict=%r; use True or False" % (cls.__name__, strict))

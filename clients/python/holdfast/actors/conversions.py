@@ -7,6 +7,7 @@ from .data.reading import Reader, reason
 from .entries import declared, has_downgrade
 from .round_trips import earlier_entry, earlier_state
 from .turns import Unfit, load
+from .unchanged import require_kept, unchanged_parts
 
 CONVERT = "$convert"  # the method by which the host asks for that
 
@@ -27,12 +28,15 @@ def converted(kind: Any, least_version: int, batch: Dict[str, Any], others: Othe
 
 def _state(reader: Reader, stored: Dict[str, Any], version: int) -> Any:
     kind = reader.kind
+    unchanged = unchanged_parts(kind, stored["value"], stored["version"], version)
     state = load(object.__new__(kind), stored["version"], stored["value"], reader)
     if version == kind._version:
         return state
     if not has_downgrade(kind):
         raise TypeError("%s has no downgrade" % kind.__name__)
-    return earlier_state(kind, version, state)
+    earlier = earlier_state(kind, version, state)
+    require_kept(kind, unchanged, earlier)
+    return earlier
 
 
 def _entry(name: str, reader: Reader, stored: Dict[str, Any], version: int) -> Any:

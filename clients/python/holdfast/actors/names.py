@@ -28,6 +28,6 @@ def keywords_of(bases: Sequence[Any], given: Dict[str, Any]) -> Dict[str, Any]:
     hooks = [base.__init_subclass__ for base in bases if base is not object and "__init_subclass__" in vars(base)]
     names = {name for hook in hooks for name in signature_of(hook).parameters}
     # A base that takes such a common name out of its **keywords has got it in every release, and must keep it.
-    names |= {name for name in ("indexes", "refusals") for hook in hooks
+    names |= {name for name in ("indexes", "refusals", "unchanged_fields") for hook in hooks
               if hasattr(hook, "__code__") and name in hook.__code__.co_consts}
     return {name: value for name, value in given.items() if name in names and value is not None}

@@ -86,11 +86,11 @@ def indexes_in(owner: str, given: Any) -> List[List[str]]:
 def check_indexes(kind: Any) -> None:
     """Runs when a class is deployed, because its annotations may name classes that are defined after it."""
     for index in kind._holdfast_indexes:
-        for problem in filter(None, (_problem_of(kind, path) for path in index)):
+        for problem in filter(None, (problem_of(kind, path) for path in index)):
             raise TypeError("%s cannot have the index (%s): %s" % (kind.__name__, ", ".join(index), problem))
 
 
-def _problem_of(kind: Any, path: str) -> Optional[str]:
+def problem_of(kind: Any, path: str) -> Optional[str]:
     if not rules_of(kind).is_strict:
         return "only a strict class can have indexes; add strict=True"
     if path.startswith("-") or path.endswith("?"):

@@ -9,6 +9,7 @@ from .data.state_forms import exact
 from .entries import declared, has_downgrade
 from .entries.entry_forms import EntryForm
 from .turns import load, unknown_in
+from .unchanged import require_kept, unchanged_parts
 
 
 def downgrades(kind: Any) -> bool:
@@ -34,6 +35,7 @@ def earlier_entry(form: EntryForm, version: int, data: Any) -> Any:
 def trip_of_state(kind: Any, version: int, reader: Reader, state: Dict[str, Any]) -> Tuple[Any, Any]:
     """The downgrade of the state, and the upgrade of that."""
     earlier, unknown = earlier_state(kind, version, state), unknown_in(kind, state)
+    require_kept(kind, unchanged_parts(kind, state, kind._version, version), earlier)
     whole = {**earlier, **{name: each for name, each in unknown.items() if name not in earlier}}
     try:
         return whole, load(object.__new__(kind), version, copy.deepcopy(whole), reader)

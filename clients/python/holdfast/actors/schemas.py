@@ -36,6 +36,7 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
             "entries": {name: nodes.of(shape_of(form.values)) for name, form in declared(kind).items()},
             "entries_as_stored": [name for name, form in declared(kind).items() if form.upgrade is None],
             **({"indexes": kind._holdfast_indexes} if kind._holdfast_indexes else {}),
+            **({"unchanged_fields": kind._holdfast_unchanged} if kind._holdfast_unchanged else {}),
             "operations": operations,
             "tasks": {each.name: nodes.of_method(Method(each.function, each.name, formerly=former_names(each)))
                       for each in tasks},
@@ -44,7 +45,9 @@ def schema_of(kind: Any, tasks: Iterable[Task[Any, Any]] = ()) -> Schema:
 
 def schema_of_state(kind: Any) -> Schema:
     nodes = _Nodes()
-    return {"state": nodes.of_record(state_shape(kind)), "$defs": nodes.definitions()}
+    unchanged = {"version": kind._version, "strict": rules_of(kind).is_strict,
+                 "unchanged_fields": kind._holdfast_unchanged} if kind._holdfast_unchanged else {}
+    return {**unchanged, "state": nodes.of_record(state_shape(kind)), "$defs": nodes.definitions()}
 
 
 def is_within_limits(schema: Schema) -> bool:

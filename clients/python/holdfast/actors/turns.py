@@ -33,6 +33,7 @@ from .paths import check_indexes
 from .schemas import DEEPEST, MOST_BYTES, is_within_limits, outline_of, schema_of
 from .tasks import Task
 from .unawaited import Unawaited, require_awaited
+from .unchanged import check_unchanged, require_kept, unchanged_parts
 from .version_marks import check_marks
 
 T = TypeVar("T")
@@ -68,6 +69,7 @@ def described(kind: Type[Actor], tasks: Iterable[Task[Any, Any]] = ()) -> Dict[s
     declared(kind)
     check_marks(kind)
     check_indexes(kind)
+    check_unchanged(kind)
     require_readable(kind, _initial(kind))
     tasks = list(tasks)
     schema = schema_of(kind, tasks)
@@ -317,12 +319,16 @@ def load(actor: Actor, version: int, state: Dict[str, Any], reader: Optional[Rea
             raise TypeError("this one has version %d" % actor._version)
         is_old = 0 < version < actor._version
         if is_old:
+            unchanged = unchanged_parts(type(actor), state, version, actor._version)
             state = convert_with_notes(lambda old: actor.upgrade(version, old), state)
         read = restore(actor, state, reader, is_old)
         values = values_of(actor)  # a property may give other values than it has got
         known = {name: data for name, data in read.verbatim.items() if may_share and values[name] is read.values[name]
                  and not hasattr(type(getattr(type(actor), name, None)), "__set__")}
-        return {**written(type(actor), values, known), **read.unknown}
+        state = {**written(type(actor), values, known), **read.unknown}
+        if is_old:
+            require_kept(type(actor), unchanged, state)
+        return state
     except Exception as error:  # whatever upgrade() does
         raise Unfit("a class of %s that can take its state of version %d (%s)"
                     % (actor._type, version, reason(error))) from error

@@ -38,6 +38,7 @@ public final class ClassSchema {
   private final Map<String, CallSchema> operations;
   private final Map<String, CallSchema> tasks;
   private volatile List<IndexSchema> indexes; // null until they are needed
+  private volatile UnchangedPaths unchanged; // likewise
 
   private ClassSchema(DictValue document) {
     this.document = document;
@@ -92,7 +93,7 @@ public final class ClassSchema {
     Map<Value, Value> part = new LinkedHashMap<>(TypeParser.dict(document).entries());
     Map<Value, Value> definitions = TypeParser.dict(part.remove(Value.of("$defs"))).entries();
     (withState ? Stream.of("tasks", "x-claims")
-        : Stream.of("tasks", "x-claims", "state", "entries", "entries_as_stored", "indexes"))
+        : Stream.of("tasks", "x-claims", "state", "entries", "entries_as_stored", "indexes", "unchanged_fields"))
         .map(Value::of).forEach(part::remove);
     Map<Value, Value> calls = new LinkedHashMap<>(TypeParser.dict(part.get(Value.of("operations"))).entries());
     calls.keySet().retainAll(operations.stream().map(Value::of).collect(Collectors.toSet()));
@@ -103,7 +104,7 @@ public final class ClassSchema {
 
   /** Whether the other schema says the same, and perhaps more about entries. */
   public boolean isCompletedBy(ClassSchema other) {
-    return Stream.of("version", "state", "operations", "tasks", "indexes")
+    return Stream.of("version", "state", "operations", "tasks", "indexes", "unchanged_fields")
         .allMatch(part -> Objects.equals(document.get(part), other.document.get(part)))
         && TypeParser.dict(other.document.get("$defs")).entries().entrySet()
             .containsAll(TypeParser.dict(document.get("$defs")).entries().entrySet());
@@ -144,6 +145,23 @@ public final class ClassSchema {
 
   public Type state() {
     return state;
+  }
+
+  /** Returns the schema with these unchanged paths, each with its first version. {@link #withIndexes} checks them. */
+  public ClassSchema withUnchanged(Map<String, Long> since) {
+    Map<Value, Value> parts = new LinkedHashMap<>(document.entries());
+    parts.put(Value.of("unchanged_fields"), Value.from(since));
+    return since.isEmpty() ? this : parse(new DictValue(parts));
+  }
+
+  /** Has none if one is malformed, because a host of version 0.6 has taken such a class unchecked. */
+  public UnchangedPaths unchanged() {
+    try {
+      unchanged = unchanged != null ? unchanged : UnchangedPaths.of(this);
+    } catch (IllegalArgumentException malformed) {
+      unchanged = UnchangedPaths.NONE;
+    }
+    return unchanged;
   }
 
   /** Returns the schema with these indexes. Throws as {@link IndexSchema#allOf}. */

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -34,12 +35,13 @@ public final class IndexSchema {
   private static final int FINGERPRINT_LETTERS = 8;
 
   private final long version;
+  private final long since;
   private final Type state;
   private final List<String> paths;
   private final List<List<Field>> columns;
   private final String fingerprint;
 
-  private IndexSchema(ClassSchema schema, List<String> paths) {
+  IndexSchema(ClassSchema schema, List<String> paths, ToLongFunction<List<Field>> unchangedSince) {
     this.paths = paths;
     version = schema.version();
     state = schema.state();
@@ -51,7 +53,9 @@ public final class IndexSchema {
     if (paths.isEmpty() || paths.size() > MOST_PATHS || Set.copyOf(columns).size() < paths.size()) {
       throw refusal("must have 1 to " + MOST_PATHS + " different paths; correct it");
     }
-    UUID hash = UUID.nameUUIDFromBytes((version + columns.stream().map(this::describe).toList().toString())
+    since = Math.min(version, columns.stream().mapToLong(unchangedSince).max().orElseThrow());
+    String versions = (since < version ? since + "-" : "") + version;
+    UUID hash = UUID.nameUUIDFromBytes((versions + columns.stream().map(each -> describe(each, state)).toList())
         .getBytes(StandardCharsets.UTF_8));
     fingerprint = Base64.getUrlEncoder().encodeToString(ByteBuffer.allocate(Long.BYTES)
         .putLong(hash.getMostSignificantBits()).array()).substring(0, FINGERPRINT_LETTERS);
@@ -65,9 +69,9 @@ public final class IndexSchema {
       throw new IllegalArgumentException("a class has at most " + MOST + " indexes, each a list of paths; leave the "
           + "others out");
     }
-    return all.items().stream()
-        .map(each -> new IndexSchema(schema, ((ListValue) each).items().stream().map(ValueParts::text).toList()))
-        .toList();
+    UnchangedPaths unchanged = UnchangedPaths.of(schema);
+    return all.items().stream().map(each -> new IndexSchema(schema,
+        ((ListValue) each).items().stream().map(ValueParts::text).toList(), unchanged::since)).toList();
   }
 
   private List<Field> column(String path) {
@@ -97,12 +101,18 @@ public final class IndexSchema {
         + why);
   }
 
-  private String describe(List<Field> column) {
+  /** Whether the paths of two versions give the same keys, whatever other fields their records have. */
+  static boolean areAlike(List<Field> one, List<Field> other) {
+    return describe(one, null).equals(describe(other, null));
+  }
+
+  /** With the type of the state, it includes the neighbours of a field that may be omitted. */
+  private static String describe(List<Field> column, Type state) {
     List<Object> all = new ArrayList<>();
     Type type = state;
     for (Field field : column) {
       all.add(Arrays.asList(field.name(), field.formerly(), field.otherNames(), textOf(field.absent()),
-          textOf(field.omitted()), field.mayBeOmitted() ? type.fields().names() : null));
+          textOf(field.omitted()), field.mayBeOmitted() && state != null ? type.fields().names() : null));
       type = field.type().core();
     }
     return all.toString() + (type instanceof Constants constants ? List.of(textOf(Value.list(constants.values())),
@@ -123,6 +133,31 @@ public final class IndexSchema {
     return columns;
   }
 
+  /** The earliest version whose states have keys. */
+  long since() {
+    return since;
+  }
+
+  /** Whether a state that has keys still has them after a conversion. */
+  boolean isKept(long storedVersion, DictValue stored, DictValue converted) {
+    String keys = keysOf(storedVersion, stored);
+    return keys.equals(UNDECIDED) || keys.equals(keysOf(version, converted))
+        || columns.stream().noneMatch(column -> isStored(column, stored) || isStored(column, converted));
+  }
+
+  /** Only the upgrade knows what becomes of a field that an earlier state lacks. */
+  private boolean decides(List<Field> column, long storedVersion, DictValue stored) {
+    return storedVersion == version || since <= storedVersion && storedVersion < version && isStored(column, stored);
+  }
+
+  private static boolean isStored(List<Field> column, Value state) {
+    Value part = state;
+    for (Field field : column) {
+      part = part instanceof DictValue record ? record.entries().get(field.name()) : part;
+    }
+    return part != null;
+  }
+
   /** Changes with all that gives the keys their meaning, and with nothing else. Its length is fixed. */
   public String fingerprint() {
     return fingerprint;
@@ -132,7 +167,7 @@ public final class IndexSchema {
   public String keysOf(long storedVersion, DictValue stored) {
     String keys = "";
     for (List<Field> column : columns) {
-      String key = storedVersion == version ? keyOf(column, stored) : null;
+      String key = decides(column, storedVersion, stored) ? keyOf(column, stored) : null;
       if (key == null) {
         return UNDECIDED;
       }

@@ -1,7 +1,6 @@
 package io.holdfast.actor.java;
 
 import io.holdfast.actor.Actor;
-import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.code.ActorSite;
 import io.holdfast.actor.code.EntryForm;
@@ -47,27 +46,29 @@ final class Downgrader {
 
   final long version;
   private final Actor<?> actor;
+  private final JavaActorClass type;
   private final StateModel form;
   private final ActorSite home;
   private boolean hasDrifted;
 
-  private Downgrader(long version, Actor<?> actor, StateModel form, ActorSite home) {
+  private Downgrader(long version, Actor<?> actor, JavaActorClass type, ActorSite home) {
     this.version = version;
     this.actor = actor;
-    this.form = form;
+    this.type = type;
+    form = type.state;
     this.home = home;
   }
 
   /** Returns null if the instance stores its own version now. */
-  static Downgrader of(Actor<?> actor, StateModel form, ActorSite home) {
+  static Downgrader of(Actor<?> actor, JavaActorClass type, ActorSite home) {
     long version = home.classes().storedVersion(home.actorClass().name());
-    return version > 0 && home.classes().admitted(home.actorClass()).succeeded() ? to(version, actor, form, home)
+    return version > 0 && home.classes().admitted(home.actorClass()).succeeded() ? to(version, actor, type, home)
         : null;
   }
 
   /** Returns null if the instance has no downgrade to that version. */
-  static Downgrader to(long version, Actor<?> actor, StateModel form, ActorSite home) {
-    return actor instanceof Downgrade<?> && version < form.version() ? new Downgrader(version, actor, form, home)
+  static Downgrader to(long version, Actor<?> actor, JavaActorClass type, ActorSite home) {
+    return actor instanceof Downgrade<?> && version < type.state.version() ? new Downgrader(version, actor, type, home)
         : null;
   }
 
@@ -93,26 +94,27 @@ final class Downgrader {
     Map<Value, Value> unknown = new LinkedHashMap<>(whole.state().state().entries());
     unknown.keySet().removeAll(own.parts().entries().keySet());
     return convert("the state", own.state(), state -> {
-      Trip<KeptComponents> trip = tripOfState(version, actor, form, home.knownSchemas(), state, unknown);
+      Trip<KeptComponents> trip = tripOfState(version, actor, type, home.knownSchemas(), state, unknown);
       StateMending.requireStorable(home, trip.result.state());
       return trip;
     }, state -> form.write(() -> state).parts());
   }
 
   @SuppressWarnings("unchecked") // with another record than its state, it throws a ClassCastException
-  static Trip<KeptComponents> tripOfState(long version, Actor<?> actor, StateModel form, List<ClassSchema> known,
+  static Trip<KeptComponents> tripOfState(long version, Actor<?> actor, JavaActorClass type, List<ClassSchema> known,
       Object state, Map<Value, Value> unknown) {
+    DictValue before = (DictValue) type.state.partsOf(state); // now, because a downgrade may change its argument
     Object earlier = ((Downgrade<Record>) actor).downgrade(version, (Record) state);
     Written record = earlier instanceof Record ? OF_RECORD.get(earlier.getClass()).write(() -> earlier) : null;
     DictValue parts = record != null ? record.parts() : partsOf(earlier);
+    type.unchanged().requireKept(type.state.version(), before, version, () -> parts);
     Map<Value, Value> all = new LinkedHashMap<>(parts.entries());
     unknown.forEach(all::putIfAbsent);
     StateSet stored = new StateSet(version, new DictValue(all));
     SortedParts sorted = record == null ? SortedParts.NONE : record.sorted();
     try {
-      Object[] back = new Object[1];
-      form.read(version, stored.state(), sorted, known, ActorAccess.upgradeOf(actor), read -> back[0] = read);
-      return new Trip<>(new KeptComponents(stored, sorted), stored.state(), back[0]);
+      Object back = type.readRecord(actor, stored, sorted, known);
+      return new Trip<>(new KeptComponents(stored, sorted), stored.state(), back);
     } catch (Unavailable unfit) {
       throw new IllegalStateException("upgrade() cannot read what downgrade() has returned: "
           + unfit.getMessage().replace("the kept state", "a state"), unfit);

@@ -7,6 +7,7 @@ import io.holdfast.actor.ActorAccess;
 import io.holdfast.actor.Downgrade;
 import io.holdfast.actor.Index;
 import io.holdfast.actor.TimeLimit;
+import io.holdfast.actor.UnchangedFields;
 import io.holdfast.actor.code.ActorClass;
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.code.ActorCode;
@@ -39,6 +40,7 @@ import io.holdfast.object.Failures;
 import io.holdfast.object.ObjectType;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Strictness;
+import io.holdfast.schema.UnchangedPaths;
 import io.holdfast.schema.Warnings;
 import io.holdfast.types.pool.ActorRules;
 import io.vertx.core.Future;
@@ -50,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -124,6 +127,7 @@ public final class JavaActorClass implements ActorClass {
     ClassSchema described = schemas.ofActor(type.model(), state,
         entries.values().stream().collect(Collectors.toMap(EntryForm::name, each -> each.values().type())),
         entries.values().stream().filter(each -> each.upgrade() == null).map(EntryForm::name).sorted().toList())
+        .withUnchanged(unchangedSince())
         .withIndexes(Stream.of(type.model().declaration(), state.type())
             .flatMap(each -> Stream.of(each.getAnnotationsByType(Index.class))).map(each -> List.of(each.value()))
             .distinct().toList());
@@ -133,6 +137,18 @@ public final class JavaActorClass implements ActorClass {
           .forEach(findings -> VersionMarks.report(findings, state.strictness()));
     }
     return described;
+  }
+
+  private Map<String, Long> unchangedSince() {
+    Map<String, Long> since = new TreeMap<>();
+    Stream.of(type.model().declaration(), state.type())
+        .flatMap(each -> Stream.of(each.getAnnotationsByType(UnchangedFields.class)))
+        .forEach(mark -> Stream.of(mark.value()).forEach(path -> since.merge(path, mark.since(), Math::max)));
+    return since;
+  }
+
+  UnchangedPaths unchanged() {
+    return schema.unchanged();
   }
 
   /** It has the entries once an instance has declared them. */
@@ -254,9 +270,17 @@ public final class JavaActorClass implements ActorClass {
 
   /** Reads a stored state, through the upgrade of this instance if it is old. */
   Written read(Actor<?> actor, StateSet stored, SortedParts sorted, List<ClassSchema> known) {
+    Object record = readRecord(actor, stored, sorted, known);
+    return state.write(() -> record);
+  }
+
+  Object readRecord(Actor<?> actor, StateSet stored, SortedParts sorted, List<ClassSchema> known) {
     Object[] record = new Object[1];
-    state.read(stored.version(), stored.state(), sorted, known, ActorAccess.upgradeOf(actor), read -> record[0] = read);
-    return state.write(() -> record[0]);
+    state.read(stored.version(), stored.state(), sorted, known, ActorAccess.upgradeOf(actor), read -> {
+      unchanged().requireKept(stored.version(), stored.state(), state.version(), () -> state.partsOf(read));
+      record[0] = read;
+    });
+    return record[0];
   }
 
   /** Throws what the factory throws. */

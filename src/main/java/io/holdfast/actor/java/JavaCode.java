@@ -118,7 +118,7 @@ final class JavaCode implements ActorCode, ActorScope {
   public Future<StoredValues> convert(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
     Future<?> admitted = actor instanceof Downgrade<?> ? home.classes().admitted(type) : Future.succeededFuture();
-    return admitted.succeeded() ? convert(actor, Downgrader.of(actor, form, home), given, version)
+    return admitted.succeeded() ? convert(actor, Downgrader.of(actor, type, home), given, version)
         : Future.future(known -> admitted.onComplete(over -> home.resume(known::complete))).compose(known -> admitted)
             .compose(known -> convert(given, version, deadlineMs));
   }
@@ -126,7 +126,7 @@ final class JavaCode implements ActorCode, ActorScope {
   @Override
   public Future<List<Trial>> tryMigration(StoredValues given, long version, long deadlineMs) {
     Actor<?> actor = instance(StateCalls.MEND);
-    if (version != form.version() && Downgrader.to(version, actor, form, home) == null) {
+    if (version != form.version() && Downgrader.to(version, actor, type, home) == null) {
       throw new Unavailable(type + " cannot store version " + version + "; deploy the same class on every host");
     }
     Trials trials = new Trials(type, actor, home.knownSchemas(), version);
@@ -316,7 +316,7 @@ final class JavaCode implements ActorCode, ActorScope {
     private List<ActorFact> close() {
       OperationScope scope = open;
       open = null;
-      Downgrader down = Downgrader.of(actor, form, home); // only now, because a migration may have begun meanwhile
+      Downgrader down = Downgrader.of(actor, type, home); // only now, because a migration may have begun meanwhile
       if (down == null) {
         written = scope.storeState(null);
       } else { // nothing is cached, so the next operation sees only what is stored

@@ -8,6 +8,7 @@ import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.code.ValueBatch;
 import io.holdfast.actor.code.ValueBatch.ConvertedValue;
 import io.holdfast.actor.code.ValueBatch.VersionedValue;
+import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.StateModel;
@@ -50,10 +51,14 @@ final class ReadConversion {
   }
 
   private Value state(VersionedValue given) {
-    Object[] state = new Object[1];
-    form.read(given.version(), (DictValue) given.value(), SortedParts.NONE, schemas.of(type.name()),
-        ActorAccess.upgradeOf(actor), read -> state[0] = read);
-    return batch.version() == form.version() ? form.partsOf(state[0]) : Downgrader.partsOf(downgrade(state[0]));
+    StateSet stored = new StateSet(given.version(), (DictValue) given.value());
+    Object state = type.readRecord(actor, stored, SortedParts.NONE, schemas.of(type.name()));
+    if (batch.version() == form.version()) {
+      return form.partsOf(state);
+    }
+    DictValue earlier = Downgrader.partsOf(downgrade(state));
+    type.unchanged().requireKept(stored.version(), stored.state(), batch.version(), () -> earlier);
+    return earlier;
   }
 
   @SuppressWarnings("unchecked") // with another record than its state, it throws a ClassCastException

@@ -110,9 +110,7 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
 
     @Override
     Object read() {
-      Object[] state = new Object[1];
-      type.state.read(its, parts, sorted, known, ActorAccess.upgradeOf(actor), read -> state[0] = read);
-      return state[0];
+      return type.readRecord(actor, new StateSet(its, parts), sorted, known);
     }
 
     @Override
@@ -132,7 +130,7 @@ record Trials(JavaActorClass type, Actor<?> actor, List<ClassSchema> known, long
 
     @Override
     Trip<?> trip(long version, Object state) {
-      return Downgrader.tripOfState(version, actor, type.state, known, state, unknown());
+      return Downgrader.tripOfState(version, actor, type, known, state, unknown());
     }
 
     private Map<Value, Value> unknown() {

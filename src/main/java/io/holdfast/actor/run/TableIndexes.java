@@ -5,6 +5,7 @@ import io.holdfast.actor.search.IndexWalk;
 import io.holdfast.actor.search.IndexWalk.Candidates;
 import io.holdfast.actor.search.MissingIndexes;
 import io.holdfast.actor.state.IndexRange;
+import io.holdfast.actor.state.StateFilter;
 import io.holdfast.actor.store.ActorCounts;
 import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.IndexRows;
@@ -198,6 +199,15 @@ final class TableIndexes {
     ActorCounts counts = table.totals.byType.get(type);
     if (counts != null && counts.actors.get() >= MissingIndexes.LEAST_ACTORS && names.contains(type + "/*")) {
       missing.computeIfAbsent(type, first -> new MissingIndexes()).count(paths.get(), table.firstLoop().nowMs());
+    }
+  }
+
+  /** A step of a search has read its states. */
+  void passed(StateFilter filter) {
+    List<String> paths = filter.undeclaredPaths(MissingIndexes.LEAST_ACROSS_VERSIONS);
+    if (!paths.isEmpty()) {
+      missing.computeIfAbsent(filter.type(), first -> new MissingIndexes())
+          .countAcrossVersions(paths, table.firstLoop().nowMs());
     }
   }
 

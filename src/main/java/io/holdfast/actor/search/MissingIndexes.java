@@ -11,6 +11,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class MissingIndexes {
   /** With fewer actors in a partition, a scan is fast enough. */
   public static final int LEAST_ACTORS = 1_000;
+  /** Fewer, because these states may have to be converted. */
+  public static final int LEAST_ACROSS_VERSIONS = 100;
   private static final int FREQUENT = 10;
   private static final long FORGOTTEN_MS = 600_000;
   private static final int MOST_COUNTED = 32;
@@ -19,25 +21,39 @@ public final class MissingIndexes {
   private record Repeats(long times, long lastMs) {
   }
 
-  private final Map<List<String>, Repeats> byPaths = new LinkedHashMap<>();
+  private final Map<String, Repeats> byAdvice = new LinkedHashMap<>();
 
-  public synchronized void count(List<String> paths, long nowMs) {
+  public void count(List<String> paths, long nowMs) {
+    if (!paths.isEmpty()) {
+      count("Frequent searches read every state. Declare the index (" + String.join(", ", paths) + ") on the class.",
+          nowMs);
+    }
+  }
+
+  /** Takes the paths of an index that serves only the version of its class. */
+  public void countAcrossVersions(List<String> paths, long nowMs) {
+    String quoted = '"' + String.join("\", \"", paths) + '"';
+    count("Frequent searches read many states, because an index does not serve earlier versions. If the conversions "
+        + "keep its fields, declare @UnchangedFields({" + quoted + "}), or in Python unchanged_fields=[" + quoted
+        + "]. Otherwise run 'holdfast migrate', and replace the old readers.", nowMs);
+  }
+
+  private synchronized void count(String advice, long nowMs) {
     forget(nowMs);
-    if (!paths.isEmpty() && (byPaths.size() < MOST_COUNTED || byPaths.containsKey(paths))) {
-      byPaths.merge(paths, new Repeats(1, nowMs), (before, now) -> new Repeats(before.times + 1, nowMs));
+    if (byAdvice.size() < MOST_COUNTED || byAdvice.containsKey(advice)) {
+      byAdvice.merge(advice, new Repeats(1, nowMs), (before, now) -> new Repeats(before.times + 1, nowMs));
     }
   }
 
   private void forget(long nowMs) {
-    byPaths.values().removeIf(each -> nowMs - each.lastMs > FORGOTTEN_MS);
+    byAdvice.values().removeIf(each -> nowMs - each.lastMs > FORGOTTEN_MS);
   }
 
   /** They have no numbers, so that those of all partitions are equal. */
   public synchronized List<String> sentences(long nowMs) {
     forget(nowMs);
-    return byPaths.entrySet().stream().filter(each -> each.getValue().times >= FREQUENT)
+    return byAdvice.entrySet().stream().filter(each -> each.getValue().times >= FREQUENT)
         .sorted(Comparator.comparingLong(each -> -each.getValue().times)).limit(MOST_NAMED)
-        .map(each -> "Frequent searches read every state. Declare the index (" + String.join(", ", each.getKey())
-            + ") on the class.").toList();
+        .map(Map.Entry::getKey).toList();
   }
 }

@@ -94,6 +94,18 @@ public final class ClassView {
     return read;
   }
 
+  /** The fields of the running class that have the values of this path; null unless an index could serve them. */
+  List<Field> columnIn(ClassSchema running, StatePath path) {
+    List<Field> column = running == null ? null : path.columnIn(running.state());
+    if (column == null || schema == running) {
+      return column;
+    }
+    List<Field> own = path.columnIn(schema.state());
+    boolean isSame = own != null && (version < running.version() && running.unchanged().isSame(column, version, own)
+        || version > running.version() && schema.unchanged().isSame(own, running.version(), column));
+    return isSame ? column : null;
+  }
+
   /** Whether no former name or default could change the part. */
   private static boolean isFinal(StatePart part) {
     return part.value() != null && (part.type().core() instanceof Scalar

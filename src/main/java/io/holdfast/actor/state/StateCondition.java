@@ -169,7 +169,7 @@ public final class StateCondition {
 
   /** Returns null unless an index of that class could have its path. */
   List<Field> columnIn(ClassSchema running) {
-    return isAsStored || view.schema != running ? null : path.columnIn(running.state());
+    return isAsStored ? null : view.columnIn(running, path);
   }
 
   /** Returns null unless an index of that class could serve it. */

@@ -44,6 +44,8 @@ public final class StateFilter {
   private final Set<Value> components = new HashSet<>();
   private final Map<Long, Map<StateSet, Sight>> sights = new TreeMap<>(); // of the latest batch, by version
   private boolean convertsAll;
+  private int acrossVersions; // states that were compared while they or the reader were older than the class
+  private long earliest = Long.MAX_VALUE; // of their versions
 
   /** With {@code checks}, it gathers what {@link #requireSensible} needs. Throws if a condition is malformed. */
   public StateFilter(List<Value> where, ReaderVersions versions, boolean hasNotes, boolean checks) {
@@ -79,6 +81,19 @@ public final class StateFilter {
   /** The paths of an index that would serve it; empty if none could. */
   public List<String> idealIndex(boolean sorts) {
     return IndexRange.ideal(bounds(), order(sorts));
+  }
+
+  public String type() {
+    return versions.type;
+  }
+
+  /** If so many states were read across versions: the paths of a fitting index that are not declared as unchanged. */
+  public List<String> undeclaredPaths(int leastStates) {
+    ClassSchema running = versions.running;
+    return acrossVersions < leastStates ? List.of() : running.indexes().stream()
+        .filter(index -> conditions.stream()
+            .anyMatch(each -> index.columns().get(0).equals(each.path.columnIn(running.state()))))
+        .flatMap(index -> running.unchanged().missingFor(index, earliest)).distinct().toList();
   }
 
   private List<KeyBound> bounds() {
@@ -163,6 +178,11 @@ public final class StateFilter {
     StateSet state = !hidesNotes ? stored : withoutNotes(stored.version(), stored.state());
     if (checks && components.size() < MOST_COMPONENTS) {
       components.addAll(state.state().entries().keySet());
+    }
+    long earlier = Math.min(version, stored.version());
+    if (versions.running != null && earlier < versions.running.version()) {
+      acrossVersions++;
+      earliest = Math.min(earliest, earlier);
     }
     boolean matches = true;
     for (int i = 0; i < conditions.size() && (matches || checks); i++) {
