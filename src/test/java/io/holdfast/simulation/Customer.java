@@ -8,6 +8,7 @@ import io.holdfast.actor.Index;
 import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.Strict;
 import io.holdfast.actor.TaskAttempt;
+import io.holdfast.actor.UnchangedFields;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.model.Internal;
@@ -315,6 +316,7 @@ public interface Customer {
   /** Version 2. */
   @Strict
   @StateVersion(2)
+  @UnchangedFields({"note", "bookings"})
   final class InCents extends InEuros implements Downgrade<Sum> {
     public InCents() {
       lines.upgradeWith((version, old) -> Sum.of(old).inCents()).downgradeWith((version, line) -> line.inEuros());

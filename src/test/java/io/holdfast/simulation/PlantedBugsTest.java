@@ -138,7 +138,7 @@ public final class PlantedBugsTest {
     SEARCHES_AN_INDEX_THAT_LAGS(SORTING, "actor.run.TableIndexes",
         "own.hasAny = true;", "", "a sorted page"),
     INDEXES_EUROS_AS_CENTS(SORTING, "schema.IndexSchema",
-        "«storedVersion == version» ?", "true", ""),
+        "return «storedVersion == version» ||", "true", ""),
     REVERTS_WITHOUT_THE_INDEX(EDITS, "actor.run.Commit",
         "home.changed();", "if (!StateCalls.REVERT.equals(operation)) { home.changed(); return; }"
             + "home.cell.count(home.object().summary()); home.cell.shard.weigh(home);"
@@ -154,7 +154,7 @@ public final class PlantedBugsTest {
     FORGETS_THE_KEYS_OF_A_DELETED_ACTOR_ON_DISK(KEYS, "actor.run.ActorSpill",
         "type.hasAnyOnDisk()", "type.onDisk.get() > 0", "is made again"),
     TRUSTS_THE_INDEX_FOR_AN_EARLIER_VERSION(VERSIONS, "schema.IndexSchema",
-        "keyOf(column, stored) : «null»", "storedVersion < version ? keyOf(column, stored) : null", "the index"),
+        "«since <= storedVersion» &&", "true", "the index"),
     TELLS_A_FLOOR_ABOVE_THE_BACKLOG(MESSAGES, "actor.outbox.MessageRelay",
         "long earliest = «earliest()»;",
         "targets.values().stream().mapToLong(each -> each.byAge.first().first()).min().orElse(Long.MAX_VALUE)",

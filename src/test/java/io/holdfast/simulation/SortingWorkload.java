@@ -25,6 +25,7 @@ final class SortingWorkload extends Workload {
   private final Goal scanned = new Goal("no index serves a page");
   private final Goal continued = new Goal("a page follows a cursor");
   private final Goal mixed = new Goal("a page sorts a state that another version has stored");
+  private final Goal oldReader = new Goal("an index serves a reader of version 1 with a state of version 2");
   private final Goal counted = new Goal("an index serves totals");
 
   /** A search, and what it means for the books. */
@@ -110,6 +111,9 @@ final class SortingWorkload extends Workload {
                 () -> "a sorted page of " + search + " has a wrong state or order: " + page);
             end = shown;
             (page.index().isEmpty() ? scanned : indexed).reach(state.actor());
+            if (!page.index().isEmpty() && search.version < shown.state().version()) {
+              oldReader.reach(state.actor());
+            }
             Stream.of(last == null ? null : continued, shown.state().version() == search.version ? null : mixed)
                 .filter(Objects::nonNull).forEach(goal -> goal.reach(state.actor()));
           }

@@ -140,10 +140,12 @@ public final class ActorAudit {
 
   private void auditIndex(String type, IndexSchema index) {
     String what = "the index " + index.paths() + " of " + type;
-    long version = field(index, "version"); // no index can know what an upgrade makes of another version
+    long version = field(index, "version");
+    long since = field(index, "since"); // no index can know what a conversion makes of the versions outside these
     Function<FactSheet, Optional<String>> rowOf = facts -> Optional.ofNullable(facts.state())
         .filter(any -> ActorNames.type(facts.actor).equals(type))
-        .map(state -> state.version() == version ? index.keysOf(version, state.state()) : IndexSchema.UNDECIDED)
+        .map(state -> state.version() >= since && state.version() <= version
+            ? index.keysOf(version, state.state()) : IndexSchema.UNDECIDED)
         .map(keys -> keys + SortKey.ofName(facts.actor));
     Set<String> onDisk = file.indexes.read(IndexRows.idOf(type, index), ActorAudit::allOf); // null until it is built
     if (onDisk != null || isAtRest) {
