@@ -1,5 +1,6 @@
 """An index serves the states and the readers of other versions, if the conversions must keep its fields."""
 import dataclasses
+import time
 import unittest
 from decimal import Decimal
 from typing import Any, Optional
@@ -90,7 +91,9 @@ class HostTest(unittest.TestCase):
             caller.actor("tab", "11").fill()
             for kind, unit in (Euros, 1), (Cents, 100):
                 latest = search(caller, kind, "to.city=Ulm").order_by("-placed")
-                page = next(each for each in map(latest.page, [2] * 5000) if each.index)  # when the index is built
+                deadline = time.monotonic() + 90
+                while not (page := latest.page(2)).index and time.monotonic() < deadline:
+                    time.sleep(0.02)  # the index is being built
                 self.assertEqual((3, [2 * unit, unit]), (page.read, [each.state.total for each in page.states]))
             m.run_actors(FalseDowngrade)
             self.assertRaisesRegex(TypeError, "changes 'placed'", caller.state, Euros, "11")
