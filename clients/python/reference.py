@@ -211,8 +211,8 @@ def error(name: str) -> Sequence[str]:
 
 def blocks() -> Iterator[str]:
     exported = [getattr(holdfast, name)
-                for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "internal", "log_filter", "reads",
-                             "register_conversion", "returned", "search", "task"]]
+                for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "Throttled", "internal", "log_filter",
+                             "reads", "register_conversion", "returned", "search", "task"]]
     yield INTRODUCTION.rstrip()
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter

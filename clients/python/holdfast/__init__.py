@@ -25,7 +25,7 @@ from .versions import version as _version
 if TYPE_CHECKING:
     from .actors import Actor as Actor, Message as Message, log_filter as log_filter, reads as reads
     from .actors import DoNotRetry as DoNotRetry, TaskAttempt as TaskAttempt, internal as internal, task as task
-    from .actors.tasks import RetryAfter as RetryAfter, TaskContext as TaskContext
+    from .actors.tasks import RetryAfter as RetryAfter, TaskContext as TaskContext, Throttled as Throttled
     from .actors import Formerly as Formerly, register_conversion as register_conversion
     from .actors.entries import Entries as Entries
     from .actors.kit import ActorKit as ActorKit
@@ -43,7 +43,7 @@ def __getattr__(name: str) -> Any:
     if name == "aio":  # not every program needs asyncio, which takes longer to import than all of this
         import importlib
         return importlib.import_module("holdfast.aio")
-    if name in ("RetryAfter", "TaskContext"):  # likewise
+    if name in ("RetryAfter", "TaskContext", "Throttled"):  # likewise
         import importlib
         return getattr(importlib.import_module("holdfast.actors.tasks"), name)
     if name in ("Actor", "ActorKit", "DoNotRetry", "Entries", "Formerly", "Message", "TaskAttempt", "internal",

@@ -71,7 +71,7 @@ m.mend(Order, 42, lambda now: now.totl)  # type: ignore[attr-defined]
 count = holdfast.ActorState.of(Order, {}).state.total  # type: ignore[union-attr]
 
 
-@holdfast.task(attempts=2)
+@holdfast.task(attempts=2, rate=20, per=60, throttled_for=3_600)
 def weigh(sku: str) -> int:
     return 1
 

@@ -18,7 +18,7 @@ from .data.values import COLLECTIONS, PLAIN
 
 # Among the attributes of a reply: the module and the name of the class. Earlier workers skip it, as every error has it.
 ORIGIN = "__class__"
-_PUBLIC = ("DoNotRetry", "RetryAfter")
+_PUBLIC = ("DoNotRetry", "RetryAfter", "Throttled")
 _HEAVIEST_ATTRIBUTES, _DEEPEST_ATTRIBUTE = 4_096, 8  # the limits of a host
 
 

@@ -21,6 +21,7 @@ from .data.formerly import former_names
 from .data.hints import signature_of
 from .data.rules import Rules, rules_of
 from .data.unset import left_out_of_calls
+from .rates import LONGEST_MS, TaskRate, rate_of
 from .unawaited import Unawaited
 from .uses import require_called, use_of_attribute
 
@@ -35,7 +36,7 @@ W = ParamSpec("W")
 R = TypeVar("R")
 A = TypeVar("A")
 # The limits of a host.
-MOST_AT_ONCE, MOST_ATTEMPTS, LONGEST_MS = 2_000, 2 ** 31 - 1, 30 * 86_400_000
+MOST_AT_ONCE, MOST_ATTEMPTS = 2_000, 2 ** 31 - 1
 # No such result has 1 MB or less as JSON. The host checks that limit, but a far larger result would not reach it.
 _MOST_BYTES = 6 << 20
 _MOST_CAUSES = 10_000  # of one error, with the members of its groups
@@ -50,8 +51,8 @@ class DoNotRetry(Exception):
 
 class RetryAfter(Exception):
     """Raise it in a task to name the pause before the next attempt, as the HTTP header Retry-After does:
-    `RetryAfter(20, "rate limit")`. The attempt counts as failed. It may also be a base class, or the cause, of your
-    error."""
+    `RetryAfter(20, "maintenance")`. The attempt counts as failed, so use `Throttled` for a rate limit. It may also be a
+    base class, or the cause, of your error."""
 
     def __init__(self, pause: Span, message: str = "") -> None:
         super().__init__(pause, message)
@@ -59,6 +60,23 @@ class RetryAfter(Exception):
 
     def __str__(self) -> str:
         return str(self.args[-1]) or "the next attempt follows in %g s" % (self._ms / 1000)
+
+
+class Throttled(Exception):
+    """Raise it in a task that has met a rate limit, such as HTTP status 429: `Throttled(20)`. The attempt does not
+    count as failed. All tasks of the same function and key wait for the pause, and then resume gradually. It may also
+    be a base class, or the cause, of your error."""
+
+    _ms = 1_000  # for a subclass that does not call this constructor
+
+    def __init__(self, pause: Span, message: str = "") -> None:
+        super().__init__(pause, message)
+        if pause is None:
+            raise TypeError("Throttled needs a pause; pass a number of seconds or a timedelta")
+        self.pause, self._ms, self._message = pause, in_ms(pause), message
+
+    def __str__(self) -> str:
+        return (self._message or "throttled for %g s" % (self._ms / 1000)) if "_ms" in vars(self) else super().__str__()
 
 
 class TaskAttempt(NamedTuple):
@@ -169,9 +187,10 @@ class _Reporter:
 class Task(Generic[W, R]):
     """A function that is marked `@holdfast.task`. It is no function itself, so no worker offers it to clients."""
 
-    def __init__(self, function: Callable[W, R], name: str, terms: Dict[str, int], at_once: int) -> None:
+    def __init__(self, function: Callable[W, R], name: str, terms: Dict[str, int], at_once: int,
+                 rate: TaskRate) -> None:
         functools.update_wrapper(self, function)
-        self.function, self.name, self.terms, self.at_once = function, name, terms, at_once
+        self.function, self.name, self.terms, self.at_once, self._rate = function, name, terms, at_once, rate
 
     def __call__(self, /, *args: "W.args", **named: "W.kwargs") -> R:
         """Calls the function at once, as its own test does. Raises TypeError in a method of an actor."""
@@ -200,15 +219,20 @@ def task(function: Callable[W, R], /) -> Task[W, R]: ...
 
 @overload
 def task(*, timeout: Span = 60, attempts: int = 10, pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100,
-         name: Optional[str] = None) -> Callable[[Callable[W, R]], Task[W, R]]: ...
+         name: Optional[str] = None, rate: Optional[int] = None, per: Optional[Span] = None, key: Optional[str] = None,
+         throttled_for: Span = 86_400) -> Callable[[Callable[W, R]], Task[W, R]]: ...
 
 
 def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60, attempts: int = 10,
-         pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100, name: Optional[str] = None) -> Any:
+         pauses: Tuple[Span, Span] = (1, 300), at_once: int = 100, name: Optional[str] = None,
+         rate: Optional[int] = None, per: Optional[Span] = None, key: Optional[str] = None,
+         throttled_for: Span = 86_400) -> Any:
     """Marks a plain or async function that actors run with `self.task`. Each attempt has `timeout`, and so many
     `attempts` may fail. The `pauses` between them double from the first to the longest. A host runs `at_once` for each
-    type of actors. Waiting tasks find the function by `name`, which is its own by default. Changed options also
-    reach the tasks that wait or have failed."""
+    type of actors. Waiting tasks find the function by `name`, which is its own by default. With `rate=20,
+    key="tenant"`, at most 20 attempts begin in a second, or in `per`, for each value of that parameter, in the whole
+    cluster. A task that is still `Throttled` after `throttled_for` fails. Changed options also reach the tasks that
+    wait or have failed."""
     limit_ms, first_ms, longest_ms = (interval_ms(each) or 0 for each in (timeout, *pauses))
     if not (0 < limit_ms <= LONGEST_MS and 0 < first_ms <= longest_ms <= LONGEST_MS):
         raise ValueError("a task has timeout=%r and pauses=%r; use times from 0.001 s to 30 days, and the shorter "
@@ -230,7 +254,8 @@ def task(function: Optional[Callable[..., Any]] = None, /, *, timeout: Span = 60
         if earlier is not None and not _is_defined_again(marked, earlier.function):
             raise TypeError("%r and %r are both tasks with the name '%s', by which workers find them; give one "
                             "another, with @holdfast.task(name=…)" % (earlier.function, marked, own))
-        made = defined_tasks[own] = Task(marked, own, terms, at_once)
+        made = defined_tasks[own] = Task(marked, own, terms, at_once,
+                                         rate_of(marked, own, rate, per, key, throttled_for))
         return made
     return mark if function is None else mark(function)
 
@@ -313,6 +338,12 @@ def deciding(error: BaseException) -> BaseException:
 def named_pause_ms(error: BaseException) -> Optional[int]:
     """None unless the error names the next pause. Of several in a group, the longest satisfies all."""
     return max((getattr(each, "_ms", 0) for each in _found_in(error, RetryAfter)), default=0) or None
+
+
+def throttled_ms(error: BaseException) -> Optional[int]:
+    """The pause of an attempt that was throttled, and otherwise None. DoNotRetry outranks Throttled."""
+    pauses = [cast(Throttled, each)._ms for each in _found_in(error, Throttled)]
+    return min(max(1, *pauses), LONGEST_MS) if pauses and not is_final(error) else None
 
 
 def _found_in(error: BaseException, kind: type) -> List[BaseException]:

@@ -4,6 +4,7 @@ import functools
 import json
 from collections import Counter, defaultdict, deque
 from dataclasses import is_dataclass, replace
+from datetime import datetime, timedelta, timezone
 from time import monotonic
 from typing import (Any, Callable, Coroutine, Deque, Dict, Generic, List, Optional, Sequence, Set, Tuple, Type,
                     TypeVar, Union, cast, overload)
@@ -23,7 +24,6 @@ from ...values import encoded
 from .. import Actor, Effects, Message, Recorder, migration, split
 from .. import turns as actor_turns
 from ..calls import Method, Mismatch
-from ..data.formerly import former_names
 from ..data.places import OtherSchemas
 from ..data.reading import Reader
 from ..data.rules import rules_of
@@ -240,8 +240,7 @@ class ActorKit(Generic[A]):
         plays a task, which waits until it has a stub: then it gets the arguments. If it returns a
         `concurrent.futures.Future`, the attempt runs until the test completes that, or its time is over."""
         if isinstance(name, Task):
-            for each in name.name, *former_names(name):
-                self._tasks.stubs[each], self._tasks.terms[each] = (name, answer), name.terms
+            self._tasks.stub(name, answer)
             self._schemas.note(name)
             self._deliver()
         elif isinstance(name, str):
@@ -263,7 +262,7 @@ class ActorKit(Generic[A]):
             self.discard(failed)
             self._post(Letter(failed.actor, failed.message, failed.to_actor, plan=failed.plan, names=failed.names))
         elif failed in self._tasks.open:
-            self._tasks.open[failed] = self._now_ms
+            self._tasks.schedule(failed, self._now_ms)
         elif failed.reminder is not None:
             self._reminders[failed.actor][failed.reminder].pop("next_ms", None)
         return self.advance(0)
@@ -295,6 +294,10 @@ class ActorKit(Generic[A]):
         self._tasks.restart()
         self._deliver()
         return self
+
+    def now(self) -> datetime:
+        """The kit's time, in UTC. A stub can read it to play a service with a rate limit."""
+        return datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=self._now_ms)
 
     def advance(self, time: Span) -> "ActorKit[A]":
         """Lets time pass. Reminders and attempts of tasks come in their order. What was Unavailable is tried again."""
@@ -373,7 +376,7 @@ class ActorKit(Generic[A]):
         # A host holds outcomes back until they have room, so their size must not fail an operation here.
         letter.load = Load(1) if letter.planned("is_outcome") else Load.of([letter.message.args])
         if letter.planned("task"):
-            self._tasks.open[letter] = self._now_ms
+            self._tasks.schedule(letter, self._now_ms)
         else:
             self._outbox.append(letter)
         if letter.plan is not None:

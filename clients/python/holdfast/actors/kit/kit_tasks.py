@@ -14,9 +14,12 @@ from ...backoff import backoff_pause
 from ...errors import Unavailable, Unknown
 from .. import Message, split
 from ..calls import Mismatch
+from ..data.formerly import former_names
 from ..data.reading import Reader
-from ..tasks import Channel, Task, attempting, deciding, is_final, named_pause_ms, require_done, result_sent
+from ..tasks import (Channel, Task, Throttled, attempting, deciding, is_final, named_pause_ms, require_done,
+                     result_sent, throttled_ms)
 from ..turns import task_for
+from .kit_rates import KitRates, RateKey, key_of
 from .letters import Letter
 
 End = Tuple[Letter, Any]  # a task, and its result unless it has an error
@@ -26,7 +29,8 @@ class _Running(NamedTuple):
     task: Task[Any, Any]
     outcome: "Future[Any]"
     channel: Channel
-    timeout_ms: int
+    key: RateKey
+    began_ms: int
     limit_ms: int
 
 
@@ -40,17 +44,35 @@ class KitTasks:
         @param deliver: runs a report
         @param reader: makes one for the name of an actor
         """
-        self.stubs: Dict[str, Tuple[Task[Any, Any], Callable[..., Any]]] = {}
+        self._stubs: Dict[str, Tuple[Task[Any, Any], Callable[..., Any]]] = {}
         self.terms: Dict[str, Dict[str, int]] = {}  # by function: those of the latest version that the kit has seen
-        self.open: Dict[Letter, int] = {}  # when each may begin
+        self.open: Dict[Letter, None] = {}
+        self._due: Dict[Letter, int] = {}  # when each may begin. It lacks those that wait for their rates
+        self._rates = KitRates()
+        self._throttled_since: Dict[Letter, int] = {}  # of those whose latest attempt was throttled
         self.reports = 0  # how many have run
         self._running: Dict[Letter, _Running] = {}
         self._begun = 0
         self._turns: Dict[str, int] = {}  # by actor: that count at its latest attempt
         self._wake, self._deliver, self._reader = wake, deliver, reader
 
+    def stub(self, task: Task[Any, Any], code: Callable[..., Any]) -> None:
+        if self._stubs.get(task.name, (None,))[0] is not task:  # another version may have other keys
+            self._leave_lines()
+        for name in task.name, *former_names(task):
+            self._stubs[name], self.terms[name] = (task, code), task.terms
+
+    def _leave_lines(self) -> None:
+        self._due = {**dict.fromkeys(self._rates.release_all(), 0), **self._due}
+
+    def schedule(self, letter: Letter, at_ms: int) -> None:
+        self.open[letter], self._due[letter] = None, at_ms
+
     def remove(self, letter: Letter) -> None:
         del self.open[letter]
+        self._due.pop(letter, None)
+        self._throttled_since.pop(letter, None)
+        self._rates.remove(letter)
         self._stop(letter)
 
     def _stop(self, letter: Letter) -> None:
@@ -58,27 +80,46 @@ class KitTasks:
             self._running.pop(letter).channel.is_stopped = True
 
     def restart(self) -> None:
-        """The attempts that run begin again, with the same numbers."""
+        """The attempts that run begin again, with the same numbers. As on a host, no pace survives."""
+        self._leave_lines()
+        self._rates = KitRates()
         for letter in list(self._running):
             self._stop(letter)
 
     def next_ms(self, now_ms: int) -> List[int]:
-        """When pauses end, and attempts have taken too long."""
-        return [at_ms for at_ms in (*self.open.values(), *(each.limit_ms for each in self._running.values()))
-                if at_ms > now_ms]
+        """When pauses end, slots come, and attempts have taken too long."""
+        return [at_ms for at_ms in (*self._due.values(), *self._rates.firsts().values(),
+                                    *(each.limit_ms for each in self._running.values())) if at_ms > now_ms]
 
     def run(self, now_ms: int) -> List[End]:
         """Does what is due. @return the tasks that have ended"""
         ended = [end for letter in list(self._running) for end in self._look(letter, now_ms)]
+        self._call_up(now_ms)
+        while True:
+            ended += self._give_up(now_ms) + self._begin_all(now_ms)
+            if not self._call_up(now_ms):
+                return ended + self._give_up(now_ms)
+
+    def _call_up(self, now_ms: int) -> bool:
+        """Makes the tasks due whose slots have come. @return whether there were any"""
+        called = {each: at_ms for each, at_ms in self._rates.firsts().items()
+                  if at_ms <= now_ms and each not in self._due}
+        self._due.update(called)
+        return bool(called)
+
+    def _give_up(self, now_ms: int) -> List[End]:
+        return [end for letter, rate in self._rates.expired(now_ms) for end in self._failed(letter, Throttled(
+            0, "the task %s was given up, because all attempts with its key were throttled for %d ms; check the quota "
+            "of the service that it calls" % (letter.message.object, rate.throttled_ms)), now_ms, may_retry=False)]
+
+    def _begin_all(self, now_ms: int) -> List[End]:
+        ended: List[End] = []
         places = Counter(each.message.object for each in self._running)
         for letter in self._in_turns(now_ms):
-            channel = Channel(self._wake)
-            if (begun := self._begin(letter, places[letter.message.object], channel)) is not None:
-                task, outcome = begun
+            if (attempt := self._begin(letter, places[letter.message.object], now_ms)) is not None:
                 self._turns[letter.actor] = self._begun = self._begun + 1
-                timeout_ms = self.terms[letter.planned("task")["function"]]["timeout_ms"]
-                self._running[letter] = _Running(task, outcome, channel, timeout_ms, now_ms + timeout_ms)
-                outcome.add_done_callback(functools.partial(self._completed, channel))
+                self._running[letter] = attempt
+                attempt.outcome.add_done_callback(functools.partial(self._completed, attempt.channel))
                 ended += self._look(letter, now_ms)
                 places[letter.message.object] += letter in self._running
         return ended
@@ -86,7 +127,7 @@ class KitTasks:
     def _in_turns(self, now_ms: int) -> Iterator[Letter]:
         """The tasks that may begin. Actors take turns, and a report may cancel a task meanwhile."""
         by_actor: Dict[str, Deque[Letter]] = {}
-        for letter, at_ms in self.open.items():
+        for letter, at_ms in self._due.items():
             if at_ms <= now_ms and letter not in self._running:
                 by_actor.setdefault(letter.actor, deque()).append(letter)
         lines = deque(sorted(by_actor.values(), key=lambda own: self._turns.get(own[0].actor, 0)))
@@ -119,11 +160,11 @@ class KitTasks:
             return []
         return self._settle(letter, attempt, now_ms)
 
-    def _begin(self, letter: Letter, running: int, channel: Channel) -> "Optional[Tuple[Task[Any, Any], Future[Any]]]":
+    def _begin(self, letter: Letter, running: int, now_ms: int) -> Optional[_Running]:
         """None if it has to wait."""
         name = letter.planned("task")["function"]
         reader = self._reader(letter.actor)
-        if (found := task_for(name, self.stubs, reader)) is None:
+        if (found := task_for(name, self._stubs, reader)) is None:
             letter.error = Unavailable("the kit has no code for the task '%s'; give it some, with kit.stub(%s, "
                                        "function)" % (name, name))
             return None
@@ -135,7 +176,12 @@ class KitTasks:
         except Mismatch as unfit:
             letter.error = Unavailable(str(unfit))
             return None
-        letter.error = letter.error if letter.times else None
+        letter.error = letter.error if letter.times or letter in self._throttled_since else None
+        rate_key = key_of(task, args, named)
+        if not self._rates.admits(letter, rate_key, task._rate, now_ms):
+            del self._due[letter]
+            return None
+        channel = Channel(self._wake)
         type, _, key = letter.actor.partition("/")
         done: "Future[Any]" = Future()
         try:
@@ -144,27 +190,44 @@ class KitTasks:
                 result = stub(*args, **named)
                 result = awaited(result) if inspect.iscoroutine(result) else result
             if isinstance(result, Future):
-                return task, result
-            require_done(task, result, reader.rules, channel)
-            done.set_result(result)
+                done = result
+            else:
+                require_done(task, result, reader.rules, channel)
+                done.set_result(result)
         except Exception as error:
             done.set_exception(error)
-        return task, done
+        return _Running(task, done, channel, rate_key, now_ms, now_ms + self.terms[name]["timeout_ms"])
 
     def _settle(self, letter: Letter, attempt: _Running, now_ms: int) -> List[End]:
         try:
             if not attempt.outcome.done():
                 raise Unknown("%s.%s has not ended within %d ms, its time limit, and may still take effect; check "
-                              "what it calls, or raise the limit" % (*letter.message[:2], attempt.timeout_ms))
+                              "what it calls, or raise the limit"
+                              % (*letter.message[:2], attempt.limit_ms - attempt.began_ms))
             result = attempt.outcome.result()
             kind, then = self._reader(letter.actor).kind, letter.planned("then")
             result = result_sent(attempt.task, result, kind, then["op"]) if letter.wants_result() else None
         except Exception as error:
+            if pause_ms := throttled_ms(error):
+                return self._throttled(letter, attempt, error, pause_ms, now_ms)
+            self._rates.passed(attempt.key)
             return self._failed(letter, cast(Exception, deciding(error)), now_ms, not is_final(error),
                                 named_pause_ms(error))
+        self._rates.passed(attempt.key)
         letter.error = None
         self.remove(letter)
         return [(letter, result)]
+
+    def _throttled(self, letter: Letter, attempt: _Running, error: Exception, pause_ms: int, now_ms: int) -> List[End]:
+        rate = attempt.task._rate
+        pause_ms = min(pause_ms, rate.throttled_ms)
+        self._rates.throttled(attempt.key, rate, pause_ms, attempt.began_ms, now_ms)
+        if now_ms - self._throttled_since.setdefault(letter, now_ms) >= rate.throttled_ms:
+            return self._failed(letter, error, now_ms, may_retry=False)
+        letter.error = error
+        self._stop(letter)
+        self.schedule(letter, now_ms + pause_ms)
+        return []
 
     def _failed(self, letter: Letter, error: Exception, now_ms: int, may_retry: bool = True,
                 pause_ms: Optional[int] = None) -> List[End]:
@@ -174,9 +237,10 @@ class KitTasks:
             self.remove(letter)
             return [(letter, None)]
         self._stop(letter)
+        self._throttled_since.pop(letter, None)
         full_ms = int(backoff_pause(terms["first_pause_ms"], terms["longest_pause_ms"], letter.times - 1))
         jitter = random.Random("%s %d" % (letter.planned("id"), letter.times))
-        self.open[letter] = now_ms + (pause_ms or full_ms - jitter.randint(0, full_ms // 4))
+        self.schedule(letter, now_ms + (pause_ms or full_ms - jitter.randint(0, full_ms // 4)))
         return []
 
 

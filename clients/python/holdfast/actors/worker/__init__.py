@@ -70,6 +70,7 @@ class ActorWorker:
             self._offers[kind._type]["rules"]["fingerprint"] = fingerprint(kind)
         for offer in self._offers.values() if self.tasks else ():
             offer["rules"]["task_terms"] = {its: each.terms for its, each in self._runner.tasks.items()}
+            offer["rules"]["task_rates"] = {its: each._rate.offered() for its, each in self._runner.tasks.items()}
         self._most_threads = MOST_THREADS * min(len(self._classes) or 1, MOST_SHARES)
         self._lock = threading.Lock()
         self._failures = FailureLog()

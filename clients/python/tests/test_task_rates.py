@@ -1,0 +1,167 @@
+"""Tasks keep to a declared rate, and slow down when they are throttled."""
+import time
+from collections import defaultdict
+from concurrent.futures import Future
+from typing import Any, Callable
+from unittest import mock
+
+import holdfast
+from holdfast.actors.tasks import throttled_ms
+from holdfast.actors.worker.links import BridgeLink
+
+from .deployments import DeployingCase
+from .host import starts_hosts
+from .programs import LATEST_S
+
+MAILER = """
+    @holdfast.task(attempts=1, %s)
+    def mail(number: int, tenant: str = "a") -> None:
+        provider(number, tenant)
+
+    class Mailer(holdfast.Actor, type="deployed", strict=STRICT):
+        def post(self, count: int, *args: str, **named: str) -> None:
+            for number in range(count):
+                self.task(mail, then=self.sent, or_else=self.lost)(number, *args, **named)
+
+        def sent(self) -> None:
+            self.send("ends").put("sent")
+
+        def lost(self, error: Exception) -> None:
+            self.send("ends").put("throttled" if isinstance(error, holdfast.Throttled) else repr(error))
+    """
+
+
+class Provider:
+    """Accepts so many mails of a tenant in any window."""
+
+    def __init__(self, clock: Callable[[], float], limit: int, window_s: float = 1) -> None:
+        self.limit, self.requests = limit, 0
+        self.accepted: dict[str, list[float]] = defaultdict(list)
+        self._clock, self._began, self._window_s = clock, clock(), window_s
+
+    def __call__(self, number: int, tenant: str = "a") -> None:
+        now, own = self._clock() - self._began, self.accepted[tenant]
+        self.requests += 1
+        if sum(now - at < self._window_s for at in own[-self.limit:]) >= self.limit:
+            raise holdfast.Throttled(self._window_s)
+        own.append(now)
+
+
+class KitRatesTest(DeployingCase):
+    def begin(self, options: str, limit: int = 20) -> Provider:
+        self.module = self.load(MAILER % options)
+        self.kit = holdfast.ActorKit(self.module.Mailer, 1)
+        provider = Provider(lambda: self.kit.now().timestamp(), limit)
+        self.kit.stub(self.module.mail, provider)
+        return provider
+
+    def ends(self) -> list[str]:
+        return [each.args[0] for each in self.kit.sent]
+
+    def test_2000_tasks_get_through_a_limit_of_20_a_second(self) -> None:
+        for options, most_requests, most_s in ("rate=20", 2_100, 120), ("", 3_000, 200):
+            with self.subTest(options):
+                provider = self.begin(options)
+                for key in range(20):
+                    self.kit.other(self.module.Mailer, key).post(100)
+                self.kit.advance(most_s)
+                self.assertEqual((2_000, 2_000), (self.ends().count("sent"), len(provider.accepted["a"])))
+                self.assertLessEqual(provider.requests, most_requests)
+
+    def test_a_busy_key_delays_no_other_however_the_key_is_passed(self) -> None:
+        for options in "rate=1, key='tenant'", "key='tenant'":
+            provider = self.begin(options + ", at_once=1, timeout=0.1", limit=1)
+            self.kit.actor.post(3)
+            requests = provider.requests
+            self.kit.actor.post(1, "a")
+            self.kit.actor.post(1, tenant="a")
+            self.kit.actor.post(1, "b")
+            self.assertEqual((requests + 1, {"a": [0], "b": [0]}), (provider.requests, provider.accepted))
+            self.kit.advance(10)
+            self.assertEqual(["sent"] * 6, self.ends())
+
+    def test_tasks_that_have_waited_for_a_place_do_not_begin_in_a_burst(self) -> None:
+        provider = self.begin("rate=1, at_once=1")
+        slow: Future[None] = Future()
+        self.kit.stub(self.module.mail, lambda number: provider(number) if number else slow)
+        self.kit.actor.post(5)
+        self.kit.advance(30)
+        slow.set_result(None)
+        self.assertEqual([30], provider.accepted["a"])
+
+    def test_waiting_tasks_survive_operators_and_restarts_and_follow_a_new_rate(self) -> None:
+        provider = self.begin("rate=1, per=3_600")
+        self.kit.actor.post(10)
+        self.kit.retry(self.kit.failed[3]).discard(self.kit.failed[0])
+        self.assertEqual(1, provider.requests)
+        self.kit.restart().stub(self.load(MAILER % "rate=10").mail, provider)
+        self.assertEqual(([], 9), (self.kit.advance(1).failed, provider.requests))
+
+    def test_all_tasks_of_a_key_that_stays_throttled_go_to_or_else_in_time(self) -> None:
+        provider = self.begin("throttled_for=10", limit=0)
+        self.kit.actor.post(100)
+        self.kit.advance(9.9)
+        self.assertEqual([], self.ends())
+        self.kit.advance(2)
+        self.assertEqual(["throttled"] * 100, self.ends())
+        provider.limit = 20
+        self.kit.actor.post(1)
+        self.kit.advance(2)
+        self.assertEqual(["sent"], self.ends()[100:])
+
+    def test_throttled_counts_as_a_cause_or_a_base_unless_the_error_is_final(self) -> None:
+        class TooMany(holdfast.Throttled):
+            def __init__(self) -> None: ...
+
+        for error, pause, ms in ((OSError(), 2, 2_000), (holdfast.RetryAfter(9), -1, 1), (TooMany(), 2, 1_000),
+                                 (OSError(), 1e12, 30 * 86_400_000), (holdfast.DoNotRetry(), 2, None)):
+            error.__cause__ = holdfast.Throttled(pause)
+            self.assertEqual(ms, throttled_ms(error), error)
+
+    def test_bad_options_are_refused_when_the_module_loads(self) -> None:
+        for options, why in (*(("rate=" + each, "whole number") for each in ("0", "-1", "0.5", "True", "10**9 + 1")),
+                             ("key='user'", "number, tenant"), ("per=60", "no rate"), ("rate=1, per=0", "per=0"),
+                             ("throttled_for=31 * 86_400", "30 days")):
+            self.assertRaisesRegex(ValueError, why, self.load, MAILER % options)
+
+
+@starts_hosts
+class WorkerRatesTest(DeployingCase):
+    def ends_of(self, m: holdfast.Manager, count: int) -> list[str]:
+        return [m.named("ends").Queue().get(timeout=LATEST_S) for _ in range(count)]
+
+    def test_a_host_enforces_what_a_worker_declares_and_reports(self) -> None:
+        with holdfast.Manager() as m:
+            m.named("ends").Queue()
+            module = self.load(MAILER % "rate=50, key='tenant'")
+            module.provider = Provider(time.monotonic, 5, window_s=0.2)
+            m.actor(module.Mailer, 1).post(12)
+            self.assertEqual(["sent"] * 12, self.ends_of(m, 12))
+
+            module = self.load(MAILER % "throttled_for=0.05")
+            module.provider = Provider(time.monotonic, 0)
+            m.actor(module.Mailer, 1).post(3)
+            self.assertEqual(["throttled"] * 3, self.ends_of(m, 3))
+
+            module = self.load(MAILER % "rate=1, per=3_600, key='tenant', at_once=1")
+            module.provider = Provider(time.monotonic, 20)
+            m.actor(module.Mailer, 1).post(5, "b")
+            m.actor(module.Mailer, 1).post(5, tenant="c")
+            self.assertEqual((["sent"] * 2, {"b", "c"}), (self.ends_of(m, 2), module.provider.accepted.keys()))
+            self.assertEqual([], holdfast.ActorKit(module.Mailer, 1).warnings())
+
+    def test_the_operator_hears_of_a_host_that_drops_the_rate(self) -> None:
+        module, call = self.load(MAILER % "rate=20"), BridgeLink.call
+        module.provider = Provider(time.monotonic, 20)
+
+        def as_older_host(link: BridgeLink, op: str, *args: Any) -> Any:
+            if op == "offer_actor":
+                args[2]["rules"].pop("task_rates", None)
+            return call(link, op, *args)
+
+        with mock.patch.object(BridgeLink, "call", as_older_host), holdfast.Manager() as m:
+            m.named("ends").Queue()
+            with self.assertLogs("holdfast") as log:
+                m.actor(module.Mailer, 1).post(2)
+                self.ends_of(m, 2)
+            self.assertEqual(1, sum("ignores the rate of the task mail" in line for line in log.output))
