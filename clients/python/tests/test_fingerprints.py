@@ -36,3 +36,11 @@ class FingerprintTest(DeployingCase):
 
     def test_a_class_without_a_file_has_none(self) -> None:
         self.assertIsNone(fingerprints.fingerprint(self.load("class Till(holdfast.Actor, type='till'): pass").Till))
+
+    def test_a_lazy_module_stays_unloaded(self) -> None:
+        class Lazy:
+            def __getattribute__(self, name: str) -> None:
+                raise ImportError("an optional package is missing")
+
+        with mock.patch.dict(sys.modules, {"unittest.mock": Lazy()}):  # which this module imports
+            self.assertIsNotNone(fingerprints.fingerprint(type("Cart", (), {"_version": 1})))

@@ -4,6 +4,7 @@ import contextlib
 import functools
 import hashlib
 import importlib.util
+import inspect
 import pathlib
 import sys
 from collections.abc import Iterator
@@ -25,9 +26,8 @@ def fingerprint(kind: Any) -> Optional[int]:
     digest = hashlib.sha256(kind.__qualname__.encode())
     names = [name for name in names if _home(name) in homes]
     for name in names:  # which grow meanwhile
-        module: Any = sys.modules[name]
         try:
-            source = getattr(getattr(module, "__loader__", None), "get_data", _read)(module.__file__)  # also in a zip
+            source = getattr(_member(name, "__loader__"), "get_data", _read)(_member(name, "__file__"))  # also in a zip
         except OSError:
             return None
         digest.update(source)
@@ -41,13 +41,17 @@ def _read(file: str) -> bytes:
     return pathlib.Path(file).read_bytes()
 
 
+def _member(module: str, name: str) -> Any:
+    """Unlike getattr, this does not load a lazy module."""
+    return inspect.getattr_static(sys.modules.get(module), name, None)
+
+
 def _file(module: str) -> Optional[str]:
-    file = getattr(sys.modules.get(module), "__file__", None)
-    return file if isinstance(file, str) else None  # a stand-in for a module may answer every name
+    return file if isinstance(file := _member(module, "__file__"), str) else None
 
 
 def _package(module: str) -> str:
-    return getattr(sys.modules[module], "__package__", None) or ""
+    return package if isinstance(package := _member(module, "__package__"), str) else ""
 
 
 def _home(module: str) -> Optional[pathlib.Path]:

@@ -66,6 +66,7 @@ class ActorWorker:
             self._schemas.of(turn, functools.partial(link.call, "actor_schemas", self._crew.id))))
         self._offers = {name: {**actor_turns.described(kind, self.tasks.values()), **migration.identity(kind)}
                         for name, kind in self._classes.items()}
+        kind: Any  # mypy takes the class for unhashable
         for kind in self._classes.values():
             self._offers[kind._type]["rules"]["fingerprint"] = fingerprint(kind)
         for offer in self._offers.values() if self.tasks else ():
@@ -247,7 +248,7 @@ class ActorWorker:
                 raise unread[0]
 
         def failure(error: BaseException) -> Answer:
-            kind = self._classes[turn["type"]]
+            kind: Any = self._classes[turn["type"]]
             is_notice = turn["method"] == actor_turns.REFUSED  # which is never tried again
             has_no_caller = is_notice or turn.get("waits_for_code") or actor_turns.is_internal(kind, turn["method"])
             if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
