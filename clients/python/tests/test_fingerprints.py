@@ -37,6 +37,10 @@ class FingerprintTest(DeployingCase):
     def test_a_class_without_a_file_has_none(self) -> None:
         self.assertIsNone(fingerprints.fingerprint(self.load("class Till(holdfast.Actor, type='till'): pass").Till))
 
+    def test_imports_are_found_in_any_layout(self) -> None:
+        source = b"import a, \\\r\n b as c\ntry: import d; import e\n  from .f import (  # :)\n g)\n# import h"
+        self.assertEqual(("a", "b", "d", "e", "app.f", "app.f.g"), fingerprints._imports(source, "app"))
+
     def test_a_lazy_module_stays_unloaded(self) -> None:
         class Lazy:
             def __getattribute__(self, name: str) -> None:

@@ -1,16 +1,20 @@
 """Tells code that has only restarted from corrected code, which ends a rollback and outdates stored exceptions."""
 import ast
+import codecs
 import contextlib
 import functools
 import hashlib
 import importlib.util
 import inspect
 import pathlib
+import re
 import sys
 from collections.abc import Iterator
 from typing import Any, Optional
 
 _MOST_MODULES = 500  # the nearest ones count
+_IMPORT = re.compile(rb"[\n;:][ \t]*((?:from[ \t]+\S+[\s\\]+)?import\b"
+                     rb"(?:[\s\\]*\((?:#.*\n|[^#)])*\)|(?:\\\r?\n|[^\n;#])*))")
 
 
 @functools.cache
@@ -67,16 +71,17 @@ def _home(module: str) -> Optional[pathlib.Path]:
 
 @functools.lru_cache(_MOST_MODULES)
 def _imports(source: bytes, package: str) -> tuple[str, ...]:
-    """The names of all that may be a module. The classes of a worker share most modules, and parsing is slow."""
+    """The names of all that may be a module. The classes of a worker share most modules."""
     return tuple(_parse_imports(source, package))
 
 
 def _parse_imports(source: bytes, package: str) -> Iterator[str]:
-    with contextlib.suppress(SyntaxError, ValueError, RecursionError):  # a compiled or generated module
-        for node in ast.walk(ast.parse(source)):
+    """Parsing whole modules would delay the start of a worker by seconds."""
+    for statement in _IMPORT.findall(b"\n" + source.removeprefix(codecs.BOM_UTF8)):
+        with contextlib.suppress(SyntaxError, ValueError, ImportError):  # prose, or a script's relative import
+            node = ast.parse(statement).body[0]
             if isinstance(node, ast.Import):
                 yield from (each.name for each in node.names)
             elif isinstance(node, ast.ImportFrom):
-                with contextlib.suppress(ImportError):  # a script may try a relative import
-                    base = importlib.util.resolve_name("." * node.level + (node.module or ""), package)
-                    yield from (base, *(f"{base}.{each.name}" for each in node.names))
+                base = importlib.util.resolve_name("." * node.level + (node.module or ""), package)
+                yield from (base, *(f"{base}.{each.name}" for each in node.names))
