@@ -47,6 +47,8 @@ def begin(actions: Any) -> Any:
         verb, *args = args[2]
     if verb == "retry_after":
         raise RuntimeError("busy") from holdfast.RetryAfter(args[0] * MILLISECOND)
+    if verb == "throttle":
+        raise RuntimeError("too many") from holdfast.Throttled(args[0] * MILLISECOND)
     if verb == "fail":
         raise RuntimeError("down")
     if verb == "give_up":

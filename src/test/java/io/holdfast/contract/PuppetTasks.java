@@ -5,6 +5,7 @@ import io.holdfast.actor.RetryAfter;
 import io.holdfast.actor.TaskAttempt;
 import io.holdfast.actor.TaskContext;
 import io.holdfast.actor.TaskPolicy;
+import io.holdfast.actor.Throttled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -51,6 +52,8 @@ final class PuppetTasks {
       case "give_up" -> throw new IllegalStateException("declined", new DoNotRetry("for good"));
       case "retry_after" -> throw new IllegalStateException("busy",
           new RetryAfter(Duration.ofMillis(((Number) action.get(1)).longValue()), "429"));
+      case "throttle" -> throw new IllegalStateException("too many",
+          new Throttled(Duration.ofMillis(((Number) action.get(1)).longValue()), "429"));
       case "report" -> {
         report(run, Collections.nCopies(((Number) action.get(1)).intValue(), action.get(2)));
         yield perform(run, PuppetActor.list(action.get(3)));
