@@ -2,7 +2,6 @@ package io.holdfast.actor;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.run.SliceSearch;
-import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.search.MergedSearch;
 import io.holdfast.actor.search.SearchTerms;
 import io.holdfast.actor.state.ReaderVersions;
@@ -138,7 +137,7 @@ public final class KitSearch<S> {
   private MergedSearch search(List<String> orderBy, List<String> sum, int limit) {
     return new MergedSearch(new SearchTerms(classes.type(), List.of(classes.type() + "/*"), where, orderBy, sum, limit,
         false), List.of(0), (only, slice) ->
-            SliceSearch.run(kit.get().table(), slice, versions(), StateSearch.MOST_ACTORS));
+            SliceSearch.run(kit.get().table(), slice, versions(), SliceSearch.MOST_ACTORS));
   }
 
   private TypedReads reads() {

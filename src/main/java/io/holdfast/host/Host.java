@@ -43,6 +43,7 @@ import io.holdfast.host.routing.PauseService;
 import io.holdfast.host.routing.ReadService;
 import io.holdfast.host.routing.RepairService;
 import io.holdfast.host.routing.Router;
+import io.holdfast.host.routing.SearchService;
 import io.holdfast.host.routing.StateService;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledgers;
@@ -217,11 +218,11 @@ public final class Host implements Shareable {
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
     service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock);
-    StateService states = new StateService(actors, directory, clock);
+    StateService states = new StateService(actors, directory);
     ClusterService ofCluster = new ClusterService(directory, overview,
         new Backups(() -> directory.copy(options.getJournal()), platform::newId, clock), archives);
     HostService operations = new HostService(service, states, ofCluster,
-        new ReadService(actors, states),
+        new ReadService(actors, states, new SearchService(actors, directory, clock)),
         new ClassService(actors),
         new HistoryService(actors, directory),
         new RepairService(actors, directory),

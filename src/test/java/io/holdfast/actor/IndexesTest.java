@@ -9,7 +9,6 @@ import io.holdfast.actor.Purchase.IndexedPurchase;
 import io.holdfast.actor.Purchase.PlainPurchase;
 import io.holdfast.actor.Purchase.Standing;
 import io.holdfast.actor.run.SliceSearch;
-import io.holdfast.actor.run.StateSearch;
 import io.holdfast.actor.search.MergedSearch;
 import io.holdfast.actor.search.SearchTerms;
 import io.holdfast.actor.state.ReaderVersions;
@@ -72,7 +71,7 @@ class IndexesTest {
   private final Map<String, Bought> model = new TreeMap<>();
   private SalesTable shop;
   private List<String> names = List.of("purchase/*");
-  private int slice = StateSearch.MOST_ACTORS;
+  private int slice = SliceSearch.MOST_ACTORS;
   private Runnable betweenSlices = () -> { };
 
   private void start(Class<? extends Actor<?>> type, int actors) {

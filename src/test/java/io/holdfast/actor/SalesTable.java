@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.actor.code.ActorClasses;
 import io.holdfast.actor.run.ActorTable;
-import io.holdfast.actor.run.StateSearch;
-import io.holdfast.actor.run.StateSearch.StateQuery;
+import io.holdfast.actor.run.SliceSearch;
 import io.holdfast.actor.scope.Recorder;
+import io.holdfast.actor.search.SearchSlice;
+import io.holdfast.actor.search.SearchTerms;
 import io.holdfast.actor.state.ReaderVersions;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.StateMend;
@@ -120,10 +121,12 @@ final class SalesTable implements AutoCloseable {
   }
 
   Future<StatePage> page(String after, int limit, Object... where) {
-    return StateSearch.page(table, new StateQuery("sale", List.of("sale/*"), values(where), after, limit,
-        after.isEmpty(), true), new ReaderVersions("sale", null, classes,
-            batch -> classes.find("sale").convert(batch, classes, null, loop, false, Long.MAX_VALUE)
-                .expecting(Objects::nonNull))).map(StateSearch.FoundStates::page);
+    SearchTerms terms = new SearchTerms("sale", List.of("sale/*"), values(where), List.of(), List.of(), limit, true);
+    ReaderVersions versions = new ReaderVersions("sale", null, classes,
+        batch -> classes.find("sale").convert(batch, classes, null, loop, false, Long.MAX_VALUE)
+            .expecting(Objects::nonNull));
+    return SliceSearch.run(table, SearchSlice.behind(terms, after, new SearchSlice.LateCheck(after.isEmpty(), true)),
+        versions, SliceSearch.MOST_ACTORS).map(found -> found.page(""));
   }
 
   private static List<Value> values(Object... all) {

@@ -52,6 +52,13 @@ class StateReadsTest {
   }
 
   @Test
+  void aSearchAmongIdleActorsDoesNotWaitForTheirEventLoop() {
+    sales.sale(1).place(1);
+    sales.rest();
+    sales.loop.run(() -> assertThat(sales.page("", 10, "count=1").map(page -> page.states().size()).result()).isOne());
+  }
+
+  @Test
   void aFormerLeaderShowsNothing() {
     sales.sale(1).place(1);
     sales.journal.failReadsWith(new IllegalStateException("another host leads"));

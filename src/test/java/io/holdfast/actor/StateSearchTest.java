@@ -3,7 +3,7 @@ package io.holdfast.actor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.holdfast.actor.run.StateSearch;
+import io.holdfast.actor.run.SliceSearch;
 import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
 import io.holdfast.actor.store.ActorFact.StateSet;
@@ -160,7 +160,7 @@ class StateSearchTest {
   @LongTest
   @Test
   void aPageEndsAlthoughNothingMatches() {
-    IntStream.rangeClosed(0, StateSearch.MOST_ACTORS).forEach(key -> sales.sale("a" + key).place(1));
+    IntStream.rangeClosed(0, SliceSearch.MOST_ACTORS).forEach(key -> sales.sale("a" + key).place(1));
     sales.sale("z").place(7);
     StatePage first = sales.done(sales.page("", 10, "count=7"));
     assertThat(first.states()).isEmpty();

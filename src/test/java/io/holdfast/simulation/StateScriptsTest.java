@@ -64,11 +64,11 @@ class StateScriptsTest {
   void onlySoManyPagesWaitAtAHost() {
     script(cluster -> {
       SimulatedHost at = cluster.follower();
-      List<Future<Value>> pages = IntStream.range(0, 1_000)
+      List<Future<Value>> pages = IntStream.range(0, 3_000)
           .mapToObj(each -> cluster.command(at, "actor_states", Value.of("courier/"))).toList();
       cluster.world.until("all are answered", 60_000, () -> pages.stream().allMatch(Future::isComplete));
       assertThat(pages).filteredOn(Future::failed).isNotEmpty()
-          .allMatch(page -> page.cause().getMessage().contains("64 searches wait"));
+          .allMatch(page -> page.cause().getMessage().contains("1024 searches wait"));
       cluster.world.await("a page", cluster.command(at, "actor_states", Value.of("courier/")));
     });
   }

@@ -5,14 +5,12 @@ import io.holdfast.actor.store.ActorFact.StateSet;
 import io.holdfast.actor.store.ActorFile.Named;
 import io.holdfast.actor.store.StateNumbers;
 import io.holdfast.actor.store.StateNumbers.NumberedState;
-import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Loop;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,13 +19,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Reads the states of one table for one page or slice of a search, in the order of the names.
+ * Reads the states of one table for one slice of a search, in the order of the names.
  *
  * <p>It takes the actors in the heap first, and then reads the others from the file. An actor leaves the heap only when
  * the file has it, and stays in the file when it comes back. So none is missed, and each state was the actor's present
@@ -37,7 +37,6 @@ import java.util.stream.StreamSupport;
 final class StateScan {
   /** It ends after so many bytes, whether or not they match. */
   private static final int MOST_READ_BYTES = 8 << 20;
-  private static final int AROUND_STATE_BYTES = 64;
   private static final int NAMES_AT_ONCE = 256;
   /** The class converts at most so many states at a time, or about so many bytes. */
   private static final int BATCH = 512;
@@ -45,19 +44,10 @@ final class StateScan {
   private static final long LONGEST_PAUSE_MS = 200;
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
-  /** Gets the states that match, on the worker thread. */
-  interface MatchTaker {
-    /** Returns false if the actor is for the next page. */
-    boolean take(String name, NumberedState state);
-
-    default boolean isFull() {
-      return false;
-    }
-  }
-
   private final ActorTable table;
   private final StateFilter filter;
-  private final MatchTaker taker;
+  private final BiPredicate<String, NumberedState> taker;
+  private final BooleanSupplier isFull;
   private final int callsBefore;
   private final NavigableMap<String, Future<Supplier<NumberedState>>> inHeap = new TreeMap<>();
   private final Map<String, NumberedState> batch = new LinkedHashMap<>(); // read, but not compared yet
@@ -72,26 +62,13 @@ final class StateScan {
   private long readBytes;
   private long scanMs;
 
-  StateScan(ActorTable table, StateFilter filter, MatchTaker taker) {
+  /** The taker gets the states that match, on the worker thread. It returns false if one is for the next page. */
+  StateScan(ActorTable table, StateFilter filter, BiPredicate<String, NumberedState> taker, BooleanSupplier isFull) {
     this.table = table;
     this.filter = filter;
     this.taker = taker;
+    this.isFull = isFull;
     callsBefore = table.calls();
-  }
-
-  /** Runs a search, and gives its failures the form that callers know. */
-  static <T> Future<T> guarded(ActorTable table, String type, boolean checksType, Supplier<Future<T>> search) {
-    if (checksType && !table.covers(type + "/")) {
-      return Future.failedFuture(new NoSuchObject("there is nothing to search: " + table.classes.missing(type)));
-    }
-    return Future.succeededFuture().compose(now -> search.get())
-        .recover(e -> Future.failedFuture(e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e)
-            : StateReads.failure(e)));
-  }
-
-  /** About what a state adds to an answer. */
-  static long bytesOf(String name, NumberedState state) {
-    return state.bytes() + AROUND_STATE_BYTES + 2L * name.length();
   }
 
   /**
@@ -269,7 +246,7 @@ final class StateScan {
    * @return false if the actor is for the next page or batch
    */
   private boolean take(String name, Long incarnation) {
-    if (taker.isFull() || actors == mostActors || readBytes > MOST_READ_BYTES
+    if (isFull.getAsBoolean() || actors == mostActors || readBytes > MOST_READ_BYTES
         || batch.size() == BATCH || batchBytes > BATCH_BYTES) {
       return false;
     }
@@ -291,7 +268,7 @@ final class StateScan {
 
   /** Returns false if the actor is for the next page. */
   private boolean compare(String name, NumberedState state) {
-    if (taker.isFull() || state.state() != null && filter.matches(state.state()) && !taker.take(name, state)) {
+    if (isFull.getAsBoolean() || state.state() != null && filter.matches(state.state()) && !taker.test(name, state)) {
       return false;
     }
     last = name;

@@ -12,19 +12,23 @@ import org.jetbrains.annotations.ApiStatus;
 public final class BestStates {
   /** Unless the first state alone has more. */
   private static final int MOST_BYTES = 1 << 20;
+  /** Programs count on such a page fitting into an answer over HTTP. */
+  private static final int MOST_UNSORTED_BYTES = 256 << 10;
 
   /** A state with its {@link SearchTerms#keyOf key}. */
   public record RankedState(String key, long bytes, StoredState state) {
   }
 
   private final int limit;
+  private final int mostBytes;
   private final TreeMap<String, RankedState> byKey = new TreeMap<>();
   private final Map<String, String> keys = new HashMap<>(); // by actor
   private String before;
   private long bytes;
 
-  public BestStates(int limit, String before) {
+  public BestStates(int limit, String before, boolean isUnsorted) {
     this.limit = limit;
+    mostBytes = isUnsorted ? MOST_UNSORTED_BYTES : MOST_BYTES;
     this.before = before;
   }
 
@@ -44,9 +48,13 @@ public final class BestStates {
     byKey.put(found.key, found);
     keys.put(found.state.actor(), found.key);
     bytes += found.bytes;
-    while (byKey.size() > limit || bytes > MOST_BYTES && byKey.size() > 1) {
+    while (byKey.size() > limit || bytes > mostBytes && byKey.size() > 1) {
       endBefore(byKey.lastKey());
     }
+  }
+
+  public boolean isFull() {
+    return byKey.size() == limit;
   }
 
   void endBefore(String key) {

@@ -1,12 +1,14 @@
 package io.holdfast.actor.search;
 
 import io.holdfast.actor.search.BestStates.RankedState;
+import io.holdfast.actor.search.SearchSlice.LateCheck;
 import io.holdfast.actor.search.SearchSlice.SlicePlace;
 import io.holdfast.actor.search.SearchSlice.SliceResult;
 import io.holdfast.actor.state.ClassView;
 import io.holdfast.actor.state.StateCondition;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.overview.SortedStates;
+import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateTotals;
 import io.holdfast.schema.SortKey;
 import io.holdfast.value.Value;
@@ -47,7 +49,7 @@ public final class MergedSearch {
     this.leaders = leaders;
     this.partitions = new ConcurrentLinkedQueue<>(partitions);
     unfinished = partitions.size();
-    best = new BestStates(terms.limit(), SortKey.ABOVE);
+    best = new BestStates(terms.limit(), SortKey.ABOVE, false);
   }
 
   /** Throws if the cursor or a condition is malformed. */
@@ -71,6 +73,21 @@ public final class MergedSearch {
     });
   }
 
+  /** Gives the first slice that has states or has to go on. Its cursor is {@code PARTITION:NAME}. */
+  public Future<StatePage> unsorted(String afterName, boolean checks) {
+    StateCondition.of(terms.where(), ClassView.NONE);
+    int partition = partitions.remove();
+    return leaders.apply(partition, SearchSlice.behind(terms, afterName, new LateCheck(checks, partitions.isEmpty())))
+        .compose(slice -> {
+          StatePage page = slice.page(partition + ":");
+          if (page.next().isPresent() || partitions.isEmpty()) {
+            return Future.succeededFuture(page);
+          }
+          return page.states().isEmpty() ? unsorted("", checks && slice.read() == 0)
+              : Future.succeededFuture(new StatePage(page.states(), Optional.of(partitions.peek() + ":")));
+        });
+  }
+
   /** Asks for no further slice. */
   public void fail(Throwable why) {
     end.tryFail(why);
@@ -87,7 +104,8 @@ public final class MergedSearch {
     if (partition == null || end.future().isComplete()) {
       return;
     }
-    leaders.apply(partition, new SearchSlice(terms, after, before(), from)).map(this::merge).map(next -> {
+    SearchSlice slice = new SearchSlice(terms, after, before(), from, Optional.empty());
+    leaders.apply(partition, slice).map(this::merge).map(next -> {
       if (next.isPresent()) {
         ask(partition, after, next.get());
       } else if (finishOne()) {

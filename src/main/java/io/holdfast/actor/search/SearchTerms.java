@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * What a sorted search, or a search for totals, asks of every partition.
+ * What a search asks of every partition.
  *
  * @param names in their order: single ones, and beginnings that end with a star
  * @param orderBy paths, each with a minus if it descends

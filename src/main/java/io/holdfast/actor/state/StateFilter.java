@@ -216,11 +216,6 @@ public final class StateFilter {
     return conditions.stream().allMatch(each -> each.version() != version || each.findsGaps() || each.holdsFor(bare));
   }
 
-  /** A reader without a version gets a state as the conditions have seen it. Others get theirs from their own host. */
-  public StateSet shown(StateSet stored) {
-    return versions.reader != null ? stored : asSeen(stored);
-  }
-
   /** The state in the version in which the conditions have seen it. */
   public StateSet asSeen(StateSet stored) {
     if (sights.isEmpty()) {

@@ -10,7 +10,7 @@
  *       {@code ActorMigration}, {@code Downgrader}, {@code Drift} and {@code Migrations}.
  *   <li><b>Readers' versions.</b> A reader names its version, and a class converts in memory, in batches, outside any
  *       turn. The leader does so for conditions, and the reader's host for results. Start at {@code ReadersClasses},
- *       {@code VersionedReads}, {@code ReaderVersions}, {@code StateFilter} and {@code ClusterConverter}.
+ *       {@code ReadService}, {@code ReaderVersions}, {@code StateFilter} and {@code ClusterConverter}.
  * </ul>
  */
 package io.holdfast.actor.state;

@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -30,7 +31,7 @@ public final class HostService {
   static final TypeModel MODEL = TypeModel.of(HostOperations.class);
   private static final int LONGEST_PAGE = 1000;
 
-  private record ServiceMethod(Object service, Method method, Needs needs) {
+  private record ServiceMethod(Object service, Method method) {
   }
 
   private final Map<String, ServiceMethod> methods = new HashMap<>();
@@ -38,8 +39,7 @@ public final class HostService {
   /** @throws IllegalArgumentException unless the services have exactly one fitting method for each operation */
   public HostService(Object... services) {
     for (Object service : services) {
-      Stream.of(service.getClass().getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Needs.class))
-          .forEach(method -> add(service, method));
+      operationsOf(service.getClass()).forEach((name, method) -> add(service, method, MODEL.operation(name)));
     }
     List<String> missing = MODEL.operations().stream().map(OperationModel::name)
         .filter(name -> !methods.containsKey(name)).toList();
@@ -48,11 +48,15 @@ public final class HostService {
     }
   }
 
-  private void add(Object service, Method method) {
-    OperationModel operation = MODEL.operation(Names.snakeCase(method.getName()));
+  static Map<String, Method> operationsOf(Class<?> service) {
+    return Stream.of(service.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Needs.class))
+        .collect(Collectors.toMap(method -> Names.snakeCase(method.getName()), method -> method));
+  }
+
+  private void add(Object service, Method method, OperationModel operation) {
     List<?> parameters = Stream.concat(Stream.of(HostCall.class),
         Stream.of(operation.method().getGenericParameterTypes())).toList();
-    ServiceMethod declared = new ServiceMethod(service, method, method.getAnnotation(Needs.class));
+    ServiceMethod declared = new ServiceMethod(service, method);
     if (!parameters.equals(List.of(method.getGenericParameterTypes()))
         || !List.of(Value.class, OperationModel.resultType(operation.method()))
             .contains(OperationModel.resultType(method))
@@ -71,9 +75,10 @@ public final class HostService {
         throw new BadArguments("the host's own operations cannot be guarded by a lock; only calls on objects can");
       }
       operation = MODEL.operation(call.operation());
-      future = runIfPermitted(asked, operation.name(), operation.bind(call.arguments()));
+      ServiceMethod target = methods.get(operation.name());
+      future = runIfPermitted(target.service, target.method, asked, operation.name(), operation.bind(call.arguments()));
     } catch (Throwable e) {
-      call.fail(Call.errorOf(e instanceof InvocationTargetException ? e.getCause() : e));
+      call.fail(Call.errorOf(e));
       return;
     }
     NotesForClients notes = new NotesForClients(call, classes);
@@ -89,14 +94,19 @@ public final class HostService {
     });
   }
 
-  private Future<?> runIfPermitted(HostCall asked, String name, Object[] given) throws ReflectiveOperationException {
-    ServiceMethod target = methods.get(name);
-    asked.require(target.needs.value(), target.needs.as().isEmpty() ? name : target.needs.as(),
+  static Future<?> runIfPermitted(Object service, Method method, HostCall asked, String name, Object[] given)
+      throws Throwable {
+    Needs needs = method.getAnnotation(Needs.class);
+    asked.require(needs.value(), needs.as().isEmpty() ? name : needs.as(),
         given.length > 0 && given[0] instanceof String actor ? actor : null);
     Object[] arguments = new Object[given.length + 1];
     arguments[0] = asked;
     System.arraycopy(given, 0, arguments, 1, given.length);
-    return (Future<?>) target.method.invoke(target.service, arguments);
+    try {
+      return (Future<?>) method.invoke(service, arguments);
+    } catch (InvocationTargetException thrown) {
+      throw thrown.getCause();
+    }
   }
 
   static void requireLimit(int limit) {

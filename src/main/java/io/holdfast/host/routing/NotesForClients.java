@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 record NotesForClients(Call call, ActorClasses classes) {
 
   Value shown(String operation, Value result) {
-    if (!VersionedReads.READS.contains(operation) && !operation.equals("read_as") || call.readsNotes()) {
+    if (!ReadService.READS.contains(operation) && !operation.equals("read_as") || call.readsNotes()) {
       return result;
     }
     Value hidden = UnsetNotes.hidden(result, ShownResults.areWanted(call));

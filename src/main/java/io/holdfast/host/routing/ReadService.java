@@ -1,75 +1,156 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryRead;
 import io.holdfast.actor.state.StateCalls.StateRead;
+import io.holdfast.actor.state.StateFilter;
+import io.holdfast.error.HoldfastException.BadArguments;
+import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.host.objects.HostedActors;
+import io.holdfast.model.Arguments;
+import io.holdfast.model.JavaValues;
+import io.holdfast.model.OperationModel;
 import io.holdfast.model.Wait;
-import io.holdfast.overview.EntryPage;
+import io.holdfast.model.call.ActorNames;
 import io.holdfast.overview.PastValue;
-import io.holdfast.overview.SortedStates;
-import io.holdfast.overview.StatePage;
 import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StateTotals;
-import io.holdfast.overview.StoredState;
+import io.holdfast.schema.ClassSchema;
+import io.holdfast.value.DictValue;
+import io.holdfast.value.ListValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jetbrains.annotations.ApiStatus;
 
-/** Reads and searches the states of actors. */
+/**
+ * The operations that read actors. Each search becomes a {@link SearchRequest}.
+ *
+ * @param reader for whom {@code read_as} runs the operation; otherwise null
+ * @param follows whether that reader waits for a state, and so asks again after {@code Unavailable}
+ */
 @ApiStatus.Internal
-public record ReadService(HostedActors actors, StateService states) {
+public record ReadService(HostedActors actors, StateService states, SearchService searches, StateReader reader,
+    boolean follows) {
+  /** The operations that {@code read_as} runs. */
+  static final List<String> READS = List.of("actor_state", "actor_states", "actor_entries", "search_states",
+      "total_states");
+  private static final Map<String, Method> METHODS = HostService.operationsOf(ReadService.class);
+  private static final int MOST_VERSIONS = 100;
+  private static final int MOST_FIELDS = 10_000;
+  private static final int MOST_STATES = 1_000;
 
-  @Needs(Grant.WATCH)
-  Future<StoredState> actorState(HostCall asked, String actor, Optional<Long> seen, Wait wait) {
-    return states.read(asked.call(), actor, new StateRead(seen, wait.millis()));
+  public ReadService(HostedActors actors, StateService states, SearchService searches) {
+    this(actors, states, searches, null, false);
   }
 
   @Needs(Grant.WATCH)
-  Future<EntryPage> actorEntries(HostCall asked, String actor, String name, Optional<Value> from,
-      Optional<Value> through, Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse,
+  Future<Value> actorState(HostCall asked, String actor, Optional<Long> seen, Wait wait) {
+    Future<Value> stored = states.read(asked.call(), actor, StateCalls.READ, new StateRead(seen, wait.millis()));
+    return reader == null ? stored : stored.compose(state -> actors.versionsFor(ActorNames.type(actor), reader)
+        .compose(versions -> versions.show(List.of(state), Optional.empty(), null, follows))).map(one -> one.get(0));
+  }
+
+  @Needs(Grant.WATCH)
+  Future<Value> actorEntries(HostCall asked, String actor, String name, Optional<Value> from, Optional<Value> through,
+      Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse, int limit) {
+    return states.read(asked.call(), actor, StateCalls.ENTRIES,
+        new EntryRead(name, from, through, before, prefix, after, reverse, limit, false))
+        .compose(page -> show(page, ActorNames.type(actor), reader, Optional.of(name), ActorNames.key(actor)));
+  }
+
+  @Needs(Grant.OWN_CHECK)
+  Future<Value> actorStates(HostCall asked, String prefix, List<Value> where, String after, int limit) {
+    return page(new SearchRequest(prefix, asked.readable(prefix), where, List.of(), List.of(), after, limit,
+        fixedReader(prefix, true)), searches::unsorted);
+  }
+
+  @Needs(Grant.OWN_CHECK)
+  Future<Value> searchStates(HostCall asked, String prefix, List<Value> where, List<String> orderBy, String after,
       int limit) {
-    return states.entries(asked.call(), actor,
-        new EntryRead(name, from, through, before, prefix, after, reverse, limit, false));
-  }
-
-  @Needs(Grant.OWN_CHECK)
-  Future<StatePage> actorStates(HostCall asked, String prefix, List<Value> where, String after, int limit) {
-    return searches(asked).unsorted(prefix, where, after, limit);
-  }
-
-  @Needs(Grant.OWN_CHECK)
-  Future<SortedStates> searchStates(HostCall asked, String prefix, List<Value> where, List<String> orderBy,
-      String after, int limit) {
-    return searches(asked).sorted(prefix, where, orderBy, after, limit);
+    return page(new SearchRequest(prefix, asked.readable(prefix), where, orderBy, List.of(), after, limit,
+        fixedReader(prefix, false)), request -> searches.page(asked.call(), request));
   }
 
   @Needs(Grant.OWN_CHECK)
   Future<StateTotals> totalStates(HostCall asked, String prefix, List<Value> where, List<String> sum) {
-    return searches(asked).totals(prefix, where, sum);
+    return searches.totals(asked.call(),
+        new SearchRequest(prefix, asked.readable(prefix), where, List.of(), sum, "", 0, fixedReader(prefix, false)));
   }
 
-  @SuppressWarnings("unchecked") // the arguments are bound to the parameters of the operation
+  /** The operation checks its own permission. */
   @Needs(Grant.OWN_CHECK)
-  Future<Value> readAs(HostCall asked, StateReader reader, String operation, Value arguments) {
-    return new VersionedReads(actors, reader).read(operation, arguments, given -> operation.equals("actor_state")
-        ? actorState(asked, asked.watched((String) given[0]), (Optional<Long>) given[1], (Wait) given[2])
-        : actorEntries(asked, asked.watched((String) given[0]), (String) given[1], (Optional<Value>) given[2],
-            (Optional<Value>) given[3], (Optional<Value>) given[4], (Optional<String>) given[5],
-            (Optional<Value>) given[6], (boolean) given[7], (int) given[8]), searches(asked));
+  Future<Value> readAs(HostCall asked, StateReader as, String operation, Value arguments) throws Throwable {
+    requireWellFormed(as);
+    if (operation == null || !READS.contains(operation)) {
+      throw new BadArguments("'operation' is one of " + String.join(", ", READS) + "; call any other directly");
+    }
+    OperationModel model = HostService.MODEL.operation(operation);
+    Arguments given = Arguments.of(arguments);
+    boolean hasWait = given.size() == model.method().getParameterCount();
+    return HostService.runIfPermitted(new ReadService(actors, states, searches, as, hasWait), METHODS.get(operation),
+        asked, operation, model.bind(given)).map(model::resultValue);
   }
 
   @Needs(Grant.OWN_CHECK)
-  Future<List<Boolean>> matchingStates(HostCall asked, StateReader reader, String type, List<Value> where,
+  Future<List<Boolean>> matchingStates(HostCall asked, StateReader as, String type, List<Value> where,
       List<PastValue> upgraded) {
     if (!asked.mayWatchSome(StateService.typeOf(type))) { // its errors tell of the class
       throw asked.user().denied(type + "/", HostCall.WATCH);
     }
-    return new VersionedReads(actors, reader).matching(type, where, upgraded);
+    requireWellFormed(as);
+    if (upgraded.size() > MOST_STATES
+        || !upgraded.stream().allMatch(each -> each != null && each.value() instanceof DictValue)) {
+      throw new BadArguments("'states' has at most " + MOST_STATES + " items, each with a version and a dict as its "
+          + "value; pass those of one page");
+    }
+    return actors.versionsFor(StateService.typeOf(type), as).map(versions -> {
+      StateFilter filter = new StateFilter(where, versions, true, false);
+      return upgraded.stream().map(each -> filter.matchesUpgraded(each.version(), (DictValue) each.value())).toList();
+    });
   }
 
-  private PermittedSearches searches(HostCall asked) {
-    return new PermittedSearches(states, asked.call(), asked::readable, null);
+  private static void requireWellFormed(StateReader reader) {
+    if (reader == null || reader.versions() == null || reader.versions().size() > MOST_VERSIONS
+        || reader.versions().stream().anyMatch(each -> each == null || each < 1)) {
+      throw new BadArguments("a version is 1 or more, and a reader names at most " + MOST_VERSIONS + "; pass that "
+          + "of the class that your program is written for");
+    } else if (reader.schema().filter(ClassSchema::isTooLarge).isPresent()
+        || reader.fields().orElse(List.of()).size() > MOST_FIELDS) {
+      throw new TooLarge("a reader has at most " + MOST_FIELDS + " 'fields', and a 'schema' of "
+          + ClassSchema.MOST_BYTES + " bytes; leave them out");
+    }
+  }
+
+  /** With one version, because the leaders may run others. Only an unsorted search can leave upgrades to it. */
+  private StateReader fixedReader(String prefix, boolean mayUpgrade) {
+    return reader == null ? null : new StateReader(reader.versions(), reader.fields(), reader.schema(),
+        mayUpgrade ? reader.upgrades() : Optional.empty(), reader.inferred())
+        .beside(actors.classes().versionOf(StateService.typeOf(prefix)));
+  }
+
+  private Future<Value> page(SearchRequest request, Function<SearchRequest, Future<?>> search) {
+    HostService.requireLimit(request.limit());
+    return search.apply(request)
+        .compose(page -> show(JavaValues.toValue(page), request.type(), request.reader(), Optional.empty(), null));
+  }
+
+  /** Converts a page of states, or of the entries of that name and actor. */
+  private Future<Value> show(Value page, String type, StateReader to, Optional<String> entries, String key) {
+    if (to == null) {
+      return Future.succeededFuture(page);
+    }
+    Value part = Value.of(entries.isEmpty() ? "states" : "entries");
+    Map<Value, Value> parts = new LinkedHashMap<>(((DictValue) page).entries());
+    return actors.versionsFor(type, to)
+        .compose(versions -> versions.show(((ListValue) parts.get(part)).items(), entries, key, false)).map(shown -> {
+          parts.put(part, Value.list(shown));
+          return new DictValue(parts);
+        });
   }
 }

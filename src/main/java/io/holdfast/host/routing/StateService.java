@@ -3,18 +3,13 @@ package io.holdfast.host.routing;
 import io.holdfast.actor.history.HistoryQuery;
 import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.KeyRelease;
-import io.holdfast.actor.run.StateSearch;
-import io.holdfast.actor.run.StateSearch.FoundStates;
-import io.holdfast.actor.run.StateSearch.StateQuery;
 import io.holdfast.actor.run.StoredCallSearch;
 import io.holdfast.actor.run.StoredCallSearch.CallQuery;
 import io.holdfast.actor.state.StateCalls;
 import io.holdfast.actor.state.StateCalls.EntryMend;
-import io.holdfast.actor.state.StateCalls.EntryRead;
 import io.holdfast.actor.state.StateCalls.FreeKeys;
 import io.holdfast.actor.state.StateCalls.Migrate;
 import io.holdfast.actor.state.StateCalls.StateMend;
-import io.holdfast.actor.state.StateCalls.StateRead;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
@@ -34,18 +29,13 @@ import io.holdfast.model.JavaValues;
 import io.holdfast.model.Names;
 import io.holdfast.model.PromisedCall;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.Clock;
 import io.holdfast.overview.ActorUndo;
 import io.holdfast.overview.ChangedEntries;
-import io.holdfast.overview.EntryPage;
 import io.holdfast.overview.FreedKeys;
 import io.holdfast.overview.MigrationStep;
 import io.holdfast.overview.MigrationTrial;
 import io.holdfast.overview.PastValue;
-import io.holdfast.overview.StatePage;
-import io.holdfast.overview.StateReader;
 import io.holdfast.overview.StoredCallPage;
-import io.holdfast.overview.StoredState;
 import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -63,28 +53,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
-/**
- * Reads, searches and mends the states of actors, wherever they run. A search goes through one partition after the
- * other. Its cursor says where it is, so the host keeps nothing for it, and any host can go on with it. Thread-safe.
- */
+/** Reads and mends the states of single actors, wherever they run, and lists their stored calls. Thread-safe. */
 @ApiStatus.Internal
 public final class StateService {
   /** Pages that this host reads, or has yet to. */
   static final int MOST_PAGES = 64;
   private static final int READS_THROUGH_FAILOVERS = 3;
-  private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
   private static final int MOST_TYPES = 1_000;
   private static final Pattern CALL_CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
-
-  /** Has a {@link StateQuery}, and gives {@link FoundStates}. */
-  @Message.Topic("actors.states")
-  private record SearchStates(Value query) implements Message<Value> {
-  }
-
-  /** The same with a {@link StateReader}, which an older leader must not ignore. */
-  @Message.Topic("actors.states-as")
-  private record SearchStatesAs(Value query, Value reader) implements Message<Value> {
-  }
 
   /** Has a {@link CallQuery}, and gives a {@link StoredCallPage}. */
   @Message.Topic("actors.calls")
@@ -96,15 +72,13 @@ public final class StateService {
   private record FreeKeysOf(String prefix, Value asked) implements Message<Value> {
   }
 
-  final SortedSearches sorted;
   private final HostedActors actors;
   private final Directory directory;
   private final AtomicInteger pages = new AtomicInteger();
 
-  public StateService(HostedActors actors, Directory directory, Clock clock) {
+  public StateService(HostedActors actors, Directory directory) {
     this.actors = actors;
     this.directory = directory;
-    sorted = new SortedSearches(actors, directory, clock);
     directory.answerAsLeader(SearchCalls.class, partition -> (from, said) -> {
       CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
       return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
@@ -113,21 +87,12 @@ public final class StateService {
       FreeKeys asked = JavaValues.toJava(said.asked, FreeKeys.class);
       return page(partition, table -> KeyRelease.step(table, said.prefix, asked)).map(JavaValues::toValue);
     });
-    directory.answerAsLeader(SearchStates.class, partition -> (from, said) -> here(partition, said.query, null));
-    directory.answerAsLeader(SearchStatesAs.class, partition -> (from, said) ->
-        here(partition, said.query, JavaValues.toJava(said.reader, StateReader.class)));
   }
 
   // ---------------------------------------------------------------- one actor
 
-  Future<StoredState> read(Call asked, String actor, StateRead read) {
-    return read(asked, actor, StateCalls.READ, read, READS_THROUGH_FAILOVERS)
-        .map(state -> JavaValues.toJava(state, StoredState.class));
-  }
-
-  Future<EntryPage> entries(Call asked, String actor, EntryRead read) {
-    return read(asked, actor, StateCalls.ENTRIES, read, READS_THROUGH_FAILOVERS)
-        .map(page -> JavaValues.toJava(page, EntryPage.class));
+  Future<Value> read(Call asked, String actor, String operation, Record read) {
+    return read(asked, actor, operation, read, READS_THROUGH_FAILOVERS);
   }
 
   private Future<Value> read(Call asked, String actor, String operation, Record read, int tries) {
@@ -182,7 +147,7 @@ public final class StateService {
     } else if (isOne) {
       return once(asked, pattern, StateCalls.FREE_KEYS, keys).map(said -> JavaValues.toJava(said, FreedKeys.class));
     }
-    Matcher cursor = cursor(CALL_CURSOR, keys.after());
+    Matcher cursor = cursor(CALL_CURSOR, keys.after(), directory);
     int partition = Integer.parseInt(cursor.group(1));
     return PeerFeature.FREE_KEYS.required(directory.askLeader(partition, new FreeKeysOf(
         pattern.substring(0, pattern.length() - 1), JavaValues.toValue(keys.after(cursor.group(2)))))).map(said -> {
@@ -249,7 +214,7 @@ public final class StateService {
     return type;
   }
 
-  /** The names that have the prefix and match one of the patterns, as {@link StateQuery#names} takes them. */
+  /** The names that have the prefix and match one of the patterns, as {@code SearchTerms} takes them. */
   static List<String> ranges(String prefix, List<String> patterns) {
     String wanted = prefix.contains("/") ? prefix : prefix + "/";
     TreeMap<String, Boolean> isOpen = new TreeMap<>();
@@ -271,42 +236,6 @@ public final class StateService {
     return ranges;
   }
 
-  /** Takes the patterns of the names that the caller may read. The reader may be null. */
-  Future<StatePage> search(String prefix, List<String> patterns, List<Value> where, String after, int limit,
-      StateReader reader) {
-    String type = typeOf(prefix);
-    StateSearch.requireWellFormed(where);
-    Matcher cursor = cursor(CURSOR, after);
-    return search(Integer.parseInt(cursor.group(1)), where.isEmpty() ? null : reader,
-        new StateQuery(type, ranges(prefix, patterns), where, cursor.group(2), limit, after.isEmpty(), false));
-  }
-
-  private Future<StatePage> search(int partition, StateReader reader, StateQuery asked) {
-    boolean isLast = partition == directory.partitions() - 1 || !directory.layout().spreadsActor(asked.type() + "/");
-    Value query = JavaValues.toValue(new StateQuery(asked.type(), asked.names(), asked.where(), asked.after(),
-        asked.limit(), asked.checks(), isLast));
-    return PeerFeature.STATES.required(askLeader(partition, query, reader))
-        .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e))).compose(said -> {
-          FoundStates found = JavaValues.toJava(said, FoundStates.class);
-          StatePage page = found.page();
-          if (page.next().isPresent() || isLast) {
-            return Future.succeededFuture(new StatePage(page.states(), page.next().map(at -> partition + ":" + at)));
-          }
-          return !page.states().isEmpty()
-              ? Future.succeededFuture(new StatePage(page.states(), Optional.of(partition + 1 + ":")))
-              : search(partition + 1, reader, new StateQuery(asked.type(), asked.names(), asked.where(), "",
-                  asked.limit(), asked.checks() && !found.hasChecked(), false));
-        });
-  }
-
-  /** Typed searches are older than readers' versions, so they go on at a leader of version 0.5. */
-  private Future<Value> askLeader(int partition, Value query, StateReader reader) {
-    return reader == null ? directory.askLeader(partition, new SearchStates(query))
-        : directory.askLeader(partition, new SearchStatesAs(query, JavaValues.toValue(reader))).recover(why ->
-            PeerFeature.READER_VERSIONS.isLacking(why) && reader.fields().isPresent()
-                ? askLeader(partition, query, null) : Future.failedFuture(why));
-  }
-
   /** It shows the arguments of every sender, so the permission to read the host's metrics is not enough. */
   @Needs(Grant.HOST)
   Future<StoredCallPage> storedCalls(HostCall asked, List<String> types, String after, int limit) {
@@ -315,7 +244,7 @@ public final class StateService {
         || types.stream().anyMatch(type -> type == null || type.length() > Names.MAX_LENGTH || type.contains("/"))) {
       throw new BadArguments("'types' takes 1 to " + MOST_TYPES + " names of types, without a slash");
     }
-    Matcher cursor = cursor(CALL_CURSOR, after);
+    Matcher cursor = cursor(CALL_CURSOR, after, directory);
     int partition = Integer.parseInt(cursor.group(1));
     Value query = JavaValues.toValue(new CallQuery(Set.copyOf(types), cursor.group(2), limit));
     return PeerFeature.STORED_CALLS.required(directory.askLeader(partition, new SearchCalls(query)))
@@ -324,18 +253,12 @@ public final class StateService {
         .map(page -> new StoredCallPage(page.calls(), next(partition, page.next())));
   }
 
-  private Matcher cursor(Pattern form, String after) {
+  static Matcher cursor(Pattern form, String after, Directory directory) {
     Matcher cursor = form.matcher(after.isEmpty() ? "0:" : after);
     if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
       throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
     }
     return cursor;
-  }
-
-  private Future<Value> here(int partition, Value asked, StateReader reader) {
-    StateQuery query = JavaValues.toJava(asked, StateQuery.class);
-    return page(partition, table -> actors.versionsFor(query.type(), reader)
-        .compose(versions -> StateSearch.page(table, query, versions))).map(JavaValues::toValue);
   }
 
   private <T> Future<T> page(int partition, Function<ActorTable, Future<T>> search) {
