@@ -103,7 +103,8 @@ public final class ActorShard {
   final StateReads reads;
   private final Set<ActorCell> heldBack = new HashSet<>(); // their reminders are due, but paused or without a class
   private final WallClockWatch watch = new WallClockWatch();
-  private Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
+  private volatile Future<Void> lastRemoval = Future.succeededFuture(); // nobody hears of one before it is durable
+  private volatile ActorCell reloading; // it is packed for a moment, with facts that may not be durable yet
   private Clock.Timer timer; // null if none is set
   private long timerMs;
   private int calls;
@@ -125,11 +126,17 @@ public final class ActorShard {
 
   /** Completes when what was just read is known to be current, and the removals before it are durable. Any thread. */
   Future<Void> confirmRead() {
-    return ActorTable.on(this, () -> lastRemoval).compose(removed -> removed)
+    return (lastRemoval.succeeded() ? Future.succeededFuture() : lastRemoval)
         .compose(durable -> table.journal.confirmRead()).map(confirmed -> {
           table.requireOpen();
           return null;
         });
+  }
+
+  /** The durable facts of an idle actor; null if only the loop can tell its state. Any thread. */
+  Captured restingFacts(ActorCell cell) {
+    Captured packed = cell.idle;
+    return reloading != cell && cell.idle == packed ? packed : null;
   }
 
   // ---------------------------------------------------------------- calls
@@ -333,9 +340,12 @@ public final class ActorShard {
       return actor;
     }
     Future<Void> earlier = actor.runtime.lastKept();
+    reloading = actor.cell;
     unload(actor, actor.capture(),
         new Unavailable("another class of '" + actor.name() + "' was deployed; repeat the call"));
-    return load(actor.cell, earlier);
+    LoadedActor again = load(actor.cell, earlier);
+    reloading = null;
+    return again;
   }
 
   private void unload(LoadedActor actor, Captured state, Unavailable why) {

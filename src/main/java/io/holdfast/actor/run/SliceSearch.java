@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Runs one {@link SearchSlice} in one table: it keeps the first states that match, or adds them up. */
@@ -97,11 +98,12 @@ public final class SliceSearch {
         : slice.from().name();
     int byName = isByName() && (!isUnsorted || terms.where().isEmpty()) ? wanted : most;
     int mostRows = isUnsorted ? MOST_UNSORTED_ROWS : IndexWalk.MOST_ROWS / MOST_ACTORS * most;
-    return table.indexes.whenCurrent(() -> {
+    Supplier<Future<SliceResult>> search = () -> {
       Candidates found = candidates(ranges, wanted, walk -> walk.byName(after, byName, mostRows));
       return read(found, after, found.index().isEmpty() ? byName : Integer.MAX_VALUE)
           .compose(next -> found.durable().compose(durable -> scan.confirm(result(found, next))));
-    });
+    };
+    return ranges.isEmpty() ? StateScan.offLoop(table, search) : table.indexes.whenCurrent(search);
   }
 
   private List<IndexRange> ranges(boolean sorts) {

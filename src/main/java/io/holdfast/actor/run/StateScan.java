@@ -31,7 +31,7 @@ import java.util.stream.StreamSupport;
  *
  * <p>It takes the actors in the heap first, and then reads the others from the file. An actor leaves the heap only when
  * the file has it, and stays in the file when it comes back. So none is missed, and each state was the actor's present
- * one at some moment of this page. The event loops only hand out references; a worker thread decodes and compares.
+ * one at some moment of this page. Only loaded actors need their event loops; a worker thread decodes and compares.
  * It pauses for each batch of states that the class has to convert.
  */
 final class StateScan {
@@ -86,8 +86,16 @@ final class StateScan {
     actors = 0;
     readBytes = 0;
     inHeap.clear();
-    List<ActorCell> cells = cellsInHeap();
-    return cells.isEmpty() ? scan(true) : look(cells).compose(looked -> scanOffLoop(true));
+    List<ActorCell> loaded = new ArrayList<>();
+    for (ActorCell cell : cellsInHeap()) {
+      Captured packed = cell.shard.restingFacts(cell);
+      if (packed == null) {
+        loaded.add(cell);
+      } else {
+        inHeap.put(cell.name, Future.succeededFuture(() -> StateNumbers.read(packed)));
+      }
+    }
+    return loaded.isEmpty() ? scan(true) : look(loaded).compose(looked -> scanOffLoop(true));
   }
 
   /** How many actors the latest {@link #read} has passed, with or without a state. */
@@ -119,11 +127,12 @@ final class StateScan {
         : Future.future(over -> loop.run(() -> loop.after(pauseMs, over::complete)));
   }
 
-  /** A kit has no threads. */
+  /** What follows the task stays on its thread, because an event loop may have a long queue. A kit has no threads. */
   static <T> Future<T> offLoop(ActorTable table, Supplier<Future<T>> task) {
     ContextInternal context = table.firstLoop().context();
     return context == null ? Future.succeededFuture().compose(now -> task.get())
-        : OwnThreads.SEARCH.run(context, task::get).compose(result -> result);
+        : Future.future(done ->
+            OwnThreads.SEARCH.run(context, () -> task.get().onComplete(done)).onFailure(done::tryFail));
   }
 
   private List<ActorCell> cellsInHeap() {
