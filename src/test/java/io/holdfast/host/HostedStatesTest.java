@@ -28,6 +28,7 @@ import io.holdfast.kit.LongTest;
 import io.holdfast.model.StateModel;
 import io.holdfast.overview.ChangedEntries;
 import io.holdfast.overview.StoredState;
+import io.holdfast.system.OwnThreads;
 import io.holdfast.types.SharedQueue;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -37,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -98,6 +100,25 @@ class HostedStatesTest {
     List<ActorState<Other>> unfit = await(objects.states("sale/149", Other.class).toList());
     assertThat(unfit).hasSize(11);
     assertThatThrownBy(unfit.get(0)::state).isInstanceOf(Failed.class).hasMessageContaining("sale/149");
+  }
+
+  @Test
+  void searchesOfAllKindsShareOneLimit() {
+    await(sale.place(1));
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    OwnThreads.substitute(kept.host().vertx(), task -> gate.thenRunAsync(task, OwnThreads.HOST.executor()));
+    List<Future<?>> searches = IntStream.rangeClosed(0, 1_024).<Future<?>>mapToObj(each -> each % 2 == 0
+        ? objects.host().actorStates("sale/", List.of(), "", 1)
+        : objects.host().totalStates("sale/", List.of(), List.of())).toList();
+    try {
+      until("a refusal", () -> searches.stream().anyMatch(Future::failed));
+    } finally {
+      gate.complete(null);
+    }
+    until("all answers", () -> searches.stream().allMatch(Future::isComplete));
+    assertThat(searches).filteredOn(Future::failed).singleElement()
+        .matches(refused -> refused.cause().getMessage().contains("1024 searches wait"));
+    assertThat(await(objects.states(Sale.class, Sold.class).toList())).hasSize(1);
   }
 
   @Test

@@ -15,7 +15,6 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** States in a divided cluster whose leaders are lost. */
@@ -57,19 +56,6 @@ class StateScriptsTest {
         cluster.world.until("the refusal", 60_000, refused::isComplete);
         assertThat(refused.cause()).hasMessageContaining("auction.close is not marked");
       }
-    });
-  }
-
-  @Test
-  void onlySoManyPagesWaitAtAHost() {
-    script(cluster -> {
-      SimulatedHost at = cluster.follower();
-      List<Future<Value>> pages = IntStream.range(0, 3_000)
-          .mapToObj(each -> cluster.command(at, "actor_states", Value.of("courier/"))).toList();
-      cluster.world.until("all are answered", 60_000, () -> pages.stream().allMatch(Future::isComplete));
-      assertThat(pages).filteredOn(Future::failed).isNotEmpty()
-          .allMatch(page -> page.cause().getMessage().contains("1024 searches wait"));
-      cluster.world.await("a page", cluster.command(at, "actor_states", Value.of("courier/")));
     });
   }
 
