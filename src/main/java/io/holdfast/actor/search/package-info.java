@@ -1,5 +1,5 @@
 /**
- * Sorted searches and totals. {@code MergedSearch} asks the partitions for slices, and {@code IndexWalk} finds the
+ * Searches and totals. {@code MergedSearch} asks the partitions for slices, and {@code IndexWalk} finds the
  * candidates of one partition.
  *
  * <p><b>Indexes.</b> An index only names candidates, whose states decide. Its rows in the heap override those of the

@@ -3,7 +3,7 @@
  *
  * <ul>
  *   <li><b>States.</b> Reading a state does not load the actor. An edit by an operator is a turn. A search looks only
- *       at names that its user may read. Start at {@code StateService}, {@code StateScan} and {@code StateNumbers}.
+ *       at names that its user may read. Start at {@code ReadService}, {@code StateScan} and {@code StateNumbers}.
  *   <li><b>Migrations.</b> The command drives a migration, and the host keeps no cursor. Each step is a turn of one
  *       actor, in which its class converts the state and a page of entries. Code that starts during a rollback asks the
  *       leader whether the rollback goes on, before it stores anything. Start at {@code TypeMigration},
