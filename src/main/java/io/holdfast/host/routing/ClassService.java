@@ -24,15 +24,15 @@ import org.jetbrains.annotations.ApiStatus;
 public record ClassService(HostedActors actors) {
   private static final int MOST_STATES = 1_000;
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<ActorSchemas> actorSchemas(HostCall asked, String type) {
     if (!asked.mayWatchSome(type)) {
-      asked.require(Grant.HOST_READS, "actor_schemas", null);
+      asked.require(Right.HOST_READS, "actor_schemas", null);
     }
     return actors.schemas().of(type);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<List<ActorDescription>> actorClasses(HostCall asked, List<String> types) {
     return actors.catalog().describe(types)
         .map(all -> asked.isTrusted() ? all : all.stream().flatMap(each -> shown(asked, each)).toList());
@@ -46,7 +46,7 @@ public record ClassService(HostedActors actors) {
     return watches || !part.operations().isEmpty() ? Stream.of(part) : Stream.empty();
   }
 
-  @Needs(Grant.WATCH)
+  @Needs(Right.WATCH)
   Future<Void> requireReading(HostCall asked, String actor, String operation) {
     return asked.atLeader(actors, actor, table -> {
       String type = ActorNames.type(actor);
@@ -62,15 +62,15 @@ public record ClassService(HostedActors actors) {
     });
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Long> beginMigration(HostCall asked, String type, Optional<Long> to) {
-    asked.require(Grant.EDIT, "begin_migration", type + "/*");
+    asked.require(Right.EDIT, "begin_migration", type + "/*");
     return actors.migrations().begin(type, to);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<List<Value>> convertStates(HostCall asked, List<StoredState> states, long version) {
-    states.stream().filter(Objects::nonNull).forEach(each -> asked.require(Grant.EDIT, "revert_actor", each.actor()));
+    states.stream().filter(Objects::nonNull).forEach(each -> asked.require(Right.EDIT, "revert_actor", each.actor()));
     if (states.size() > MOST_STATES || states.stream().anyMatch(each -> each == null || each.state().isEmpty())
         || states.stream().map(each -> HostService.typeOfActor(each.actor())).distinct().count() != 1) {
       throw new BadArguments("'states' has 1 to " + MOST_STATES + " states of actors of one type; pass each as "

@@ -26,7 +26,7 @@ public record ClusterService(Directory directory, HostOverview overview, Backups
         + "one, restart it with --cluster HOST:PORT, or with the setting cluster.address"));
   }
 
-  @Needs(Grant.HOST_READS)
+  @Needs(Right.HOST_READS)
   Future<ClusterStatus> clusterStatus(HostCall asked) {
     ClusterControl cluster = cluster();
     Optional<String> owner = cluster.owner();
@@ -39,54 +39,54 @@ public record ClusterService(Directory directory, HostOverview overview, Backups
             status.summary() + " " + String.join(" ", problems), status.partitioning()));
   }
 
-  @Needs(value = Grant.HOST_READS, as = "cluster_status")
+  @Needs(value = Right.HOST_READS, as = "cluster_status")
   Future<List<PartitionStatus>> partitions(HostCall asked) {
     return Future.succeededFuture(cluster().partitions());
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<String> clusterAdd(HostCall asked, String host) {
     return atOwner(asked, () -> cluster().add(host));
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<String> clusterRemove(HostCall asked, String host) {
     return atOwner(asked, () -> cluster().remove(host));
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<String> clusterMove(HostCall asked, Optional<String> host) {
     return atOwner(asked, () -> cluster().move(host));
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<Integer> clusterPartitions(HostCall asked, int count) {
     return atOwner(asked, () -> cluster().divide(count));
   }
 
-  @Needs(Grant.NOTHING)
+  @Needs(Right.NOTHING)
   Future<ClusterTime> clusterTime(HostCall asked) {
     return atOwner(asked, () -> Future.succeededFuture(backups.time(directory.nodeId())));
   }
 
   /** The owner has all that is stored; other hosts may lack the latest changes. */
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<Backup> backup(HostCall asked) {
     return atOwner(asked, backups::begin);
   }
 
-  @Needs(value = Grant.HOST, as = "backup")
+  @Needs(value = Right.HOST, as = "backup")
   Future<byte[]> backupRead(HostCall asked, String id, long from) {
     return atOwner(asked, () -> backups.read(id, from));
   }
 
-  @Needs(value = Grant.HOST, as = "backup")
+  @Needs(value = Right.HOST, as = "backup")
   Future<Void> backupReport(HostCall asked, String archive, long everyMs, Optional<Long> ageMs, List<Long> copied,
       List<Integer> snapshots, String problem) {
     return archives.report(new BackupReports.Report(archive, everyMs, ageMs.orElse(-1L), copied, snapshots, problem));
   }
 
-  @Needs(value = Grant.HOST, as = "backup")
+  @Needs(value = Right.HOST, as = "backup")
   Future<List<String>> backupForget(HostCall asked, String archive) {
     return archives.forget(archive);
   }

@@ -48,14 +48,14 @@ public final class Erasures {
             : Optional.of(Report.of(HostErasure.AWAY, "it is starting; wait until it is ready"))));
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<Erasure> erase(HostCall asked) {
     String id = ids.get();
     begun.add(id);
     return eraseStatus(asked, id);
   }
 
-  @Needs(value = Grant.HOST, as = "erase")
+  @Needs(value = Right.HOST, as = "erase")
   Future<Erasure> eraseStatus(HostCall asked, String id) {
     if (!begun.contains(id)) {
       throw new BadArguments("this host knows no such erasure: it has restarted since, or another host has begun it; "

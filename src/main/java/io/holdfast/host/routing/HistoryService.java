@@ -53,14 +53,14 @@ public final class HistoryService {
     directory.answerAsLeader(ReadTurns.class, partition -> (from, said) -> here(partition, said.query, true));
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<HistoryPage> actorHistory(HostCall asked, List<String> names, long sinceMs, String after, int limit,
       boolean reverse, boolean values) {
     return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)
         .page(directory.layout(), this::changes).map(TurnPage::toChanges);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<TurnPage> actorTurns(HostCall asked, List<String> names, long sinceMs, String after, int limit,
       boolean reverse, boolean values) {
     return new HistoryQuery(watched(asked, names), sinceMs, after, limit, reverse, values)

@@ -45,20 +45,20 @@ record HostCall(Call call, Principal user, Session session, boolean alone, Direc
     return user == Principal.TRUSTED;
   }
 
-  /** Throws {@code Denied} unless the user has the grant. */
-  void require(Grant grant, String operation, String actor) {
-    switch (grant) {
+  /** Throws {@code Denied} unless the user has the right. */
+  void require(Right right, String operation, String actor) {
+    switch (right) {
       case NOTHING, OWN_CHECK -> { }
-      case HOST, HOST_READS -> require("", "host", operation, grant == Grant.HOST_READS);
+      case HOST, HOST_READS -> require("", "host", operation, right == Right.HOST_READS);
       case ACTOR -> require(actor, HostService.typeOfActor(actor), operation, false);
       case WATCH -> watched(actor);
       case EDIT -> {
-        require(Grant.ACTOR, operation, actor);
+        require(Right.ACTOR, operation, actor);
         watched(actor);
       }
       // No name has a star, so only a pattern for all actors of the type covers this one.
-      case EDIT_TYPE -> require(Grant.EDIT, operation, HostService.typeOfActor(actor) + "/*");
-      default -> throw new IllegalStateException("nothing checks " + grant);
+      case EDIT_TYPE -> require(Right.EDIT, operation, HostService.typeOfActor(actor) + "/*");
+      default -> throw new IllegalStateException("nothing checks " + right);
     }
   }
 

@@ -23,7 +23,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record MonitorService(HostOptions settings, LocalObjects objects, Directory directory, HostOverview overview,
     Supplier<Stats> stats) {
 
-  @Needs(Grant.HOST_READS)
+  @Needs(Right.HOST_READS)
   Future<DictValue> status(HostCall asked) {
     Map<Value, Value> status = new LinkedHashMap<>(DictValue.of("node", directory.nodeId(), "version",
         Peer.ownVersion(), "objects", objects.size(), "other_hosts", directory.otherHosts()).entries());
@@ -32,28 +32,28 @@ public record MonitorService(HostOptions settings, LocalObjects objects, Directo
     return Future.succeededFuture(new DictValue(status));
   }
 
-  @Needs(Grant.HOST_READS)
+  @Needs(Right.HOST_READS)
   Future<Stats> stats(HostCall asked) {
     return Future.succeededFuture(stats.get());
   }
 
-  @Needs(Grant.HOST_READS)
+  @Needs(Right.HOST_READS)
   Future<Overview> overview(HostCall asked) {
     return overview.overview();
   }
 
-  @Needs(Grant.HOST_READS)
+  @Needs(Right.HOST_READS)
   Future<ClientPage> clients(HostCall asked, String prefix, String after, int limit) {
     HostService.requireLimit(limit);
     return overview.clients(prefix, after, limit);
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<EndedSession> endSession(HostCall asked, String client) {
     return overview.end(client, overview.describe(asked.call().caller().session()));
   }
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<List<String>> reload(HostCall asked) {
     return settings.getReload().get();
   }

@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @interface Needs {
-  Grant value();
+  Right value();
 
   /** The operation that the permission must name, if it is not this one. */
   String as() default "";

@@ -117,7 +117,7 @@ public final class ObjectService {
 
   // ---------------------------------------------------------------- create
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Created> create(HostCall asked, String type, Optional<String> name, DictValue options) {
     DictValue signed = asked.isTrusted() ? options : permitted(asked, type, name.orElse(ANONYMOUS_PREFIX), options);
     return directory.inAnyTerm(name.orElse(""), () -> createNow(asked, type, name, signed, null)).onSuccess(made -> {
@@ -323,7 +323,7 @@ public final class ObjectService {
     return new Created(object.name(), object.type().name(), object.incarnation(), created);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Created> find(HostCall asked, String name) {
     Decision decision = asked.isTrusted() || asked.session() != null && asked.session().hasMade(name) ? Decision.ALLOWED
         : name.isEmpty() ? Decision.DENIED : asked.user().decide(name, "find");
@@ -376,7 +376,7 @@ public final class ObjectService {
 
   // ---------------------------------------------------------------- list and types
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Page> list(HostCall asked, String prefix, String type, String after, int limit) {
     HostService.requireLimit(limit);
     Listing.Query query = new Listing.Query(prefix, type, after, limit);
@@ -386,7 +386,7 @@ public final class ObjectService {
         .filter(listed -> asked.user().sees(listed.name(), listed.type())).toList(), page.next()));
   }
 
-  @Needs(Grant.NOTHING) // describes the program, not its data
+  @Needs(Right.NOTHING) // describes the program, not its data
   Future<List<TypeInfo>> types(HostCall asked) {
     List<TypeInfo> own = types.sorted().stream().map(type -> new TypeInfo(type.name(), type.model().doc(),
         type.options().stream().map(o -> new TypeOption(o.name(), o.expects(), o.absent() == null)).toList(),
@@ -400,7 +400,7 @@ public final class ObjectService {
   }
 
   /** {@link Router} makes it a call of the first object, and {@link AccessFilter} checks each of its calls. */
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<List<Value>> batch(HostCall asked, List<BatchedCall> calls) {
     throw new IllegalStateException("a batch runs in its objects");
   }

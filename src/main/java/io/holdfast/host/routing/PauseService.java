@@ -22,7 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 public record PauseService(HostedActors actors, HostOverview overview) {
   private static final int MOST_LISTED = 100;
 
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<List<Pause>> setPaused(HostCall asked, String name, boolean paused) {
     if (paused && overview.hasHostWithoutPauses()) {
       throw new Unavailable(PauseRegistry.OLDER_HOSTS);

@@ -49,14 +49,14 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
     this(actors, states, searches, null, false);
   }
 
-  @Needs(Grant.WATCH)
+  @Needs(Right.WATCH)
   Future<Value> actorState(HostCall asked, String actor, Optional<Long> seen, Wait wait) {
     Future<Value> stored = states.read(asked.call(), actor, StateCalls.READ, new StateRead(seen, wait.millis()));
     return reader == null ? stored : stored.compose(state -> actors.versionsFor(ActorNames.type(actor), reader)
         .compose(versions -> versions.show(List.of(state), Optional.empty(), null, follows))).map(one -> one.get(0));
   }
 
-  @Needs(Grant.WATCH)
+  @Needs(Right.WATCH)
   Future<Value> actorEntries(HostCall asked, String actor, String name, Optional<Value> from, Optional<Value> through,
       Optional<Value> before, Optional<String> prefix, Optional<Value> after, boolean reverse, int limit) {
     return states.read(asked.call(), actor, StateCalls.ENTRIES,
@@ -64,27 +64,27 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
         .compose(page -> show(page, ActorNames.type(actor), reader, Optional.of(name), ActorNames.key(actor)));
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Value> actorStates(HostCall asked, String prefix, List<Value> where, String after, int limit) {
     return page(new SearchRequest(prefix, asked.readable(prefix), where, List.of(), List.of(), after, limit,
         fixedReader(prefix, true)), searches::unsorted);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Value> searchStates(HostCall asked, String prefix, List<Value> where, List<String> orderBy, String after,
       int limit) {
     return page(new SearchRequest(prefix, asked.readable(prefix), where, orderBy, List.of(), after, limit,
         fixedReader(prefix, false)), request -> searches.page(asked.call(), request));
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<StateTotals> totalStates(HostCall asked, String prefix, List<Value> where, List<String> sum) {
     return searches.totals(asked.call(),
         new SearchRequest(prefix, asked.readable(prefix), where, List.of(), sum, "", 0, fixedReader(prefix, false)));
   }
 
   /** The operation checks its own permission. */
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<Value> readAs(HostCall asked, StateReader as, String operation, Value arguments) throws Throwable {
     requireWellFormed(as);
     if (operation == null || !READS.contains(operation)) {
@@ -97,7 +97,7 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
         asked, operation, model.bind(given)).map(model::resultValue);
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<List<Boolean>> matchingStates(HostCall asked, StateReader as, String type, List<Value> where,
       List<PastValue> upgraded) {
     if (!asked.mayWatchSome(StateService.typeOf(type))) { // its errors tell of the class

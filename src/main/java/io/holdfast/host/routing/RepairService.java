@@ -45,22 +45,22 @@ public final class RepairService {
         (from, said) -> here(JavaValues.toJava(said.query, Query.class)).map(JavaValues::toValue));
   }
 
-  @Needs(Grant.ACTOR)
+  @Needs(Right.ACTOR)
   Future<Integer> retryMessages(HostCall asked, String actor, String id) {
     return asked.atLeader(actors, actor, table -> new ActorRepair(table).retry(actor, id));
   }
 
-  @Needs(Grant.ACTOR)
+  @Needs(Right.ACTOR)
   Future<Integer> discardMessages(HostCall asked, String actor, String id, boolean waiting) {
     return asked.atLeader(actors, actor, table -> new ActorRepair(table).discard(actor, id, waiting));
   }
 
-  @Needs(Grant.ACTOR)
+  @Needs(Right.ACTOR)
   Future<Optional<String>> abortOperation(HostCall asked, String actor) {
     return asked.atLeader(actors, actor, table -> new ActorRepair(table).abort(actor));
   }
 
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<MessagePage> failedMessages(HostCall asked, String prefix, String after, int limit) {
     HostService.requireLimit(limit);
     return everywhere(new Query(prefix, after, limit)).map(page -> new MessagePage(page.messages().stream()

@@ -101,43 +101,43 @@ public final class StateService {
         : Future.failedFuture(HoldfastException.ofCallNotMade(e)));
   }
 
-  @Needs(Grant.EDIT)
+  @Needs(Right.EDIT)
   Future<Void> mendState(HostCall asked, String actor, long number, List<Value> changes, Optional<DictValue> state,
       Optional<Long> version, boolean delete) {
     return once(asked, actor, StateCalls.MEND, new StateMend(number, changes, state, version, delete)).mapEmpty();
   }
 
-  @Needs(value = Grant.EDIT, as = "mend_state")
+  @Needs(value = Right.EDIT, as = "mend_state")
   Future<Void> mendEntry(HostCall asked, String actor, long number, String name, Value key, List<Value> changes,
       Optional<Value> value, Optional<Long> version, boolean delete) {
     return once(asked, actor, StateCalls.MEND_ENTRY, new EntryMend(number, name, key, changes, value, version, delete))
         .mapEmpty();
   }
 
-  @Needs(Grant.EDIT)
+  @Needs(Right.EDIT)
   Future<Long> revertActor(HostCall asked, String actor, long number, Optional<PastValue> state,
       List<ChangedEntries> entries) {
     return once(asked, actor, StateCalls.REVERT, new StateCalls.Revert(number, state, entries))
         .map(next -> JavaValues.toJava(next, Long.class));
   }
 
-  @Needs(value = Grant.EDIT, as = "revert_actor")
+  @Needs(value = Right.EDIT, as = "revert_actor")
   Future<Long> undoActor(HostCall asked, String actor, ActorUndo undo) {
-    undo.calledOperations().forEach(each -> asked.require(Grant.ACTOR, each, actor)); // the user gives their arguments
+    undo.calledOperations().forEach(each -> asked.require(Right.ACTOR, each, actor)); // the user gives their arguments
     return once(asked, actor, StateCalls.UNDO, undo).map(number -> JavaValues.toJava(number, Long.class));
   }
 
-  @Needs(value = Grant.EDIT, as = "revert_actor")
+  @Needs(value = Right.EDIT, as = "revert_actor")
   Future<Void> holdActor(HostCall asked, String actor, long timeMs) {
     return call(asked.call(), Caller.anonymous(), actor, StateCalls.HOLD, new StateCalls.HoldCalls(timeMs)).mapEmpty();
   }
 
   /** One key is freed once, by the caller's request id: a second time might free the key of its repeat. */
-  @Needs(Grant.OWN_CHECK)
+  @Needs(Right.OWN_CHECK)
   Future<FreedKeys> freeKeys(HostCall asked, String names, Optional<String> key, String user, boolean failed,
       Optional<String> error, boolean undone, boolean dryRun, String after) {
     String pattern = HistoryQuery.pattern(names);
-    asked.require(Grant.ACTOR, "free_keys", pattern); // no name has a star, so only a grant for all of them covers one
+    asked.require(Right.ACTOR, "free_keys", pattern); // no name has a star, so only a grant for all of them covers one
     FreeKeys keys = new FreeKeys(key, user, failed, error, undone, dryRun, after);
     boolean isOne = !pattern.endsWith("*");
     if (keys.key().isPresent() ? !isOne || keys.failed() || keys.undone() || keys.error().isPresent()
@@ -163,13 +163,13 @@ public final class StateService {
   }
 
   /** A repeat does no harm, so it has no request id, and the actor keeps no answer for it. */
-  @Needs(value = Grant.EDIT_TYPE, as = "begin_migration")
+  @Needs(value = Right.EDIT_TYPE, as = "begin_migration")
   Future<MigrationStep> migrateActor(HostCall asked, String actor, long version, Optional<Value> after) {
     return call(asked.call(), Caller.anonymous(), actor, StateCalls.MIGRATE, new Migrate(version, after))
         .map(done -> JavaValues.toJava(done, MigrationStep.class));
   }
 
-  @Needs(value = Grant.EDIT_TYPE, as = "begin_migration")
+  @Needs(value = Right.EDIT_TYPE, as = "begin_migration")
   Future<MigrationTrial> tryMigration(HostCall asked, String actor, long version, Optional<Value> after) {
     return call(asked.call(), Caller.anonymous(), actor, StateCalls.TRY_MIGRATION, new Migrate(version, after))
         .map(done -> JavaValues.toJava(done, MigrationTrial.class));
@@ -237,7 +237,7 @@ public final class StateService {
   }
 
   /** It shows the arguments of every sender, so the permission to read the host's metrics is not enough. */
-  @Needs(Grant.HOST)
+  @Needs(Right.HOST)
   Future<StoredCallPage> storedCalls(HostCall asked, List<String> types, String after, int limit) {
     HostService.requireLimit(limit);
     if (types.isEmpty() || types.size() > MOST_TYPES

@@ -1,7 +1,7 @@
 package io.holdfast.host.routing;
 
 /** What an operation of the host {@link Needs}. "The actor" is the operation's first argument. */
-enum Grant {
+enum Right {
   /** Every user may call it. */
   NOTHING,
   /** The permission for the operation on the host. */
