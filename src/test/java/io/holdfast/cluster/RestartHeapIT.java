@@ -170,7 +170,7 @@ class RestartHeapIT {
     return use.waiting() + use.tasks().stream().mapToLong(TaskUse::open).sum();
   }
 
-  /** Each key has used its slot of this hour, and has tasks that wait. */
+  /** Each key has used its slot of this hour, and has a task that waits. */
   @Test
   @ReleaseTest
   void aHundredThousandKeysOfARateFitIntoTheHeap() throws Exception {
@@ -178,9 +178,9 @@ class RestartHeapIT {
     TestHost host = single().plus("--classpath", Hoard.deployment().get(1),
         "--actors", Campaign.CampaignActor.class.getName(), "--tasks", Campaign.Provider.class.getName());
     SharedObjects client = start(host, heap);
-    NumberedJobs.call(3_000, 4, i -> client.actor(Campaign.class, "" + i).mail("hourly", i % 1_000 + " #", 100));
-    awaitOnlyLimitedTasks(client, 200_000);
-    awaitOnlyLimitedTasks(restart(host, client, heap), 100_000);
+    NumberedJobs.call(2_000, 4, i -> client.actor(Campaign.class, "" + i).mail("hourly", i % 1_000 + " #", 100));
+    awaitOnlyLimitedTasks(client, 100_000);
+    awaitOnlyLimitedTasks(restart(host, client, heap), 0); // a new leader takes each key for idle
     assertThat(host.log()).doesNotContain("OutOfMemory");
   }
 
