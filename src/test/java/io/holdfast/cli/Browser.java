@@ -104,6 +104,10 @@ final class Browser implements AutoCloseable {
     }
   }
 
+  void reload() {
+    driver.navigate().refresh();
+  }
+
   /** Waits until the first element that matches contains a text. @return all of its text */
   String await(String selector, String text) {
     return (String) driver.executeAsyncScript(AWAIT, selector, text);

@@ -280,6 +280,28 @@ class StatesPageIT {
     browser.await(".state dl", "count199");
   }
 
+  @Test
+  void aSearchSurvivesAPanelAndAReload() {
+    await(Future.all(IntStream.range(1, 5).mapToObj(count -> objects.actor(Bill.class, "url" + count).add(count))
+        .toList()));
+    browser.open(address + "#find/bill%2Furl");
+    browser.await(".search", "");
+    String conditions = "count in [1, 3] and note!=\"a&b+#?%\"";
+    search(conditions, "2 actors");
+    sortByCount("ascending", "bill/url1");
+    sortByCount("descending", "bill/url3");
+    browser.find(".search td a").click();
+    browser.await(".state dl", "count3");
+    browser.type(Keys.ESCAPE);
+    browser.await("body:not(:has(.state))", "");
+    browser.reload();
+    browser.await(".search th[aria-sort=descending]", "count");
+    assertThat(browser.texts(".search td.main")).containsExactly("bill/url3", "bill/url1");
+    assertThat(browser.run("return document.querySelector('.search input').value")).isEqualTo(conditions);
+    browser.run("location.hash = '#find/bill%2Furl?where=count%3D2'");
+    browser.await(".search tbody", "bill/url2");
+  }
+
   private static void sortByCount(String direction, String first) {
     browser.find(".search th button").click();
     browser.await(".search th[aria-sort=" + direction + "] :focus", "count");

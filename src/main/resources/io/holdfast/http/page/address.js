@@ -1,13 +1,14 @@
 /**
  * The address says what the page shows, so people can send it to each other: #object/NAME, #client/ID, #find/TEXT,
- * #failed/ACTORS.
+ * #failed/ACTORS. A search of states adds a query: #find/TEXT?where=CONDITIONS&order=PATH.
  */
 import { useEffect, useState } from './preact.js';
 
 function current() {
-  const [, kind, name] = /^#(object|client|find|failed)\/(.*)$/s.exec(location.hash) ?? [null, 'overview', ''];
+  const [, kind, name, query] = /^#(find)\/(.*?)\?(where=.*)$/s.exec(location.hash)
+    ?? /^#(object|client|find|failed)\/(.*)$/s.exec(location.hash) ?? [null, 'overview', ''];
   try {
-    return { kind, name: decodeURIComponent(name) };
+    return { kind, name: decodeURIComponent(name), query };
   } catch {
     return { kind: 'overview', name: '' }; // not an address that this page made
   }
@@ -24,6 +25,6 @@ export function useAddress() {
 }
 
 /** Shows the overview, or what begins with a text, without a new entry in the browser's history for each letter. */
-export function lookFor(kind, text) {
-  location.replace(kind === 'find' ? `#find/${encodeURIComponent(text)}` : '#');
+export function lookFor(kind, text, query) {
+  location.replace(kind === 'find' ? `#find/${encodeURIComponent(text)}${query ? `?${query}` : ''}` : '#');
 }

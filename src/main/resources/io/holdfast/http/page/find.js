@@ -25,13 +25,13 @@ function useFound(kind, text) {
   return found;
 }
 
-export function Found({ text, actors }) {
+export function Found({ text, query, actors }) {
   const { objects, next: moreObjects, problem: objectsProblem } = useFound('objects', text);
   const { clients, next: moreClients, problem: clientsProblem } = useFound('clients', text);
   const ofActors = [...actors, ...objects].some(({ type }) => text.startsWith(`${type}/`));
   return html`
     <div class="columns">
-      ${ofActors && html`<${StateSearch} key=${text} prefix=${text} />`}
+      ${ofActors && html`<${StateSearch} key=${text} prefix=${text} query=${query} />`}
       <section aria-live="polite">
         <header><h2>Clients</h2><span class="soft">${moreClients ? `the first ${clients.length}` : ''}</span></header>
         ${clients.length ? html`<${ClientTable} clients=${clients} />`

@@ -98,7 +98,7 @@ function Page({ me, onSignedOut }) {
   if (address.kind === 'overview' || address.kind === 'find') {
     below.current = address;
   }
-  const { kind, name: text } = below.current;
+  const { kind, name: text, query } = below.current;
   const stuck = overview?.stuck.length ?? 0;
   document.title = `${stuck ? `(${stuck}) ` : ''}${overview?.pauses ? 'Paused: ' : ''}Holdfast at ${location.host}`;
 
@@ -107,7 +107,7 @@ function Page({ me, onSignedOut }) {
     return alarm;
   }
   const names = namesIn(overview);
-  const onClose = () => lookFor(kind, text);
+  const onClose = () => lookFor(kind, text, query);
   const onDone = done => {
     setAsked(null);
     setNotice(done);
@@ -119,7 +119,7 @@ function Page({ me, onSignedOut }) {
       <main class=${trouble ? 'old' : null}>
         <${Pauses} pauses=${overview.pauses} />
         <${Headline} overview=${overview} names=${names} past=${past} />
-        ${kind === 'find' ? html`<${Found} text=${text} actors=${overview.actors} />`
+        ${kind === 'find' ? html`<${Found} text=${text} query=${query} actors=${overview.actors} />`
           : html`<${Everything} overview=${overview} names=${names} me=${me} />`}
       </main>
       ${address.kind === 'object' && html`<${ObjectPanel} key=${address.name} name=${address.name} names=${names}

@@ -1,8 +1,9 @@
 /** Finds actors by their states. The host reads a page only when it is asked, so a search ends with this view. */
+import { lookFor } from './address.js';
 import { cut, parse, readable } from './exact.js';
 import { exactly } from './host.js';
 import { ObjectName, objectAddress, plain } from './names.js';
-import { html, useEffect, useState } from './preact.js';
+import { html, useEffect, useRef, useState } from './preact.js';
 import { counted } from './words.js';
 
 const PAGE = 50;
@@ -41,7 +42,7 @@ function useSearch(prefix, asked) {
     let outdated = false;
     const search = async () => {
       const found = [];
-      setKnown(before => ({ ...asked.order ? before : { found }, runs: true })); // a clicked heading keeps the focus
+      setKnown(before => ({ found, ...asked.order && before, runs: true })); // a clicked heading keeps the focus
       for (let next = asked.after; next !== null && found.length < PAGE;) {
         const page = await pageOf(prefix, asked, next, PAGE - found.length);
         if (outdated) {
@@ -84,14 +85,34 @@ function Results({ found, order, onSort }) {
         </tr>`)}</tbody></table></div>`;
 }
 
-/** @param {{prefix: string}} _ TYPE/, and perhaps the beginning of the keys */
-export function StateSearch({ prefix }) {
-  const [text, setText] = useState('');
-  const [asked, setAsked] = useState(null);
+/** The first page of the search that the query of an address describes. */
+function askedBy(query) {
+  const parts = new URLSearchParams(query);
+  const text = parts.get('where');
+  return query ? { query, text, where: conditionsIn(text), order: parts.get('order'), after: '' } : null;
+}
+
+/** @param {{prefix: string, query: ?string}} _ the prefix is TYPE/, and perhaps the beginning of the keys */
+export function StateSearch({ prefix, query }) {
+  const [asked, setAsked] = useState(() => askedBy(query));
+  const [text, setText] = useState(asked?.text ?? '');
+  const shown = useRef(query);
+  useEffect(() => {
+    if (query !== shown.current) { // by a link, or by the browser's history
+      shown.current = query;
+      setAsked(askedBy(query));
+      setText(askedBy(query)?.text ?? '');
+    }
+  }, [query]);
+  const ask = parts => {
+    shown.current = String(new URLSearchParams(parts));
+    setAsked(askedBy(shown.current));
+    lookFor('find', prefix, shown.current);
+  };
   const { found, next, runs, problem, order, cost } = useSearch(prefix, asked) ?? {};
   const onSubmit = event => {
     event.preventDefault();
-    setAsked({ where: conditionsIn(text), after: '' });
+    ask({ where: text });
   };
   const count = found && counted(found.length, 'actor', 'actors');
   const status = cost ? `${count}${next ? ', and more' : ''}; ${cost}` : `${count}${next ? ', and perhaps more' : ''}`;
@@ -109,6 +130,6 @@ export function StateSearch({ prefix }) {
       </form>
       ${problem && html`<p class="none alarm" role="alert">${plain(problem)}</p>`}
       ${found?.length > 0 && html`
-        <${Results} found=${found} order=${order} onSort=${by => setAsked({ ...asked, order: by, after: '' })} />`}
+        <${Results} found=${found} order=${order} onSort=${by => ask({ where: asked.text, order: by })} />`}
     </section>`;
 }
