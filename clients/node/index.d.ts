@@ -221,7 +221,9 @@ export type StateChanges<S = any> = Partial<S> | Record<`${string}.${string}`, u
 /** A path, an operator and a value; or the same as text: 'total>=100'. */
 export type StateCondition = string
   | readonly [path: string | readonly (string | number)[], operator: '=' | '==' | '!=' | '<' | '<=' | '>' | '>=',
-    value: unknown];
+    value: unknown]
+  | readonly [path: string | readonly (string | number)[], operator: 'in',
+    values: readonly unknown[] | ReadonlySet<unknown>];
 
 export interface Abortable {
   /** Ends it: it rejects with the signal's reason. `AbortSignal.timeout(ms)` sets a time limit. */

@@ -139,8 +139,13 @@ def conditions(kind: Any, where: Where) -> List[Any]:
     if any(not isinstance(each, str) and not (isinstance(each, (tuple, list)) and len(each) == 3
                                               and not re.search("[<=>]", str(each[0]))) for each in given):
         raise TypeError('write where={"status": PAID} for equality, and else where=[("total", ">=", 100)]')
-    return [each if isinstance(each, str) else [each[0], each[1], _as_stored(kind, each[0], each[2], True)]
-            for each in given]
+    return [each if isinstance(each, str) else _condition(kind, *each) for each in given]
+
+
+def _condition(kind: Any, path: Any, operator: str, value: Any) -> List[Any]:
+    if operator == "in" and isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping)):
+        return [path, operator, [_as_stored(kind, path, each, True) for each in value]]
+    return [path, operator, _as_stored(kind, path, value, True)]
 
 
 def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas = tuple) -> Optional[Data]:

@@ -33,7 +33,8 @@ class Address:
     city: str
 
 
-class Purchase(Actor, type="purchase", strict=True, indexes=[("customer", "placed"), ("status", "total")]):
+class Purchase(Actor, type="purchase", strict=True,
+               indexes=[("customer", "placed"), ("status", "total"), ("tags", "items")]):
     customer: str = ""
     status: Status = Status.OPEN
     items: int = 0
@@ -80,12 +81,30 @@ class Sample(Actor, type="sample", strict=True):
         self.marks = set(range(n))
 
 
+class Tagged(Actor, type="tagged", strict=True,
+             indexes=[("terms",), ("states",), ("days",), ("prices",), ("ids",), ("names",)]):
+    terms: list[timedelta] = []
+    states: set[Status] = set()
+    days: frozenset[date] = frozenset()
+    prices: tuple[Decimal, ...] = ()
+    ids: Optional[list[UUID]] = None
+    names: list[Optional[str]] = []
+
+    def fill(self) -> None:
+        for name, elements in ELEMENTS.items() if self.key == "a" else [("names", ["other"])]:
+            setattr(self, name, elements)
+
+
 class Loose(Sample, type="loose_sample", strict=False):
     pass
 
 
 del defined["purchase"], defined["sample"], defined["loose_sample"]  # or other tests' private hosts would run them
-KEYS = {Purchase: list(CONTRACT["states"]), Sample: "012", Loose: "012"}
+del defined["tagged"]
+ELEMENTS: dict[str, Any] = {"states": {Status.OPEN, Status.PAID}, "days": frozenset([NOON.date()]),
+                            "prices": (Decimal("1.0"), Decimal(1)), "ids": [UUID(int=1)], "names": ["ann", None],
+                            "terms": [timedelta(hours=1)]}
+KEYS = {Purchase: list(CONTRACT["states"]), Sample: "012", Loose: "012", Tagged: "ab"}
 # For each path, what a program or a person may compare it with. The last values of most are slips.
 COMPARED: dict[str, list[Any]] = {
     "day": [date(2026, 12, 2), "2026-12-02", "2.12.2026"], "at": [NOON, "2026-12-01T14:00+01:00", "today"],
@@ -97,7 +116,7 @@ COMPARED: dict[str, list[Any]] = {
 
 
 def filled_kit() -> ActorKit[Purchase]:
-    kit = ActorKit(Purchase, "a", Sample, Loose)
+    kit = ActorKit(Purchase, "a", Sample, Loose, Tagged)
     fill(kit.other)
     return kit
 
@@ -150,10 +169,23 @@ class KitContractTest(unittest.TestCase):
         self.assertRaisesRegex(BadArguments, "another search", page, cursor, order="-total")
         self.assertRaisesRegex(BadArguments, "not the 'next'", page, cursor[:-3])
 
+    def test_each_kind_of_collection_has_an_index_and_gives_values_to_in(self) -> None:
+        for path, elements in ELEMENTS.items():
+            page = search(self.source, Tagged, [(path, "in", elements)]).page(5)
+            self.assertEqual(["a"], [key for key, _ in page.states], path)
+            self.assertEqual(2 if isinstance(self.source, ActorKit) else 1, page.read, path)
+
+    def test_a_cursor_takes_the_same_values_in_any_order(self) -> None:
+        def page(after: Optional[str], *customers: str) -> Any:
+            return search(self.source, Purchase, [("customer", "in", customers)]).page(1, after)
+        cursor = page(None, "ann", "bob").next
+        self.assertEqual("b", page(cursor, "bob", "ann").states[0].key)
+        self.assertRaisesRegex(BadArguments, "another search", page, cursor, "ann", "Zoe")
+
     def test_slips_are_refused(self) -> None:
         for limit in 0, 1001:
             self.assertRaisesRegex(BadArguments, "1000", search(self.source, Purchase).page, limit)
-        for where in "items", "items=1 and gift=no", "customer=an*", "tags=[", [("items", "in", [1])]:
+        for where in "items", "items=1 and gift=no", "customer=an*", "tags=[", [("items", "like", 1)]:
             self.assertRaises(BadArguments, search(self.source, Purchase, where).count)
         self.assertRaises(holdfast.TooLarge, search(self.source, Purchase, ["items=1"] * 17).count)
         self.assertRaises(holdfast.NoSuchObject, search(self.source, "purchases").count)
@@ -184,6 +216,7 @@ class HostContractTest(KitContractTest):
         kit = filled_kit()
         for path, values in COMPARED.items():
             asked: list[Any] = [{"order": ["-" + path]}, {"total": path}]
+            asked += [{"where": [(path, "in", some)]} for some in (values, values[:-1])]
             for operator, value in itertools.product(("=", "!=", ">"), values):
                 asked.append({"where": [(path, operator, value)]})
                 asked += [{"where": path + operator + value}] if isinstance(value, str) else []
@@ -262,6 +295,7 @@ class IndexesTest(unittest.TestCase):
                             }.items():
             for indexes in wrong:
                 self.assertIn(says, refusal(indexes))
+        self.assertIn("more than one list", refusal([("days", "ids")], Tagged))
         self.assertIn("strict=True", refusal([("day",)], Loose))
 
     def test_a_base_class_keeps_its_own_keyword_of_that_name(self) -> None:

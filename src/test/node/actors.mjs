@@ -41,6 +41,9 @@ async function states() {
 
   assert.deepEqual(await keysOf({ where: { 'items.tea': 2 } }), ['seen*2']);
   assert.deepEqual(await keysOf({ where: [['items.tea', '>', 1], 'items.tea!=2'] }), ['seen*3']);
+  for (const values of [[2, 7], new Set([2, 7])]) {
+    assert.deepEqual(await keysOf({ where: [['items.tea', 'in', values]] }), ['seen*2']);
+  }
   await assert.rejects(keysOf({ where: { itms: 1 } }), { code: 'BadArguments', message: /items/ });
   await assert.rejects(keysOf({ where: new Map() }), TypeError);
 

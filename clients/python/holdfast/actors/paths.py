@@ -88,6 +88,9 @@ def check_indexes(kind: Any) -> None:
     for index in kind._holdfast_indexes:
         for problem in filter(None, (problem_of(kind, path) for path in index)):
             raise TypeError("%s cannot have the index (%s): %s" % (kind.__name__, ", ".join(index), problem))
+        if sum(isinstance(declared_at(kind, steps_of(path)).shapes[0], Items) for path in index) > 1:
+            raise TypeError("%s cannot have the index (%s): it has more than one list or set; declare an index for "
+                            "each" % (kind.__name__, ", ".join(index)))
 
 
 def problem_of(kind: Any, path: str) -> Optional[str]:
@@ -103,6 +106,9 @@ def problem_of(kind: Any, path: str) -> Optional[str]:
     for step, (holder, *others) in zip(steps, holders):
         if others or not isinstance(holder, Record) or step not in holder.fields:
             return "'%s' must lead only through records, by the names under which their fields are stored" % path
+    if len(last) == 1 and isinstance(last[0], Items) and not last[0].is_fixed:
+        last = list(members_of(last[0].items[0]))
     if len(last) != 1 or not is_single(last[0]):
-        return "'%s' is not one value of one type that has an order; choose a number, a text, a time or an enum" % path
+        return ("'%s' is not one value of one type that has an order; choose a number, a text, a time, an enum, or a "
+                "list or a set of those" % path)
     return None

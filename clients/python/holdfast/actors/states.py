@@ -8,17 +8,18 @@ import enum
 import importlib
 import inspect
 import uuid
-from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
+from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple
 
 from ..notes import behind_notes
 from . import Actor, turns
 from .data.places import OtherSchemas
 from .data.reading import Reader
 from .data.rules import rules_of
-from .data.shapes import Choice, Items, Pairs, Record, Shape, state_shape
+from .data.shapes import Choice, Items, Pairs, Record, Shape, shape_of, state_shape
 from .data.unset import every_unset, left_out_by
 from .data.values import Writer, attributes
 from .entries import declared
+from .paths import members_of
 from .schemas import is_within_limits, schema_of_state
 
 _COMPARED = decimal.Decimal, uuid.UUID, datetime.date  # a host compares these with their text, by their values
@@ -75,6 +76,9 @@ def as_stored(kind: Any, path: Any, value: Any, is_compared: bool) -> Any:
             state_shape(kind), path.split(".") if isinstance(path, str) else list(path)):
         return importlib.import_module("pydantic_core").to_jsonable_python(value)  # a number would mean seconds there
     hint = attributes(kind).get(path) if kind is not None and isinstance(path, str) else None
+    if is_compared and hint and (isinstance(value, enum.Enum) or not isinstance(value, Iterable)) and all(
+            isinstance(each, Items) for each in members_of(shape_of(hint))):
+        hint = None  # the value is compared with each element
     hint = hint or (Any if type(value) in (list, dict, tuple, set, frozenset) else type(value))
     if not is_compared:
         return Writer(left_out=kind and left_out_by(rules_of(kind))).write(value, hint)

@@ -6,9 +6,9 @@ import re
 from collections import deque
 from datetime import datetime
 from decimal import Decimal
-from typing import Any, Dict, Iterator, List, Mapping, NamedTuple
+from typing import Any, Dict, Iterator, List, Mapping, NamedTuple, Tuple
 
-from ...errors import BadArguments
+from ...errors import BadArguments, TooLarge
 from ..data.defaults import fixed_default
 from ..data.rules import rules_of
 from ..data.shapes import ANYTHING, Items, Record, Shape, shape_of, state_shape
@@ -18,6 +18,9 @@ from .kit_values import FLAG, key_of, read_as
 
 _ORDERS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 _WRITTEN = re.compile(r"\s*([^=!<>]+?)\s*(==|!=|<=|>=|=|<|>)(?![=<>])\s*(.*?)\s*", re.S)
+_CHOICE = re.compile(r""""(?:[^"\\]|\\.)*"\s*|'[^']*'\s*|[^\s',"\[\]{}][^,"\[\]{}]*""")
+_WRITTEN_IN = re.compile(r"([^=!<>]+?)\s(?i:in)\s*\[\s*((?:(?:%s)(?:,\s*|(?=])))*)]\s*" % _CHOICE.pattern)
+_MOST_CHOICES = 64  # the limit of a host
 _FURTHER = re.compile(r"[\s,;&|](\w+)[\w.?]*\s*(?:!=|[=<>])")
 _FOREIGN = re.compile(r"%.+|.*[^\W\d]%|\*.*|.*\*|None|NULL", re.S)
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?")
@@ -97,22 +100,54 @@ def _has_same_members(parts: Any, given: Any) -> bool:
 
 
 class Condition:
-    """@raises BadArguments: for the slips that a host refuses"""
+    """Holds if one of its comparisons does: `in` has one for each value.
+
+    @raises BadArguments: for the slips that a host refuses
+    """
 
     def __init__(self, kind: Any, given: Any) -> None:
-        written = _WRITTEN.fullmatch(given) if isinstance(given, str) else None
-        if not written and (isinstance(given, str) or given[1] not in ("=", "==", "!=", *_ORDERS)):
-            raise BadArguments("%r is not a condition; write a component, one of = != < <= > >=, and a value, as in "
-                               "total>=100" % (given,))
-        parts: Any = written.groups() if written else given
-        path, self._operator, value = parts
-        self._kind, self._path = kind, Path(kind, path)
+        path, sign, values = _parsed(given)
+        if len(values) > _MOST_CHOICES:
+            raise TooLarge("'in' takes at most %d values, not %d; split the search" % (_MOST_CHOICES, len(values)))
+        self._path = Path(kind, path)
+        self._choices = [_Comparison(kind, self._path, sign, each, isinstance(given, str)) for each in values]
+
+    def identity(self) -> Any:
+        """What must stay the same between two pages."""
+        return self._path.text, sorted((each.identity() for each in self._choices), key=repr)
+
+    def holds_for(self, candidate: Candidate) -> bool:
+        return any(each.holds(part) for part in self._path.parts_of(candidate) for each in self._choices)
+
+
+def _parsed(given: Any) -> Tuple[Any, str, List[Any]]:
+    """The path, the operator and the values."""
+    if isinstance(given, str):
+        written, among = _WRITTEN.fullmatch(given), _WRITTEN_IN.fullmatch(given)
+        if among and re.search("[=<>]", given):
+            raise BadArguments("a value after 'in' has one of = < >; put it in double quotes, and write those signs "
+                               r"as \u003d, \u003c and \u003e")
+        if among:
+            return among[1].strip(), "=", [each.strip() for each in _CHOICE.findall(among[2])]
+        if written:
+            return written[1], written[2], [written[3]]
+    elif given[1] == "in" and isinstance(given[2], _LISTS):
+        return given[0], "=", list(given[2])
+    elif given[1] in ("=", "==", "!=", *_ORDERS):
+        return given[0], given[1], [given[2]]
+    raise BadArguments("%r is not a condition; write a component, one of = != < <= > >=, and a value, as in "
+                       "total>=100, or a list of values, as in status in [open, paid]" % (given,))
+
+
+class _Comparison:
+    def __init__(self, kind: Any, path: Path, sign: str, value: Any, written: bool) -> None:
+        self._kind, self._path, self._operator = kind, path, sign
         self._shapes = [member for shape in self._path.declared.shapes  # a list is compared by its elements
                         for item in (shape.items if isinstance(shape, Items) else [shape])
                         for member in members_of(item)]
         self._guesses = not rules_of(kind).is_strict or ANYTHING in self._shapes
         self._value = self._read(value) if written else value
-        self._may_be_number = not isinstance(self._value, str) or bool(written) and self._value == value
+        self._may_be_number = not isinstance(self._value, str) or written and self._value == value
         if self._value is None and self._operator in _ORDERS:
             raise BadArguments("null is neither less nor greater than anything; write %s=null or %s!=null"
                                % (self._path.text, self._path.text))
@@ -120,8 +155,8 @@ class Condition:
             self._value = self._as_declared(self._value)
 
     def identity(self) -> Any:
-        """What must stay the same between two pages. A bound may move, as in "due < now"."""
-        return self._path.text, self._operator, None if self._operator in _ORDERS else self._value
+        """A bound may move between two pages, as in "due < now"."""
+        return self._operator, None if self._operator in _ORDERS else self._value
 
     def _read(self, word: str) -> Any:
         is_text = any(each.kind is str for each in self._path.declared.shapes)
@@ -159,13 +194,10 @@ class Condition:
                 return value
         raise BadArguments("'%s' %s" % (self._path.text, problem))
 
-    def holds_for(self, candidate: Candidate) -> bool:
-        return any(map(self._holds, self._path.parts_of(candidate)))
-
-    def _holds(self, part: Any) -> bool:
+    def holds(self, part: Any) -> bool:
         if isinstance(part, _LISTS) and not isinstance(shape_of(type(part)), Record) and not (
                 self._value is None or isinstance(self._value, _LISTS)):
-            return any(map(self._holds, part))
+            return any(map(self.holds, part))
         part = self._guessed(part) if self._guesses and type(part) is str else part
         if self._operator not in _ORDERS:
             return _equals(part, self._value) is not (self._operator == "!=")

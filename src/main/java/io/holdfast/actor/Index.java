@@ -21,7 +21,10 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Index {
-  /** One to four paths into the state, such as {@code address.city}. Each leads through records to a single value. */
+  /**
+   * One to four paths into the state, such as {@code address.city}. Each leads through records to a single value. One
+   * may lead to a list or a set of such values; the index then serves searches for an element.
+   */
   String[] value();
 
   /** The compiler puts several indexes of a class into this. */

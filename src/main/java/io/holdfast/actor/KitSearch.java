@@ -74,7 +74,7 @@ public final class KitSearch<S> {
     return where(path, "=", value);
   }
 
-  /** Returns a search with one more condition. The operator is one of {@code = != < <= > >=}. */
+  /** Returns a search with one more condition. The operator is one of {@code = != < <= > >= in}. */
   public KitSearch<S> where(String path, String operator, Object value) {
     return with(Value.list(Value.of(path), Value.of(operator), JavaValues.toValue(value)));
   }

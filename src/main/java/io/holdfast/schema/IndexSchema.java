@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -30,6 +31,8 @@ public final class IndexSchema {
   /** In place of the keys of a state that only the class can interpret. It is below all keys. */
   public static final String UNDECIDED = "\0";
   public static final int MOST_PATHS = 4;
+  /** A state with a longer list is undecided, so that one change writes a limited number of rows. */
+  public static final int MOST_ELEMENTS = 64;
   private static final int MOST = 8;
   private static final int DEEPEST = 8;
   private static final int FINGERPRINT_LETTERS = 8;
@@ -52,6 +55,8 @@ public final class IndexSchema {
     columns = paths.stream().map(this::column).toList();
     if (paths.isEmpty() || paths.size() > MOST_PATHS || Set.copyOf(columns).size() < paths.size()) {
       throw refusal("must have 1 to " + MOST_PATHS + " different paths; correct it");
+    } else if (columns.stream().filter(IndexSchema::isList).count() > 1) {
+      throw refusal("has more than one list or set; declare an index for each");
     }
     since = Math.min(version, columns.stream().mapToLong(unchangedSince).max().orElseThrow());
     String versions = (since < version ? since + "-" : "") + version;
@@ -90,10 +95,21 @@ public final class IndexSchema {
       fields.add(field);
       holder = field.type();
     }
-    if (!SortKey.isSortable(holder)) {
-      throw refusal("cannot sort by '" + path + "'; choose a number, a text, a time, a flag or an enum");
+    if (!SortKey.isSortable(keyType(holder))) {
+      throw refusal("cannot sort by '" + path + "'; choose a number, a text, a time, a flag, an enum, or a list "
+          + "or a set of those");
     }
     return fields;
+  }
+
+  /** The type whose values give the keys of a field: that of its elements if it is a list or a set. */
+  public static Type keyType(Type field) {
+    return field.core() instanceof Type.Items items ? items.item().core() : field.core();
+  }
+
+  /** Whether these fields lead to a list or a set. A state then has a row for each element, and perhaps none. */
+  public static boolean isList(List<Field> column) {
+    return column.get(column.size() - 1).type().core() instanceof Type.Items;
   }
 
   private IllegalArgumentException refusal(String why) {
@@ -113,7 +129,10 @@ public final class IndexSchema {
     for (Field field : column) {
       all.add(Arrays.asList(field.name(), field.formerly(), field.otherNames(), textOf(field.absent()),
           textOf(field.omitted()), field.mayBeOmitted() && state != null ? type.fields().names() : null));
-      type = field.type().core();
+      type = keyType(field.type());
+    }
+    if (isList(column)) {
+      all.add("elements");
     }
     return all.toString() + (type instanceof Constants constants ? List.of(textOf(Value.list(constants.values())),
         constants.byFormer.entrySet().stream().map(Object::toString).sorted().toList()) : type);
@@ -140,8 +159,8 @@ public final class IndexSchema {
 
   /** Whether a state that has keys still has them after a conversion. */
   boolean isKept(long storedVersion, DictValue stored, DictValue converted) {
-    String keys = keysOf(storedVersion, stored);
-    return keys.equals(UNDECIDED) || keys.equals(keysOf(version, converted))
+    Set<String> keys = Set.copyOf(keysOf(storedVersion, stored));
+    return keys.contains(UNDECIDED) || keys.equals(Set.copyOf(keysOf(version, converted)))
         || columns.stream().noneMatch(column -> isStored(column, stored) || isStored(column, converted));
   }
 
@@ -163,20 +182,20 @@ public final class IndexSchema {
     return fingerprint;
   }
 
-  /** Returns the {@link SortKey}s of all paths, one after the other, or {@link #UNDECIDED}. */
-  public String keysOf(long storedVersion, DictValue stored) {
-    String keys = "";
+  /** Returns for each row the {@link SortKey}s of all paths, one after the other; or only {@link #UNDECIDED}. */
+  public List<String> keysOf(long storedVersion, DictValue stored) {
+    List<String> rows = List.of("");
     for (List<Field> column : columns) {
-      String key = decides(column, storedVersion, stored) ? keyOf(column, stored) : null;
-      if (key == null) {
-        return UNDECIDED;
+      List<String> keys = decides(column, storedVersion, stored) ? keysAt(column, stored) : null;
+      if (keys == null) {
+        return List.of(UNDECIDED);
       }
-      keys = keys.concat(key);
+      rows = SortKey.joined(rows, keys);
     }
-    return keys;
+    return rows;
   }
 
-  private String keyOf(List<Field> column, DictValue stored) {
+  private List<String> keysAt(List<Field> column, DictValue stored) {
     Value part = stored;
     Type type = state;
     for (Field field : column) {
@@ -186,10 +205,27 @@ public final class IndexSchema {
       part = record.entries().get(field.name());
       part = part != null ? part : missing(field, type.fields(), (DictValue) UnsetNotes.hidden(record, true));
       if (part == null || part == Value.none()) {
-        return part == null ? null : SortKey.NULL;
+        return part == null ? null : List.of(SortKey.NULL);
       }
       type = field.type().core();
     }
+    if (type instanceof Type.Items) {
+      return keysOfElements(ValueParts.itemsOf(part), keyType(type));
+    }
+    String key = keyOf(part, type);
+    return key == null ? null : List.of(key);
+  }
+
+  private static List<String> keysOfElements(Collection<Value> elements, Type type) {
+    if (elements == null || elements.size() > MOST_ELEMENTS) {
+      return null;
+    }
+    List<String> keys = elements.stream().filter(each -> each != Value.none()).map(each -> keyOf(each, type))
+        .distinct().toList();
+    return keys.stream().anyMatch(Objects::isNull) ? null : keys;
+  }
+
+  private static String keyOf(Value part, Type type) {
     Object read = type instanceof Constants constants && !constants.hasOrHad(part) ? null
         : ((Type.Single) type).read(part);
     return read == null ? null : SortKey.of(((Type.Single) type).key(read));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.YearMonth;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -91,6 +92,12 @@ public final class SortKey {
     } else {
       key.append((char) (WIDE + (point >> 16))).append((char) (point >> 8 & 0xff)).append((char) (point & 0xff));
     }
+  }
+
+  /** Returns each of the first keys, followed by each of the second. */
+  public static List<String> joined(List<String> first, List<String> second) {
+    return first.size() == 1 && second.size() == 1 ? List.of(first.get(0).concat(second.get(0)))
+        : first.stream().flatMap(each -> second.stream().map(each::concat)).toList();
   }
 
   /** The key of an actor among those of its type. Names keep the order that they have in a table. */

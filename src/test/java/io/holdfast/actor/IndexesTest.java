@@ -47,6 +47,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -121,7 +122,12 @@ class IndexesTest {
     return new Bought(any(TEXTS), any(List.of(Standing.values())), random.nextInt(5) - 2,
         BigDecimal.valueOf(random.nextInt(21) - 10, random.nextInt(2)), perhaps(random.nextInt(9) / 4.0 - 1),
         perhaps(Instant.ofEpochSecond(random.nextInt(6) - 3)), random.nextBoolean(),
-        perhaps(new Destination(any(TEXTS))), List.of());
+        perhaps(new Destination(any(TEXTS))),
+        Stream.generate(() -> any(TEXTS)).limit(any(List.of(0, 1, 2, 2, 3, IndexSchema.MOST_ELEMENTS + 1))).toList());
+  }
+
+  private Object anyValue(String path) {
+    return path.equals("tags") ? any(TEXTS) : part(anyState(), path);
   }
 
   @SuppressWarnings("unchecked") // only parts of the same path are compared
@@ -132,6 +138,11 @@ class IndexesTest {
   }
 
   private static boolean holds(Bought state, List<Object> condition) {
+    if (condition.get(2) instanceof List<?> values) {
+      return values.stream().anyMatch(each -> holds(state, Arrays.asList(condition.get(0), "=", each)));
+    } else if (condition.get(0).equals("tags")) {
+      return state.tags().contains(condition.get(2));
+    }
     Comparable<Object> part = part(state, (String) condition.get(0));
     String operator = (String) condition.get(1);
     Object value = condition.get(2);
@@ -158,11 +169,16 @@ class IndexesTest {
   private boolean checkAnySearch() {
     List<String> near = List.of(any(List.of(IndexedPurchase.class.getAnnotationsByType(Index.class))).value());
     int equal = random.nextInt(near.size() + 1);
-    Supplier<String> paths = () -> equal < near.size() && random.nextInt(3) > 0 ? near.get(equal) : any(PATHS);
+    Supplier<String> paths = () -> equal < near.size() && PATHS.contains(near.get(equal)) && random.nextInt(3) > 0
+        ? near.get(equal) : any(PATHS);
     List<List<Object>> where = new ArrayList<>();
     for (int i = equal + random.nextInt(3) - 1; i >= 0; i--) {
       String path = i < equal ? near.get(i) : paths.get();
-      Object value = part(anyState(), path);
+      if (random.nextInt(3) == 0) {
+        where.add(List.of(path, "in", Stream.generate(() -> anyValue(path)).limit(random.nextInt(5)).toList()));
+        continue;
+      }
+      Object value = anyValue(path);
       where.add(Arrays.asList(path, i < equal ? "=" : any(value == null || value instanceof Boolean
           ? List.of("=", "!=") : List.of("!=", "<", "<=", ">", ">=")), value));
     }
@@ -216,7 +232,7 @@ class IndexesTest {
     start(PlainPurchase.class, 150);
     shop.deploy(IndexedPurchase.class);
     shop.disk.work(75);
-    assertThat(shop.table.use().get(0).indexes().orElseThrow()).hasSize(5)
+    assertThat(shop.table.use().get(0).indexes().orElseThrow()).hasSize(7)
         .allMatch(each -> each.percent() > 30 && each.percent() < 70);
     SortedStates scanned = now(latest(""));
     assertThat(scanned.read()).isEqualTo(150);
@@ -229,6 +245,24 @@ class IndexesTest {
     IntStream.range(100, 150).forEach(i -> set("p" + i, i % 2 == 0 ? null : Bought.of("another", i)));
     shop.rest();
     assertThat(now(latest("")).read()).as("old rows are gone").isEqualTo(21);
+  }
+
+  @Test
+  void severalValuesAndElementsAreFoundWithoutReadingOtherStates() {
+    start(IndexedPurchase.class, 60);
+    assertThat(now(search(List.of("customer in [c0, c2]"), List.of("-placed"), 5).page("purchase", "")).read())
+        .isEqualTo(6);
+    Map.of("p1", List.of("x", "y", "x"), "p2", Collections.nCopies(IndexSchema.MOST_ELEMENTS, "z"),
+        "p3", Collections.nCopies(IndexSchema.MOST_ELEMENTS + 1, "z")).forEach((key, tags) -> set(key, new Bought("",
+            Standing.PAID, 1, BigDecimal.ONE, Optional.empty(), Optional.empty(), true, Optional.empty(), tags)));
+    shop.rest();
+    List<Integer> many = IntStream.range(0, 64).boxed().toList();
+    Map.of(List.of("tags in [x, y]"), "1 of 2", List.of("tags=z"), "2 of 2",
+        List.of(List.of("status", "in", Set.of(Standing.PAID, Standing.CANCELLED))), "3 of 3",
+        List.of("tags in [a, b, c, d, x]", List.of("items", "in", many)), "1 of 2").forEach((where, expected) -> {
+          StateTotals totals = now(search(where, List.of(), 0).totals());
+          assertThat(totals.count() + " of " + totals.read()).as("%s", where).isEqualTo(expected);
+        });
   }
 
   @ParameterizedTest
@@ -376,6 +410,17 @@ class IndexesTest {
         .containsExactly(new KitSearch.KitState<>("r2", DictValue.of("points", -2)));
   }
 
+  record ManyLists(Set<Instant> days, Set<Standing> ranks, List<Destination> stops) {
+  }
+
+  @Test
+  void aSetHasARowForEachElement() {
+    DictValue state = (DictValue) JavaValues.toValue(
+        new ManyLists(Set.of(Instant.EPOCH, Instant.ofEpochSecond(1)), Set.of(Standing.values()), List.of()));
+    assertThat(indexOf(ManyLists.class, "days").keysOf(1, state)).hasSize(2);
+    assertThat(indexOf(ManyLists.class, "ranks").keysOf(1, state)).hasSize(3);
+  }
+
   private static ClassSchema schemaOf(Class<?> state, Strictness strictness) {
     return new CallSchemas().ofActor(TypeModel.of(AnyActor.class), StateModel.ofActor(state, state, strictness),
         Map.of(), List.of());
@@ -388,21 +433,23 @@ class IndexesTest {
   @Test
   void defaultsAndFormerNamesNeedNoMigrationAndOtherFieldsNoNewBuild() {
     IndexSchema first = indexOf(FirstRank.class, "points");
-    String five = first.keysOf(1, DictValue.of("points", 5));
+    List<String> five = first.keysOf(1, DictValue.of("points", 5));
     assertThat(indexOf(AddedRank.class, "points").fingerprint()).isEqualTo(first.fingerprint());
     assertThat(indexOf(AddedRank.class, "bestLevel").keysOf(1, DictValue.of("points", 1))).isEqualTo(five);
     assertThat(indexOf(RenamedRank.class, "score").keysOf(1, DictValue.of("points", 5))).isEqualTo(five);
     assertThat(List.of(first.keysOf(1, DictValue.of()), first.keysOf(1, DictValue.of("points", "many")),
         indexOf(AddedRank.class, "bestLevel").keysOf(1, DictValue.of("renamed_later", 1))))
-        .containsOnly(IndexSchema.UNDECIDED);
+        .containsOnly(List.of(IndexSchema.UNDECIDED));
   }
 
   @Test
   void anIndexThatDoesNotFitItsClassIsRefused() {
     Map.of("client", "no component 'client'", "address.town", "no component", "-placed", "both directions",
-        "tags", "cannot sort", "address", "cannot sort", "tags.0", "only through records", "items items", "different",
+        "address", "cannot sort", "tags.0", "only through records", "items items", "different",
         "customer status items total gift", "1 to 4").forEach((paths, says) ->
             assertThatThrownBy(() -> indexOf(Bought.class, paths.split(" "))).hasMessageContaining(says));
+    assertThatThrownBy(() -> indexOf(ManyLists.class, "days", "ranks")).hasMessageContaining("more than one list");
+    assertThatThrownBy(() -> indexOf(ManyLists.class, "stops")).hasMessageContaining("cannot sort");
     assertThatThrownBy(() -> indexOf(Bought.class)).hasMessageContaining("1 to 4");
     assertThatThrownBy(() -> schemaOf(Bought.class, Strictness.ALWAYS)
         .withIndexes(Collections.nCopies(9, List.of("items")))).hasMessageContaining("at most 8");

@@ -51,6 +51,8 @@ public interface Purchase {
   @Index({"customer", "placed"})
   @Index({"status", "total"})
   @Index({"gift", "status", "items"})
+  @Index({"tags", "items"})
+  @Index({"items", "tags"})
   @Index("weight")
   @Index("address.city")
   class IndexedPurchase extends PlainPurchase {

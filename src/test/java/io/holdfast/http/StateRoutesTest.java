@@ -107,6 +107,7 @@ class StateRoutesTest extends HttpHost {
         .isEqualTo(JsonObject.of("states", JsonArray.of(ana.get("/api/actors/sale/c/state").json()), "next", null,
             "read", 3, "index", JsonArray.of()));
     assertThat(keysOf(program().get("/api/search/sale?prefix=c").json())).containsExactly("c", "c-secret");
+    assertThat(keysOf(ana.get(search + "&where=count+in+%5B1,2,3%5D").json())).containsExactly("d1", "a1");
     assertThat(ana.get("/api/totals/sale?sum=total&sum=count").json().encode())
         .isEqualTo("{\"count\":3,\"sums\":{\"total\":\"0.50\",\"count\":5},\"read\":3,\"index\":[]}");
     assertThat(List.of(search, "/api/totals/sale?sum=total"))

@@ -17,6 +17,7 @@ import io.holdfast.model.ObjectCall;
 import io.holdfast.model.Operation;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
+import io.holdfast.schema.IndexSchema;
 import io.holdfast.simulation.RatesWorkload.Letters;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The actor on which all workloads act. Each operation that changes it <i>books</i> an id: it adds an entry with that
@@ -141,7 +143,13 @@ public interface Customer {
   }
 
   /** The state, and also an entry, which counts one booking. Only operators write the note. */
-  record Sum(long amount, int bookings, String note) {
+  record Sum(long amount, int bookings, String note, List<Integer> tags) {
+    /** The tags change with each booking. They may be none, repeat each other, or be too many for an index. */
+    Sum(long amount, int bookings, String note) {
+      this(amount, bookings, note, IntStream.range(0, bookings % 7 == 6 ? IndexSchema.MOST_ELEMENTS + 1 : bookings % 4)
+          .mapToObj(i -> (bookings + i * i) % 4).toList());
+    }
+
     static Sum of(Object stored) {
       return JavaValues.toJava(JavaValues.toValue(stored), Sum.class);
     }
@@ -159,6 +167,7 @@ public interface Customer {
   @Strict
   @Index("amount")
   @Index({"note", "bookings"})
+  @Index({"tags", "bookings"})
   class InEuros extends Actor<Sum> implements Customer {
     final Entries<String, Sum> lines = entries(LINES, String.class, Sum.class);
 
@@ -316,7 +325,7 @@ public interface Customer {
   /** Version 2. */
   @Strict
   @StateVersion(2)
-  @UnchangedFields({"note", "bookings"})
+  @UnchangedFields({"note", "bookings", "tags"})
   final class InCents extends InEuros implements Downgrade<Sum> {
     public InCents() {
       lines.upgradeWith((version, old) -> Sum.of(old).inCents()).downgradeWith((version, line) -> line.inEuros());

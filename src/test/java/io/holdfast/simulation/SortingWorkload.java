@@ -27,6 +27,7 @@ final class SortingWorkload extends Workload {
   private final Goal mixed = new Goal("a page sorts a state that another version has stored");
   private final Goal oldReader = new Goal("an index serves a reader of version 1 with a state of version 2");
   private final Goal counted = new Goal("an index serves totals");
+  private final Goal tagged = new Goal("an index of elements serves a page");
 
   /** A search, and what it means for the books. */
   private final class DrawnSearch {
@@ -41,7 +42,15 @@ final class SortingWorkload extends Workload {
         String path = anyPath();
         String operator = world.any(List.of("=", "=", "<", "<=", ">", ">="));
         Book like = books.of(anyCustomer());
-        if (like.exists()) {
+        Book other = books.of(anyCustomer());
+        if (world.random.nextInt(3) == 0) {
+          List<Integer> tags = world.random.ints(1 + world.random.nextInt(3), 0, 4).boxed().toList();
+          where.add(tags.size() == 1 ? List.of("tags", "=", tags.get(0)) : List.of("tags", "in", tags));
+          matches = matches.and(book -> book.state().sum().tags().stream().anyMatch(tags::contains));
+        } else if (like.exists() && other.exists() && world.random.nextInt(3) == 0) {
+          where.add(List.of(path, "in", List.of(part(like, path), part(other, path))));
+          matches = matches.and(book -> compare(book, like, path) == 0 || compare(book, other, path) == 0);
+        } else if (like.exists()) {
           where.add(List.of(path, operator, part(like, path)));
           matches = matches.and(book -> operator.indexOf("<=>".charAt(1 + compare(book, like, path))) >= 0);
         }
@@ -110,7 +119,7 @@ final class SortingWorkload extends Workload {
             world.require(shown != null && (end == null || search.sorting.compare(end, shown) < 0),
                 () -> "a sorted page of " + search + " has a wrong state or order: " + page);
             end = shown;
-            (page.index().isEmpty() ? scanned : indexed).reach(state.actor());
+            (page.index().isEmpty() ? scanned : page.index().contains("tags") ? tagged : indexed).reach(state.actor());
             if (!page.index().isEmpty() && search.version < shown.state().version()) {
               oldReader.reach(state.actor());
             }

@@ -126,7 +126,11 @@ final class TableIndexes {
 
   /** About the heap that the rows of this actor take. */
   long bytesOf(ActorCell cell) {
-    return (long) ROW_BYTES * byType.getOrDefault(cell.counts.type, List.of()).size();
+    long rows = 0;
+    for (HeapRows each : byType.getOrDefault(cell.counts.type, List.of())) {
+      rows += each.rowsPerActor();
+    }
+    return ROW_BYTES * rows;
   }
 
   private Void handOver(ChangedCells own) {
@@ -178,7 +182,7 @@ final class TableIndexes {
       if (seen.state == null) {
         rows.remove(seen.name);
       } else {
-        rows.put(seen.name, IndexRows.rowOf(rows.index, seen.name, seen.state), seen.durable);
+        rows.put(seen.name, IndexRows.rowsOf(rows.index, seen.name, seen.state), seen.durable);
       }
     }
   }

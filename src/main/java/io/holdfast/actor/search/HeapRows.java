@@ -5,6 +5,7 @@ import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
@@ -12,13 +13,13 @@ import org.jetbrains.annotations.ApiStatus;
 /** One index of the actors in a leader's heap. Its rows override those of the file. For one thread at a time. */
 @ApiStatus.Internal
 public final class HeapRows {
-  private static final String NO_STATE = "";
-
   public final IndexSchema index;
   final PackedRows rows = new PackedRows();
-  private final Map<String, String> byActor = new HashMap<>();
+  private final Map<String, List<String>> byActor = new HashMap<>();
   private final Map<String, Future<?>> unsettled = new LinkedHashMap<>(); // the latest change of each, until durable
   private volatile boolean isBuilt;
+  private long rowCount;
+  private volatile int rowsPerActor = 1;
 
   public HeapRows(IndexSchema index) {
     this.index = index;
@@ -33,14 +34,17 @@ public final class HeapRows {
     isBuilt = true;
   }
 
-  /** Takes null as the row of an actor without a state. */
-  public void put(String actor, String row, Future<?> durable) {
-    String now = row == null ? NO_STATE : row;
+  /** The average as of the latest {@link #settle}, rounded up. On any thread. */
+  public int rowsPerActor() {
+    return rowsPerActor;
+  }
+
+  /** Replaces the rows of an actor. No two may be equal. */
+  public void put(String actor, List<String> now, Future<?> durable) {
     if (!now.equals(byActor.get(actor))) {
-      removeRow(byActor.put(actor, now));
-      if (row != null) {
-        rows.add(row);
-      }
+      removeRows(byActor.put(actor, now));
+      now.forEach(rows::add);
+      rowCount += now.size();
     }
     // Also if the row is the same: the durable state may be one in between, which this index has never seen.
     unsettled.compute(actor, (same, earlier) -> durable.succeeded() ? null : durable);
@@ -48,13 +52,14 @@ public final class HeapRows {
 
   /** The actor has left the heap. */
   public void remove(String actor) {
-    removeRow(byActor.remove(actor));
+    removeRows(byActor.remove(actor));
     unsettled.remove(actor);
   }
 
-  private void removeRow(String row) {
-    if (row != null && !row.equals(NO_STATE)) {
-      rows.remove(row);
+  private void removeRows(List<String> former) {
+    if (former != null) {
+      former.forEach(rows::remove);
+      rowCount -= former.size();
     }
   }
 
@@ -66,8 +71,9 @@ public final class HeapRows {
   public void settle() {
     unsettled.values().removeIf(Future::succeeded);
     for (String actor : unsettled.keySet().stream().filter(each -> unsettled.get(each).failed()).toList()) {
-      put(actor, IndexSchema.UNDECIDED + SortKey.ofName(actor), Future.succeededFuture());
+      put(actor, List.of(IndexSchema.UNDECIDED + SortKey.ofName(actor)), Future.succeededFuture());
     }
+    rowsPerActor = rowCount == 0 ? 1 : (int) Math.ceil((double) rowCount / byActor.size());
   }
 
   /** Completes when the present rows of these actors can no longer be lost. */

@@ -5,9 +5,12 @@ import io.holdfast.actor.store.IndexRows.RowSource;
 import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -24,6 +27,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class IndexWalk {
   /** A slice passes at most so many rows. If each had to pass more, a scan would cost less. */
   public static final int MOST_ROWS = 131_072;
+  private static final List<String> UNDECIDED = List.of(IndexSchema.UNDECIDED);
 
   /**
    * What to read.
@@ -39,6 +43,10 @@ public final class IndexWalk {
     public static Candidates all(List<String> names) {
       return new Candidates(names, false, Optional.empty(), List.of(), Future.succeededFuture());
     }
+  }
+
+  /** The next row that the heap or the file has with one prefix, without that prefix. */
+  private record NextRow(String row, String prefix, boolean isOfHeap, Iterator<String> rest) {
   }
 
   private final String type;
@@ -63,7 +71,8 @@ public final class IndexWalk {
   /** Returns the first candidates behind that name, or null if it would have to pass more rows. */
   public Candidates byName(String after, int most, int mostRows) {
     boolean isByName = range.open() == 0; // then it can begin and end early
-    if (!isByName && file.estimate(range.prefix() + range.low(), range.prefix() + range.high()) > mostRows) {
+    if (!isByName && range.prefixes().stream()
+        .mapToLong(prefix -> file.estimate(prefix + range.low(), prefix + range.high())).sum() > mostRows) {
       return null;
     }
     rowsLeft = mostRows;
@@ -73,8 +82,8 @@ public final class IndexWalk {
       return !isOver || !names.pollLast().equals(name);
     };
     String behind = after.startsWith(type + "/") ? SortKey.ofName(after) + SortKey.ABOVE : "";
-    walk(IndexSchema.UNDECIDED, 0, behind, SortKey.ABOVE, false, taker);
-    walk(range.prefix(), range.open(), isByName ? behind : range.low(), range.high(), false,
+    walk(UNDECIDED, 0, behind, SortKey.ABOVE, false, taker);
+    walk(range.prefixes(), range.open(), isByName ? behind : range.low(), range.high(), false,
         taker.or((row, name) -> !isByName));
     return rowsLeft < 0 ? null : found(false, hasMore ? names.last() : null);
   }
@@ -89,11 +98,10 @@ public final class IndexWalk {
     UnaryOperator<String> directed = descends ? SortKey::reversed : UnaryOperator.identity();
     boolean isExact = range.open() == 1 && slice.terms().orderBy().size() == 1; // rows tie as the search does
     String after = max(slice.after(), slice.from().key());
-    walk(IndexSchema.UNDECIDED, 0, "", SortKey.ABOVE, false, (row, name) -> !names.add(name) || names.size() <= most);
+    walk(UNDECIDED, 0, "", SortKey.ABOVE, false, (row, name) -> !names.add(name) || names.size() <= most);
     int enough = names.size() + wanted;
     BiPredicate<String, String> taker = (row, name) -> {
-      int at = range.prefix().length();
-      String first = directed.apply(row.substring(at, SortKey.end(row, at)));
+      String first = directed.apply(row.substring(0, SortKey.end(row, 0)));
       String key = first + (isExact ? directed.apply(SortKey.ofName(name)) : SortKey.ABOVE);
       if (key.compareTo(after) <= 0) {
         return true;
@@ -125,27 +133,30 @@ public final class IndexWalk {
   }
 
   private void walkFrom(String from, String low, String high, boolean descends, BiPredicate<String, String> taker) {
-    walk(range.prefix(), range.open(), descends ? low : max(low, from),
+    walk(range.prefixes(), range.open(), descends ? low : max(low, from),
         descends ? min(high, from + SortKey.ABOVE) : high, descends, taker);
   }
 
-  /** Gives rows with their actors, until the taker returns false. So many paths are open between prefix and name. */
-  private void walk(String prefix, int open, String low, String high, boolean descends,
+  /**
+   * Merges the rows of all prefixes by what follows the prefix, and gives that with the actor until the taker returns
+   * false. So many paths are open between prefix and name. An actor with a list may come once for each prefix.
+   */
+  private void walk(List<String> prefixes, int open, String low, String high, boolean descends,
       BiPredicate<String, String> taker) {
     if (low.compareTo(high) >= 0) {
       return;
     }
-    Iterator<String> inHeap = heap.rows.between(prefix + low, prefix + high, descends);
-    Iterator<String> inFile = file.between(prefix + low, prefix + high, descends);
-    String ofHeap = next(inHeap);
-    String ofFile = next(inFile);
-    while ((ofHeap != null || ofFile != null) && rowsLeft >= 0) {
-      boolean isOfHeap = ofFile == null || ofHeap != null && ofHeap.compareTo(ofFile) > 0 == descends;
-      String row = isOfHeap ? ofHeap : ofFile;
-      ofHeap = isOfHeap ? next(inHeap) : ofHeap;
-      ofFile = isOfHeap ? ofFile : next(inFile);
-      String name = nameIn(row, prefix.length(), open);
-      if ((isOfHeap || !heap.has(name)) && --rowsLeft >= 0 && isWanted.test(name) && !taker.test(row, name)) {
+    Comparator<NextRow> ascending = Comparator.comparing(NextRow::row);
+    Queue<NextRow> heads = new PriorityQueue<>(descends ? ascending.reversed() : ascending);
+    for (String prefix : prefixes) {
+      advance(heads, prefix, true, heap.rows.between(prefix + low, prefix + high, descends));
+      advance(heads, prefix, false, file.between(prefix + low, prefix + high, descends));
+    }
+    while (!heads.isEmpty() && rowsLeft >= 0) {
+      NextRow next = heads.remove();
+      advance(heads, next.prefix, next.isOfHeap, next.rest);
+      String name = nameIn(next.row, 0, open);
+      if ((next.isOfHeap || !heap.has(name)) && --rowsLeft >= 0 && isWanted.test(name) && !taker.test(next.row, name)) {
         return;
       }
     }
@@ -155,8 +166,10 @@ public final class IndexWalk {
     return open == 0 ? SortKey.nameIn(type, row, from) : nameIn(row, SortKey.end(row, from), open - 1);
   }
 
-  private static String next(Iterator<String> rows) {
-    return rows.hasNext() ? rows.next() : null;
+  private static void advance(Queue<NextRow> heads, String prefix, boolean isOfHeap, Iterator<String> rows) {
+    if (rows.hasNext()) {
+      heads.add(new NextRow(rows.next().substring(prefix.length()), prefix, isOfHeap, rows));
+    }
   }
 
   private static String min(String one, String other) {

@@ -108,7 +108,7 @@ final class ComparedValue {
 
   /** Returns the one {@link SortKey} with which it compares parts of this type, or null. */
   String sortKey(Type type) {
-    String key = SortKey.of(reading(type).key);
+    String key = SortKey.of(type instanceof Type.Single ? reading(type).key : null); // a whole list has no key
     return withQuotes != null || key.equals(SortKey.NULL) && (isByOrder || value != Value.none()) ? null : key;
   }
 

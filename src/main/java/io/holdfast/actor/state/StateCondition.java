@@ -11,6 +11,7 @@ import io.holdfast.model.Names;
 import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.Constants;
 import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.ScalarKind;
 import io.holdfast.schema.Type;
 import io.holdfast.schema.Type.Items;
@@ -22,8 +23,10 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,9 +43,16 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StateCondition {
   public static final int MOST = 16;
+  private static final int MOST_CHOICES = 64;
   private static final int LARGEST = 4_096;
   private static final List<String> OPERATORS = List.of("=", "==", "!=", "<", "<=", ">", ">=");
   private static final Pattern WRITTEN = Pattern.compile("([^=!<>]+)(==|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
+  private static final String IN = "in";
+  /** One value between the brackets of {@code status in [open, "paid"]}. */
+  private static final Pattern CHOICE =
+      Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"\\s*+|'[^']*+'\\s*+|[^\\s',\"\\[\\]{}][^,\"\\[\\]{}]*+");
+  private static final Pattern WRITTEN_IN =
+      Pattern.compile("([^=!<>]+?)\\s(?i:in)\\s*+\\[\\s*+((?:(?:" + CHOICE + ")(?:,\\s*+|(?=])))*+)]\\s*+");
   /** Where a further condition or change may begin inside a value. */
   private static final Pattern FURTHER = Pattern.compile("[\\s,;&|]([\\p{L}_][\\p{L}\\d_]*+)[\\w.?]*+\\s*+(!=|[=<>])");
   /** Quotes, patterns and nulls of other languages. */
@@ -60,6 +70,7 @@ public final class StateCondition {
   private final String operator;
   private final Type ofPart; // of an element, if the value is compared with each
   private final ComparedValue value;
+  private final List<StateCondition> choices = new ArrayList<>(); // for "in", an equality with each of its values
   // What the states of this page have had.
   private boolean wasFound;
   private boolean wasSet;
@@ -128,7 +139,7 @@ public final class StateCondition {
   }
 
   private boolean fits() {
-    return !isAsStored && value.misfit(ofPart) == null;
+    return !isAsStored && value.misfit(ofPart) == null && choices.stream().allMatch(StateCondition::fits);
   }
 
   private static StateCondition of(Value given, ClassView view) {
@@ -138,14 +149,35 @@ public final class StateCondition {
     } else if (parts != null && parts.size() == 3 && parts.get(1) instanceof StringValue operator
         && OPERATORS.contains(operator.value())) {
       return new StateCondition(parts.get(0), operator.value(), parts.get(2), false, view);
+    } else if (parts != null && parts.size() == 3 && parts.get(1).equals(Value.of(IN))
+        && ValueParts.itemsOf(parts.get(2)) != null) {
+      return among(parts.get(0), ValueParts.itemsOf(parts.get(2)), false, view);
     }
-    Matcher written = WRITTEN.matcher(given instanceof StringValue text ? text.value() : "");
-    if (!written.matches() || written.group(3).matches("(?s)[=<>].*")) {
+    String text = given instanceof StringValue typed ? typed.value() : "";
+    Matcher written = WRITTEN.matcher(text);
+    Matcher in = WRITTEN_IN.matcher(text);
+    if (in.matches()) {
+      if (text.matches("(?s).*[=<>].*")) { // a leader of version 0.6 would take all before it for a map's key
+        throw new BadArguments("a value after 'in' has one of = < >; put it in double quotes, and write those signs "
+            + "as \\u003d, \\u003c and \\u003e");
+      }
+      return among(Value.of(in.group(1).strip()),
+          CHOICE.matcher(in.group(2)).results().map(each -> Value.of(each.group().strip())).toList(), true, view);
+    } else if (!written.matches() || written.group(3).matches("(?s)[=<>].*")) {
       throw new BadArguments(HoldfastException.shortened(given.toString()) + " is not a condition; write a component, "
-          + "one of = != < <= > >=, and a value, as in total>=100");
+          + "one of = != < <= > >=, and a value, as in total>=100, or a list of values, as in status in [open, paid]");
     }
     return new StateCondition(Value.of(written.group(1).strip()), written.group(2), Value.of(written.group(3).strip()),
         true, view);
+  }
+
+  private static StateCondition among(Value where, Collection<Value> values, boolean isWritten, ClassView view) {
+    if (values.size() > MOST_CHOICES) {
+      throw new TooLarge("'in' takes at most " + MOST_CHOICES + " values, not " + values.size() + "; split the search");
+    }
+    StateCondition any = new StateCondition(where, IN, Value.none(), false, view);
+    values.forEach(each -> any.choices.add(new StateCondition(where, "=", each, isWritten, view)));
+    return any;
   }
 
   private static TooLarge tooLarge() {
@@ -175,13 +207,18 @@ public final class StateCondition {
   /** Returns null unless an index of that class could serve it. */
   KeyBound boundIn(ClassSchema running) {
     List<Field> column = operator.equals("!=") || operator.equals(ANY) ? null : columnIn(running);
-    String key = column == null ? null : value.sortKey(ofPart);
-    return key == null ? null : new KeyBound(column, operator, key);
+    if (column == null || isByOrder() && IndexSchema.isList(column)) { // each bound may hold for another element
+      return null;
+    }
+    List<String> keys = (operator.equals(IN) ? choices.stream() : Stream.of(this))
+        .map(each -> each.value.sortKey(each.ofPart)).distinct().toList();
+    return keys.stream().anyMatch(Objects::isNull) ? null : new KeyBound(column, isByOrder() ? operator : "=", keys);
   }
 
   /** What must stay the same from page to page. A bound may move, as in "due before now". */
   public String outline() {
-    return path + operator + (isByOrder() ? "" : ValueParts.text(value.value));
+    return path + operator + (operator.equals(IN) ? choices.stream().map(StateCondition::outline).sorted().toList()
+        : isByOrder() ? "" : ValueParts.text(value.value));
   }
 
   // ---------------------------------------------------------------- states
@@ -198,7 +235,8 @@ public final class StateCondition {
 
   /** With a class that is not strict, programs search for null to find the states that lack a new field. */
   boolean findsGaps() {
-    return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY);
+    return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY)
+        && choices.stream().allMatch(StateCondition::findsGaps);
   }
 
   /** Returns what it would compare in this state. */
@@ -225,7 +263,10 @@ public final class StateCondition {
     for (StatePart part : parts) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
-      holds |= !operator.equals(ANY) && holdsFor(part);
+      holds |= !operator.equals(ANY) && !operator.equals(IN) && holdsFor(part);
+    }
+    for (StateCondition each : choices) {
+      holds |= each.holdsFor(state, parts);
     }
     beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
     return holds;
@@ -298,6 +339,7 @@ public final class StateCondition {
     } else if (!beginningWasFound && !mayBeUnknown && !components.isEmpty()) {
       throw path.unknown(components, ADVICE);
     }
+    choices.forEach(each -> each.requireSensible(components));
     if (value.word != null && !wasEqual) {
       requireOneValue(components);
     }
@@ -330,8 +372,8 @@ public final class StateCondition {
         || view.schema != null && view.schema.state().fields().find(name) != null);
     if (further != null) {
       throw new BadArguments("the value " + value + " of '" + path + "' has a further condition on '" + further
-          + "'. Give each condition by itself, as in --where A --where B. All must hold, so search twice for an 'or'. "
-          + "If it is text, put it in double quotes");
+          + "'. Give each condition by itself, as in --where A --where B. All must hold, so for an 'or' use 'in', or "
+          + "search twice. If it is text, put it in double quotes");
     } else if (ofPart.kind() == ScalarKind.TEXT && FOREIGN_SYNTAX.matcher(value.word).matches()) {
       String cure = "Text has double quotes or none, null is in lower case, and there are no patterns";
       if (view.isStrict()) {

@@ -6,6 +6,7 @@ import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.model.Names;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
+import io.holdfast.schema.IndexSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.SortKey;
@@ -332,7 +333,7 @@ final class StatePath {
     return part;
   }
 
-  /** Returns the fields on its way, or null unless it leads only through records to a value with an order. */
+  /** Returns the fields on its way, or null unless it leads only through records to what an index can have. */
   List<Field> columnIn(Type type) {
     List<Field> fields = new ArrayList<>();
     Type part = type;
@@ -344,7 +345,7 @@ final class StatePath {
       fields.add(field);
       part = field.type();
     }
-    return SortKey.isSortable(part) ? fields : null;
+    return SortKey.isSortable(IndexSchema.keyType(part)) ? fields : null;
   }
 
   /** Whether it leads to a part of each element of a list. The type must have the path. */

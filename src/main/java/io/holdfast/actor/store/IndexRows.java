@@ -15,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -109,13 +108,14 @@ public final class IndexRows {
     return type + "/" + index.fingerprint();
   }
 
-  /** Returns the row of an actor without the id, or null if it has no state. The supplier throws if it is broken. */
-  public static String rowOf(IndexSchema index, String actor, Supplier<StateSet> state) {
+  /** Returns the rows of an actor without the id: none if it has no state. The supplier throws if it is broken. */
+  public static List<String> rowsOf(IndexSchema index, String actor, Supplier<StateSet> state) {
     try {
       StateSet its = state.get();
-      return its == null ? null : index.keysOf(its.version(), its.state()).concat(SortKey.ofName(actor));
+      return its == null ? List.of()
+          : SortKey.joined(index.keysOf(its.version(), its.state()), List.of(SortKey.ofName(actor)));
     } catch (RuntimeException broken) { // the search that reads it will say why
-      return IndexSchema.UNDECIDED + SortKey.ofName(actor);
+      return List.of(IndexSchema.UNDECIDED + SortKey.ofName(actor));
     }
   }
 
@@ -230,11 +230,11 @@ public final class IndexRows {
     Supplier<StateSet> was = stateOf(before == null ? null : IdleActor.decodeFacts(before, name, incarnation));
     Supplier<StateSet> is = stateOf(after == null ? null : after.state());
     indexes.forEach((id, index) -> {
-      String former = rowOf(index, name, was);
-      String row = rowOf(index, name, is);
-      if (isRetry || !Objects.equals(former, row)) {
-        note(id, former, incarnation, false);
-        note(id, row, incarnation, true);
+      List<String> former = rowsOf(index, name, was);
+      List<String> rows = rowsOf(index, name, is);
+      if (isRetry || !former.equals(rows)) {
+        former.forEach(row -> unwritten.put(keyOf(id, row, incarnation), false));
+        rows.forEach(row -> unwritten.put(keyOf(id, row, incarnation), true));
       }
     });
   }
@@ -242,12 +242,6 @@ public final class IndexRows {
   private Map<String, IndexSchema> keptFor(String actor) {
     String type = ActorNames.type(actor) + "/";
     return kept.subMap(type, type + SortKey.ABOVE);
-  }
-
-  private void note(String id, String row, long incarnation, boolean exists) {
-    if (row != null) {
-      unwritten.put(keyOf(id, row, incarnation), exists);
-    }
   }
 
   private static String keyOf(String id, String row, long incarnation) {
@@ -288,8 +282,7 @@ public final class IndexRows {
       List<String> own = keptFor(actor.name()).keySet().stream().filter(ids::contains).toList();
       Supplier<StateSet> state = stateOf(own.isEmpty() ? null : actor.facts().get());
       for (String id : own) {
-        String row = rowOf(kept.get(id), actor.name(), state);
-        if (row != null) {
+        for (String row : rowsOf(kept.get(id), actor.name(), state)) {
           rows.add(keyOf(id, row, incarnation));
           bytes += AROUND_ROW_BYTES + row.length();
         }

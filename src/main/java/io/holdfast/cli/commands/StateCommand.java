@@ -74,7 +74,8 @@ public final class StateCommand implements CliCommand {
   private String actors;
 
   @Option(names = "--where", paramLabel = "CONDITION",
-      description = "Find only states for which this holds: a component, one of = != < <= > >=, and a value.")
+      description = "Find only states for which this holds: a component, one of = != < <= > >=, and a value. "
+          + "For one of several values, write 'status in [OPEN, PAID]'.")
   private List<String> where = new ArrayList<>();
 
   @Option(names = "--order-by", paramLabel = "PATH", split = ",",

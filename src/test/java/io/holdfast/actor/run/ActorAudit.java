@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares all that a host derives from the facts of its actors with those facts. The simulation and the drill run it.
@@ -142,39 +143,40 @@ public final class ActorAudit {
     String what = "the index " + index.paths() + " of " + type;
     long version = field(index, "version");
     long since = field(index, "since"); // no index can know what a conversion makes of the versions outside these
-    Function<FactSheet, Optional<String>> rowOf = facts -> Optional.ofNullable(facts.state())
+    Function<FactSheet, List<String>> rowsOf = facts -> Stream.ofNullable(facts.state())
         .filter(any -> ActorNames.type(facts.actor).equals(type))
-        .map(state -> state.version() >= since && state.version() <= version
-            ? index.keysOf(version, state.state()) : IndexSchema.UNDECIDED)
-        .map(keys -> keys + SortKey.ofName(facts.actor));
+        .flatMap(state -> state.version() >= since && state.version() <= version
+            ? index.keysOf(version, state.state()).stream() : Stream.of(IndexSchema.UNDECIDED))
+        .map(keys -> keys + SortKey.ofName(facts.actor)).sorted().toList();
     Set<String> onDisk = file.indexes.read(IndexRows.idOf(type, index), ActorAudit::allOf); // null until it is built
     if (onDisk != null || isAtRest) {
       Set<String> scanned = new TreeSet<>();
       store.inFile.forEach((incarnation, facts) ->
-          rowOf.apply(facts).ifPresent(row -> scanned.add(row + Long.toString(incarnation, Character.MAX_RADIX))));
+          rowsOf.apply(facts).forEach(row -> scanned.add(row + Long.toString(incarnation, Character.MAX_RADIX))));
       agree(what + " on disk", onDisk, scanned);
     }
     if (table != null) {
       Map<String, List<HeapRows>> byType = field(table.indexes, "byType");
       byType.getOrDefault(type, List.of()).stream()
           .filter(rows -> rows.index.fingerprint().equals(index.fingerprint()) && rows.isBuilt()).findAny()
-          .ifPresentOrElse(rows -> auditHeapRows(what, rows, rowOf), () -> agree(what + " is built", false, isAtRest));
+          .ifPresentOrElse(rows -> auditHeapRows(what, rows, rowsOf), () -> agree(what + " is built", false, isAtRest));
     }
   }
 
-  /** An actor's row in the heap, which is empty if it has no state, overrides its row on disk. */
-  private void auditHeapRows(String what, HeapRows heap, Function<FactSheet, Optional<String>> rowOf) {
-    Map<String, String> inHeap = field(heap, "byActor");
+  /** An actor's rows in the heap, even if there are none, override its rows on disk. */
+  private void auditHeapRows(String what, HeapRows heap, Function<FactSheet, List<String>> rowsOf) {
+    Map<String, List<String>> inHeap = field(heap, "byActor");
     agree(what + " in the heap", allOf(field(heap, "rows")),
-        inHeap.values().stream().filter(row -> !row.isEmpty()).collect(Collectors.toSet()));
+        inHeap.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
     Set<String> behind = new HashSet<>();
     StoreAudit.<Map<?, ?>>field(table.indexes, "marks").values().forEach(own -> behind.addAll(field(own, "names")));
     StoreAudit.<Queue<List<?>>>field(table.indexes, "sightings")
         .forEach(batch -> batch.forEach(seen -> behind.add(field(seen, "name"))));
     store.actors.forEach((incarnation, facts) -> {
-      String onDisk = Optional.ofNullable(store.inFile.get(incarnation)).flatMap(rowOf).orElse("");
+      List<String> onDisk = Optional.ofNullable(store.inFile.get(incarnation)).map(rowsOf).orElse(List.of());
       if (!behind.contains(facts.actor)) {
-        agree(what + ", " + facts.actor, inHeap.getOrDefault(facts.actor, onDisk), rowOf.apply(facts).orElse(""));
+        agree(what + ", " + facts.actor, inHeap.getOrDefault(facts.actor, onDisk).stream().sorted().toList(),
+            rowsOf.apply(facts));
       }
     });
     agree(what + ", rows of actors that have left the heap",
