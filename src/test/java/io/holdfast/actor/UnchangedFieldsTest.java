@@ -8,6 +8,7 @@ import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.schema.ClassSchema;
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,14 +22,10 @@ class UnchangedFieldsTest {
     Future<Void> set(long placed);
   }
 
-  enum Stage { OPEN, PAID }
-
-  enum TurnedStage { PAID, OPEN }
-
-  record Euros(String customer, long placed, Stage stage, long euros) {
+  record Euros(String customer, long placed, String size, long euros) {
   }
 
-  record Cents(String customer, long placed, TurnedStage stage, long cents) {
+  record Cents(String customer, long placed, BigDecimal size, long cents) {
   }
 
   @Strict
@@ -36,12 +33,12 @@ class UnchangedFieldsTest {
   public static class InEuros extends Actor<Euros> implements Bill {
     @Override
     protected Euros initial() {
-      return new Euros("", 0, Stage.OPEN, 0);
+      return new Euros("", 0, "0", 0);
     }
 
     @Override
     public Future<Void> set(long placed) {
-      setState(new Euros("c" + placed % 4, placed, placed == 7 ? Stage.OPEN : Stage.PAID, placed));
+      setState(new Euros("c" + placed % 4, placed, "" + placed, placed));
       return Future.succeededFuture();
     }
   }
@@ -49,34 +46,33 @@ class UnchangedFieldsTest {
   @Strict
   @StateVersion(2)
   @Index({"customer", "placed"})
-  @Index("stage")
+  @Index("size")
   public static class InCents extends Actor<Cents> implements Bill, Downgrade<Cents> {
     @Override
     protected Cents initial() {
-      return new Cents("", 0, TurnedStage.OPEN, 0);
+      return new Cents("", 0, BigDecimal.ZERO, 0);
     }
 
     @Override
     public Future<Void> set(long placed) {
-      setState(new Cents(state().customer, placed, state().stage, 100 * placed));
+      setState(new Cents(state().customer, placed, state().size, 100 * placed));
       return Future.succeededFuture();
     }
 
     @Override
     protected Cents upgrade(long version, Map<String, Object> old) {
       return new Cents((String) old.get("customer"), ((Number) old.get("placed")).longValue(),
-          old.get("stage").toString().equalsIgnoreCase("open") ? TurnedStage.OPEN : TurnedStage.PAID,
-          100 * ((Number) old.get("euros")).longValue());
+          new BigDecimal((String) old.get("size")), 100 * ((Number) old.get("euros")).longValue());
     }
 
     @Override
     public Object downgrade(long version, Cents now) {
-      return new Euros(now.customer, now.placed, Stage.valueOf(now.stage.name()), now.cents / 100);
+      return new Euros(now.customer, now.placed, now.size.toString(), now.cents / 100);
     }
   }
 
   @StateVersion(2)
-  @UnchangedFields({"customer", "placed", "stage"})
+  @UnchangedFields({"customer", "placed", "size"})
   public static class Declared extends InCents {
   }
 
@@ -85,7 +81,7 @@ class UnchangedFieldsTest {
     @Override
     protected Cents upgrade(long version, Map<String, Object> old) {
       Cents right = super.upgrade(version, old);
-      return new Cents(right.customer, -right.placed, right.stage, right.cents);
+      return new Cents(right.customer, -right.placed, right.size, right.cents);
     }
   }
 
@@ -99,7 +95,7 @@ class UnchangedFieldsTest {
   public static class FalseDowngrade extends Declared {
     @Override
     public Object downgrade(long version, Cents now) {
-      return super.downgrade(version, new Cents("nobody", now.placed, now.stage, now.cents));
+      return super.downgrade(version, new Cents("nobody", now.placed, now.size, now.cents));
     }
   }
 
@@ -130,9 +126,9 @@ class UnchangedFieldsTest {
 
   @Test
   void aReaderWhoseFieldHasAnotherOrderGetsItsOwn() {
-    ActorKit<Bill> kit = filled(9).restart(Actors.of(Declared.class));
-    assertThat(kit.states(Euros.class).orderBy("stage").page(1).states().get(0).key()).isEqualTo("7");
-    assertThat(kit.states(Euros.class).where("stage", Stage.OPEN).count()).isOne();
+    ActorKit<Bill> kit = filled(20).restart(Actors.of(Declared.class)).migrate();
+    assertThat(kit.states(Euros.class).orderBy("-size").page(1).states().get(0).key()).isEqualTo("9");
+    assertThat(kit.states(Cents.class).orderBy("-size").page(1).states().get(0).key()).isEqualTo("19");
   }
 
   @Test
