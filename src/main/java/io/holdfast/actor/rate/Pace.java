@@ -1,7 +1,7 @@
 package io.holdfast.actor.rate;
 
 import io.holdfast.actor.rate.Pacer.PaceAnswer;
-import io.holdfast.types.coordination.Rate;
+import io.holdfast.object.Rate;
 import java.util.Objects;
 
 /**

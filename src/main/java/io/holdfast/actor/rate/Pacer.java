@@ -1,6 +1,6 @@
 package io.holdfast.actor.rate;
 
-import io.holdfast.types.coordination.Rate;
+import io.holdfast.object.Rate;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

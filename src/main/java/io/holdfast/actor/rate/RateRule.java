@@ -1,9 +1,9 @@
 package io.holdfast.actor.rate;
 
 import io.holdfast.model.call.ParameterNames;
+import io.holdfast.object.Rate;
 import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
-import io.holdfast.types.coordination.Rate;
 import io.holdfast.types.pool.OfferedRate;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;

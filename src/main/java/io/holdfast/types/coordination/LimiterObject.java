@@ -7,6 +7,7 @@ import io.holdfast.model.Wait;
 import io.holdfast.model.marks.Changeable;
 import io.holdfast.object.Holder;
 import io.holdfast.object.Holding;
+import io.holdfast.object.Rate;
 import io.holdfast.object.SharedObject;
 import io.holdfast.object.WaitLine;
 import io.holdfast.overview.Who;

@@ -1,4 +1,4 @@
-package io.holdfast.types.coordination;
+package io.holdfast.object;
 
 import io.holdfast.error.HoldfastException.BadArguments;
 import org.jetbrains.annotations.ApiStatus;
