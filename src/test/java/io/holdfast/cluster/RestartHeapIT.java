@@ -177,6 +177,7 @@ class RestartHeapIT {
     String heap = JAVA + "-Xmx256m";
     TestHost host = single().plus("--classpath", Hoard.deployment().get(1),
         "--actors", Campaign.CampaignActor.class.getName(), "--tasks", Campaign.Provider.class.getName());
+    hosts.set(0, host);
     SharedObjects client = start(host, heap);
     NumberedJobs.call(2_000, 4, i -> client.actor(Campaign.class, "" + i).mail("hourly", i % 1_000 + " #", 100));
     awaitOnlyLimitedTasks(client, 100_000);
