@@ -69,7 +69,7 @@ final class AccessFilter {
         batch(call, user, session);
         return;
       }
-      later = host.callsIn(call);
+      later = host.knownTypes().callsIn(call);
     } catch (HoldfastException malformed) {
       call.fail(malformed);
       return;
@@ -101,7 +101,7 @@ final class AccessFilter {
     if (OwnOperations.hideStack(user, one.object(), one.op())) {
       batch.hideStack();
     }
-    if (host.plansCalls(one.op())) {
+    if (host.knownTypes().planCalls(one.op())) {
       call.fail(new Denied("user '" + user.name() + "' may not make " + call + " in a batch over several objects, "
           + "because it plans calls; make it alone"));
     } else {
@@ -114,7 +114,8 @@ final class AccessFilter {
   private Future<Value> mayMake(ObjectCall later, Call asked, Principal user, Session session) {
     PromisedCall call = new PromisedCall(CallTarget.of(later.object()), later.op(), Arguments.of(later.args()),
         asked.caller());
-    if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION) || !host.callsIn(call).isEmpty()) {
+    if (later.object().isEmpty() || later.op().equals(JointTurn.OPERATION)
+        || !host.knownTypes().callsIn(call).isEmpty()) {
       call.fail(new Denied("user '" + user.name() + "' may not plan " + call + ": users can plan only calls of "
           + "objects, and none that plan others"));
     } else {
@@ -168,7 +169,7 @@ final class AccessFilter {
     if (local != null) {
       local.runtime().type().model().operations().forEach(each -> consider.accept(each.name(), each.formerly()));
     } else if (type != null) {
-      host.knownSchemas(type).forEach(schema -> schema.operations()
+      router.actors().classes().schemas().of(type).forEach(schema -> schema.operations()
           .forEach((present, each) -> consider.accept(present, each.formerly())));
     }
     return user.denied(name, type, operation, names);

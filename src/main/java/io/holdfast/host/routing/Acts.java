@@ -39,22 +39,22 @@ final class Acts {
     return switch (operation) {
       case "end_session", "cluster_remove", "cluster_move" -> List.of(new Act(operation,
           firstArgument(call) instanceof StringValue text ? HoldfastException.shortened(text.value()) : ""));
-      case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor" ->
-          List.of(new Act(operation, subjectOf(call, "actor")));
-      case "undo_actor" -> List.of(new Act("revert_actor", subjectOf(call, "actor"))); // as its permission is named
-      case "hold_actor" -> List.of(new Act(operation, subjectOf(call, "actor")));
-      case "free_keys" -> List.of(new Act(operation, subjectOf(call, "actors")));
-      case "backup_forget" -> List.of(new Act(operation, subjectOf(call, "archive")));
+      case "retry_messages", "discard_messages", "abort_operation", "mend_state", "mend_entry", "revert_actor",
+          "hold_actor" -> List.of(new Act(operation, text(call, 0, "actor")));
+      case "undo_actor" -> List.of(new Act("revert_actor", text(call, 0, "actor"))); // as its permission is named
+      case "free_keys" -> List.of(new Act(operation, text(call, 0, "actors")));
+      case "backup_forget" -> List.of(new Act(operation, text(call, 0, "archive")));
       case "set_paused" -> List.of(new Act(argument(call, 1, "paused").anyMatch(Value::truth) ? "pause" : "resume",
-          subjectOf(call, "name")));
+          text(call, 0, "name")));
       case "erase" -> List.of(new Act(operation, ""));
-      case "begin_migration" -> List.of(new Act(operation, subjectOf(call, "type")));
+      case "begin_migration" -> List.of(new Act(operation, text(call, 0, "type")));
       default -> List.of();
     };
   }
 
-  private static String subjectOf(Call call, String first) {
-    return argument(call, 0, first).filter(StringValue.class::isInstance).map(name -> ((StringValue) name).value())
+  /** Empty unless the call has text for this parameter. */
+  static String text(Call call, int place, String name) {
+    return argument(call, place, name).filter(StringValue.class::isInstance).map(text -> ((StringValue) text).value())
         .findFirst().orElse("");
   }
 

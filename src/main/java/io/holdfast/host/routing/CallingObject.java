@@ -108,7 +108,7 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
 
   @Override
   public Value schemas(String type) {
-    return Value.list(router.schemas().known(type));
+    return Value.list(router.actors().schemas().known(type));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.code.ActorClasses;
-import io.holdfast.model.Arguments;
 import io.holdfast.model.Call;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.model.call.ShownResults;
@@ -48,13 +47,8 @@ record NotesForClients(Call call, ActorClasses classes) {
   }
 
   private Value entry(Value item) {
-    return item(item, "value", argument(0, "actor"), schema -> schema.entries().get(argument(1, "name")));
-  }
-
-  private String argument(int position, String name) {
-    Arguments given = call.arguments();
-    return ValueParts.text(given.value(IntStream.range(0, given.size()).filter(i -> name.equals(given.name(i)))
-        .findFirst().orElse(position)));
+    return item(item, "value", Acts.text(call, 0, "actor"),
+        schema -> schema.entries().get(Acts.text(call, 1, "name")));
   }
 
   private Value item(Value item, String part, String actor, Function<ClassSchema, Type> place) {

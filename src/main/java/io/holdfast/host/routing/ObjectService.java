@@ -25,10 +25,8 @@ import io.holdfast.host.objects.ObjectPlaces;
 import io.holdfast.host.objects.StandIns;
 import io.holdfast.host.objects.WorkerObject;
 import io.holdfast.model.BatchedCall;
-import io.holdfast.model.Call;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Names;
-import io.holdfast.model.ObjectCall;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
@@ -38,7 +36,6 @@ import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SharedObject;
-import io.holdfast.schema.ClassSchema;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -100,19 +97,8 @@ public final class ObjectService {
     return found.incarnation() == CallTarget.ANY ? actors.classes().model(found.type()) : model(found.type());
   }
 
-  /** The schemas that a type of actors has had, the earliest first. */
-  List<ClassSchema> knownSchemas(String type) {
-    return actors.classes().schemas().of(type);
-  }
-
-  /** As {@link KnownTypes#callsIn}. */
-  List<ObjectCall> callsIn(Call call) {
-    return types.callsIn(call);
-  }
-
-  /** Whether a type has an operation of this name that takes a call to make later. */
-  boolean plansCalls(String operation) {
-    return types.planCalls(operation);
+  KnownTypes knownTypes() {
+    return types;
   }
 
   // ---------------------------------------------------------------- create

@@ -14,7 +14,6 @@ import io.holdfast.host.objects.LocalObject;
 import io.holdfast.host.objects.LocalObjects;
 import io.holdfast.host.objects.Missing;
 import io.holdfast.host.objects.Routes;
-import io.holdfast.host.objects.SchemaRegistry;
 import io.holdfast.host.session.Connections;
 import io.holdfast.host.session.Ledger;
 import io.holdfast.host.session.Ledgers;
@@ -365,10 +364,6 @@ public final class Router implements Routes {
     ObjectVerticle object = entry == null ? null : entry.verticle;
     String actor = entry == null ? ActorNames.type(name) : null;
     return object != null ? object.runtime().type().model() : actor == null ? null : actors.classes().model(actor);
-  }
-
-  SchemaRegistry schemas() {
-    return actors.schemas();
   }
 
   HostedActors actors() {
