@@ -188,6 +188,8 @@ class KitContractTest(unittest.TestCase):
         for where in "items", "items=1 and gift=no", "customer=an*", "tags=[", [("items", "like", 1)]:
             self.assertRaises(BadArguments, search(self.source, Purchase, where).count)
         self.assertRaises(holdfast.TooLarge, search(self.source, Purchase, ["items=1"] * 17).count)
+        self.assertEqual(7, search(self.source, Purchase, [("items", "in", range(1000))]).count())
+        self.assertRaises(holdfast.TooLarge, search(self.source, Purchase, [("items", "in", range(1001))]).count)
         self.assertRaises(holdfast.NoSuchObject, search(self.source, "purchases").count)
         self.assertRaisesRegex(TypeError, "argument of its own", search(self.source, Purchase).order_by, ["items"])
         self.assertRaisesRegex(TypeError, "a manager or a kit", search, Purchase, {"customer": "ann"})

@@ -20,7 +20,7 @@ _ORDERS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator
 _WRITTEN = re.compile(r"\s*([^=!<>]+?)\s*(==|!=|<=|>=|=|<|>)(?![=<>])\s*(.*?)\s*", re.S)
 _CHOICE = re.compile(r""""(?:[^"\\]|\\.)*"\s*|'[^']*'\s*|[^\s',"\[\]{}][^,"\[\]{}]*""")
 _WRITTEN_IN = re.compile(r"([^=!<>]+?)\s(?i:in)\s*\[\s*((?:(?:%s)(?:,\s*|(?=])))*)]\s*" % _CHOICE.pattern)
-_MOST_CHOICES = 64  # the limit of a host
+_MOST_CHOICES = 1000  # the limit of a host
 _FURTHER = re.compile(r"[\s,;&|](\w+)[\w.?]*\s*(?:!=|[=<>])")
 _FOREIGN = re.compile(r"%.+|.*[^\W\d]%|\*.*|.*\*|None|NULL", re.S)
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?")

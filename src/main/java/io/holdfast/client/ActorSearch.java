@@ -124,7 +124,7 @@ public final class ActorSearch<S> extends StateStream<S> {
    * Returns a search with one more condition.
    *
    * @param path the name of a component, or names with dots: {@code address.city}
-   * @param operator one of {@code = != < <= > >=}, or {@code in} with a collection of at most 64 values
+   * @param operator one of {@code = != < <= > >=}, or {@code in} with a collection of at most 1,000 values
    * @throws IllegalArgumentException if the object has no value
    */
   public ActorSearch<S> where(String path, String operator, Object value) {

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -256,13 +257,18 @@ class IndexesTest {
         "p3", Collections.nCopies(IndexSchema.MOST_ELEMENTS + 1, "z")).forEach((key, tags) -> set(key, new Bought("",
             Standing.PAID, 1, BigDecimal.ONE, Optional.empty(), Optional.empty(), true, Optional.empty(), tags)));
     shop.rest();
-    List<Integer> many = IntStream.range(0, 64).boxed().toList();
+    List<Integer> many = IntStream.range(0, 1_000).boxed().toList();
     Map.of(List.of("tags in [x, y]"), "1 of 2", List.of("tags=z"), "2 of 2",
         List.of(List.of("status", "in", Set.of(Standing.PAID, Standing.CANCELLED))), "3 of 3",
         List.of("tags in [a, b, c, d, x]", List.of("items", "in", many)), "1 of 2").forEach((where, expected) -> {
           StateTotals totals = now(search(where, List.of(), 0).totals());
           assertThat(totals.count() + " of " + totals.read()).as("%s", where).isEqualTo(expected);
         });
+    String ids = "customer in " + many.stream().map(i -> i == 0 ? "c1" : new UUID(0, i).toString()).toList();
+    assertThat(now(search(List.of(ids), List.of("-placed"), 5).page("purchase", "")).read()).isEqualTo(6);
+    Map.of(ids.replace("c1,", "c1, c2,"), "at most 1000 values", ids.replace("-", "-".repeat(30)), "131072 bytes")
+        .forEach((where, says) -> assertThatThrownBy(() -> now(search(List.of(where), List.of(), 0).totals()))
+            .hasMessageContaining(says));
   }
 
   @ParameterizedTest

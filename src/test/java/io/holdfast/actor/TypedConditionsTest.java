@@ -92,6 +92,9 @@ class TypedConditionsTest {
         .filter(key -> condition.holdsFor(new StateSet(1, (DictValue) JavaValues.toValue(PARCELS.get(key)))))
         .collect(Collectors.joining());
     condition.requireSensible(Set.of());
+    if (where instanceof String text && text.matches("[\\w.?]+=[^\\[{,=<>']+")) {
+      assertThat(found(text.replace("=", " in [") + "]", isStrict)).as("%s with 'in'", text).isEqualTo(keys);
+    }
     return keys;
   }
 

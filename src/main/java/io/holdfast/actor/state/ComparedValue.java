@@ -112,6 +112,13 @@ final class ComparedValue {
     return withQuotes != null || key.equals(SortKey.NULL) && (isByOrder || value != Value.none()) ? null : key;
   }
 
+  /** Returns the key of all parts of this type that it equals, or null if they may have several. */
+  Object onlyKey(Type type) {
+    boolean isGuessed = type.kind() == ScalarKind.TEXT && !isStrict && (number != null || time != null);
+    return type instanceof Type.Single && withQuotes == null && !isGuessed && !isCollection() ? reading(type).key
+        : null;
+  }
+
   private Reading reading(Type type) {
     return readings.computeIfAbsent(type, first -> {
       try {

@@ -21,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record IndexRange(IndexSchema index, int equal, List<String> prefixes, String low, String high,
     boolean isSorted) {
-  private static final int MOST_PREFIXES = 256;
+  private static final int MOST_PREFIXES = 4_096;
   private static final String LOWEST = IndexSchema.UNDECIDED + SortKey.ABOVE;
 
   /** A condition that an index could serve: the fields of its path, and the {@link SortKey} of each value. */

@@ -25,7 +25,9 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -43,8 +45,9 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class StateCondition {
   public static final int MOST = 16;
-  private static final int MOST_CHOICES = 64;
+  private static final int MOST_CHOICES = 1_000;
   private static final int LARGEST = 4_096;
+  private static final int LARGEST_IN = 131_072;
   private static final List<String> OPERATORS = List.of("=", "==", "!=", "<", "<=", ">", ">=");
   private static final Pattern WRITTEN = Pattern.compile("([^=!<>]+)(==|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
   private static final String IN = "in";
@@ -52,7 +55,7 @@ public final class StateCondition {
   private static final Pattern CHOICE =
       Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"\\s*+|'[^']*+'\\s*+|[^\\s',\"\\[\\]{}][^,\"\\[\\]{}]*+");
   private static final Pattern WRITTEN_IN =
-      Pattern.compile("([^=!<>]+?)\\s(?i:in)\\s*+\\[\\s*+((?:(?:" + CHOICE + ")(?:,\\s*+|(?=])))*+)]\\s*+");
+      Pattern.compile("([^=!<>]{1,1024}?)\\s(?i:in)\\s*+\\[\\s*+((?:(?:" + CHOICE + ")(?:,\\s*+|(?=])))*+)]\\s*+");
   /** Where a further condition or change may begin inside a value. */
   private static final Pattern FURTHER = Pattern.compile("[\\s,;&|]([\\p{L}_][\\p{L}\\d_]*+)[\\w.?]*+\\s*+(!=|[=<>])");
   /** Quotes, patterns and nulls of other languages. */
@@ -70,7 +73,9 @@ public final class StateCondition {
   private final String operator;
   private final Type ofPart; // of an element, if the value is compared with each
   private final ComparedValue value;
-  private final List<StateCondition> choices = new ArrayList<>(); // for "in", an equality with each of its values
+  // For "in", an equality with each of its values. Most are looked up, so a state costs the same for any number.
+  private final Map<Object, StateCondition> choicesByKey = new LinkedHashMap<>();
+  private final List<StateCondition> otherChoices = new ArrayList<>();
   // What the states of this page have had.
   private boolean wasFound;
   private boolean wasSet;
@@ -139,16 +144,13 @@ public final class StateCondition {
   }
 
   private boolean fits() {
-    return !isAsStored && value.misfit(ofPart) == null && choices.stream().allMatch(StateCondition::fits);
+    return !isAsStored && value.misfit(ofPart) == null && choices().allMatch(StateCondition::fits);
   }
 
   private static StateCondition of(Value given, ClassView view) {
     List<Value> parts = StatePath.items(given);
-    if (Weight.of(given, LARGEST + 1) > LARGEST) {
+    if (Weight.of(given, LARGEST_IN + 1) > LARGEST_IN) {
       throw tooLarge();
-    } else if (parts != null && parts.size() == 3 && parts.get(1) instanceof StringValue operator
-        && OPERATORS.contains(operator.value())) {
-      return new StateCondition(parts.get(0), operator.value(), parts.get(2), false, view);
     } else if (parts != null && parts.size() == 3 && parts.get(1).equals(Value.of(IN))
         && ValueParts.itemsOf(parts.get(2)) != null) {
       return among(parts.get(0), ValueParts.itemsOf(parts.get(2)), false, view);
@@ -163,6 +165,11 @@ public final class StateCondition {
       }
       return among(Value.of(in.group(1).strip()),
           CHOICE.matcher(in.group(2)).results().map(each -> Value.of(each.group().strip())).toList(), true, view);
+    } else if (Weight.of(given, LARGEST + 1) > LARGEST) {
+      throw tooLarge();
+    } else if (parts != null && parts.size() == 3 && parts.get(1) instanceof StringValue operator
+        && OPERATORS.contains(operator.value())) {
+      return new StateCondition(parts.get(0), operator.value(), parts.get(2), false, view);
     } else if (!written.matches() || written.group(3).matches("(?s)[=<>].*")) {
       throw new BadArguments(HoldfastException.shortened(given.toString()) + " is not a condition; write a component, "
           + "one of = != < <= > >=, and a value, as in total>=100, or a list of values, as in status in [open, paid]");
@@ -176,13 +183,25 @@ public final class StateCondition {
       throw new TooLarge("'in' takes at most " + MOST_CHOICES + " values, not " + values.size() + "; split the search");
     }
     StateCondition any = new StateCondition(where, IN, Value.none(), false, view);
-    values.forEach(each -> any.choices.add(new StateCondition(where, "=", each, isWritten, view)));
+    for (Value each : values) {
+      StateCondition choice = new StateCondition(where, "=", each, isWritten, view);
+      Object key = choice.value.onlyKey(choice.ofPart);
+      if (key == null) {
+        any.otherChoices.add(choice);
+      } else {
+        any.choicesByKey.put(key, choice);
+      }
+    }
     return any;
+  }
+
+  private Stream<StateCondition> choices() {
+    return Stream.concat(choicesByKey.values().stream(), otherChoices.stream());
   }
 
   private static TooLarge tooLarge() {
     return new TooLarge("a condition has at most " + LARGEST + " bytes, and its value at most " + StatePath.DEEPEST
-        + " levels; compare a smaller part of the state");
+        + " levels; compare a smaller part of the state. All values after 'in' may have " + LARGEST_IN + " bytes");
   }
 
   private static boolean isFlat(Value value, int levels) {
@@ -210,14 +229,14 @@ public final class StateCondition {
     if (column == null || isByOrder() && IndexSchema.isList(column)) { // each bound may hold for another element
       return null;
     }
-    List<String> keys = (operator.equals(IN) ? choices.stream() : Stream.of(this))
+    List<String> keys = (operator.equals(IN) ? choices() : Stream.of(this))
         .map(each -> each.value.sortKey(each.ofPart)).distinct().toList();
     return keys.stream().anyMatch(Objects::isNull) ? null : new KeyBound(column, isByOrder() ? operator : "=", keys);
   }
 
   /** What must stay the same from page to page. A bound may move, as in "due before now". */
   public String outline() {
-    return path + operator + (operator.equals(IN) ? choices.stream().map(StateCondition::outline).sorted().toList()
+    return path + operator + (operator.equals(IN) ? choices().map(StateCondition::outline).sorted().toList()
         : isByOrder() ? "" : ValueParts.text(value.value));
   }
 
@@ -236,7 +255,7 @@ public final class StateCondition {
   /** With a class that is not strict, programs search for null to find the states that lack a new field. */
   boolean findsGaps() {
     return value.value == Value.none() && !view.isStrict() && !operator.equals(ANY)
-        && choices.stream().allMatch(StateCondition::findsGaps);
+        && choicesByKey.isEmpty() && otherChoices.stream().allMatch(StateCondition::findsGaps);
   }
 
   /** Returns what it would compare in this state. */
@@ -263,13 +282,32 @@ public final class StateCondition {
     for (StatePart part : parts) {
       wasFound |= part.value() != null;
       wasSet |= part.value() != null && part.value() != Value.none();
-      holds |= !operator.equals(ANY) && !operator.equals(IN) && holdsFor(part);
+      holds |= operator.equals(IN) ? hasChosenKey(part) : !operator.equals(ANY) && holdsFor(part);
     }
-    for (StateCondition each : choices) {
+    for (StateCondition each : otherChoices) {
       holds |= each.holdsFor(state, parts);
     }
     beginningWasFound = beginningWasFound || wasFound || path.beginsIn(state.state());
     return holds;
+  }
+
+  /** It never stops at the first match, because {@link #requireSensible} asks which values were found. */
+  private boolean hasChosenKey(StatePart part) {
+    Type type = part.type().core();
+    if (choicesByKey.isEmpty() || part.value() == null || part.value() == Value.none()) {
+      return false;
+    } else if (type instanceof Items && ValueParts.itemsOf(part.value()) != null) {
+      return StatePath.elementsOf(part).stream().filter(this::hasChosenKey).count() > 0;
+    }
+    Object read = type == ofPart && !ValueParts.hasParts(part.value())
+        && (type.kind() != ScalarKind.TEXT || part.value() instanceof StringValue)
+        ? ((Type.Single) type).read(part.value()) : null;
+    if (read == null) { // it is not what the class declares
+      return choicesByKey.values().stream().filter(each -> each.holdsFor(part)).count() > 0;
+    }
+    wasCompared = true;
+    StateCondition choice = choicesByKey.get(((Type.Single) type).key(read));
+    return choice != null && choice.holdsFor(part);
   }
 
   private boolean holdsFor(StatePart stored) {
@@ -339,7 +377,8 @@ public final class StateCondition {
     } else if (!beginningWasFound && !mayBeUnknown && !components.isEmpty()) {
       throw path.unknown(components, ADVICE);
     }
-    choices.forEach(each -> each.requireSensible(components));
+    choicesByKey.values().forEach(each -> each.wasCompared |= wasCompared);
+    choices().forEach(each -> each.requireSensible(components));
     if (value.word != null && !wasEqual) {
       requireOneValue(components);
     }
