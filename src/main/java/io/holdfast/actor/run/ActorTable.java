@@ -351,7 +351,7 @@ public final class ActorTable {
   }
 
   /** About how many calls have run here. It wraps around. */
-  int calls() {
+  public int calls() {
     return shards.stream().mapToInt(ActorShard::calls).sum();
   }
 

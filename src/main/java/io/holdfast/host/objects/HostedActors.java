@@ -87,7 +87,8 @@ public final class HostedActors {
     schemas = new SchemaRegistry(classes, directory, clock);
     migrations = new Migrations(classes, schemas, directory, clock, this::route);
     pauses = new PauseRegistry(directory, clock, this::pausesChanged);
-    converter = new PacedConverter(new ClusterConverter(classes, directory, clock, this::route), clock);
+    converter = new PacedConverter(new ClusterConverter(classes, directory, clock, this::route), clock,
+        () -> tables.isEmpty() ? clock.nowMs() : tables().stream().mapToInt(ActorTable::calls).sum());
     offered = new OfferedActors(classes, schemas, objects, directory, clock, call -> router.get().call(call));
     catalog = new ClassCatalog(classes, offered, directory, clock);
     pacer = new ClusterPacer(directory, clock);

@@ -13,11 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps the conversions for readers from starving calls, which need the same workers and processors. The readers of a
- * type take turns in small rounds, and after each round they rest twice as long as it took. A single value costs no
- * more than a call, and does not wait. Thread-safe.
+ * type take turns in small rounds, and rest twice as long as a round took if actors were called meanwhile. A single
+ * value costs no more than a call, and does not wait. Thread-safe.
  */
 final class PacedConverter implements BatchConverter {
   static final int ROUND_VALUES = 128;
@@ -33,11 +34,14 @@ final class PacedConverter implements BatchConverter {
 
   private final BatchConverter converter;
   private final Scheduler clock;
+  private final LongSupplier activity;
   private final Map<String, Lane> lanes = new HashMap<>(); // by type, on the clock's thread
 
-  PacedConverter(BatchConverter converter, Scheduler clock) {
+  /** @param activity changes with each call of an actor; all the time if this host leads none, and so cannot know */
+  PacedConverter(BatchConverter converter, Scheduler clock, LongSupplier activity) {
     this.converter = converter;
     this.clock = clock;
+    this.activity = activity;
   }
 
   @Override
@@ -59,6 +63,7 @@ final class PacedConverter implements BatchConverter {
     private final String type;
     private final Queue<Piece> waiting = new ArrayDeque<>();
     private long restedAtMs = clock.nowMs();
+    private long seenActivity = activity.getAsLong();
     private boolean isBusy;
 
     Lane(String type) {
@@ -98,7 +103,11 @@ final class PacedConverter implements BatchConverter {
       long beganMs = clock.nowMs();
       Future<?> round = start(ROUND_VALUES);
       clock.atMost(STALLED_MS, round).onComplete(over -> {
-        restedAtMs = Math.max(restedAtMs, beganMs) + (1 + REST_FACTOR) * (clock.nowMs() - beganMs);
+        long before = seenActivity;
+        seenActivity = activity.getAsLong();
+        if (seenActivity != before) {
+          restedAtMs = Math.max(restedAtMs, beganMs) + (1 + REST_FACTOR) * (clock.nowMs() - beganMs);
+        }
         if (!round.isComplete()) { // if no code answers, the other readers need not find that out one by one
           clock.here(round).onFailure(noCode -> start(Integer.MAX_VALUE));
         }

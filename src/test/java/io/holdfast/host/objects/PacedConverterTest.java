@@ -37,7 +37,8 @@ class PacedConverterTest {
   }
 
   private final ManualLoop loop = new ManualLoop();
-  private final BatchConverter converter = new PacedConverter(this::inWorker, new ManualScheduler(loop, true));
+  private final BatchConverter converter = new PacedConverter(this::inWorker, new ManualScheduler(loop, true),
+      () -> this.calls);
   private boolean hasWorker = true;
   private long freeAtMs;
   private int calls;
@@ -79,6 +80,13 @@ class PacedConverterTest {
     assertThat(calls).isGreaterThan(3_600);
     loop.advance(Duration.ofSeconds(14));
     assertThat(scans).extracting(Future::result).containsOnly(converted(batchOf(500)));
+  }
+
+  @Test
+  void aScanDoesNotRestWhileNobodyCalls() {
+    Future<?> scan = converter.convert(batchOf(5_000));
+    loop.advance(Duration.ofMillis(5_100));
+    assertThat(scan.succeeded()).isTrue();
   }
 
   @Test
