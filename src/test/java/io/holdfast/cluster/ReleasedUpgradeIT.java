@@ -19,6 +19,7 @@ import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.kit.TestHost;
 import io.holdfast.model.Arguments;
+import io.holdfast.overview.StateReader;
 import io.holdfast.types.SharedCounter;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
@@ -175,6 +176,30 @@ class ReleasedUpgradeIT {
     }
     makeLeader(upgraded);
     assertThat(cluster.connect(vertx, upgraded).states("postman/", DictValue.class).count().await()).isZero();
+  }
+
+  @ReleaseTest
+  @ParameterizedTest
+  @ValueSource(strings = {"124251ae", "7164afd0"})
+  void releasedAndUpgradedHostsSearchThroughEachOther(String version) throws Exception {
+    Path jar = RELEASED.resolve(version).resolve("host.jar");
+    startCluster(jar, "--classpath", jar.resolveSibling("programs.jar").toString(), "--actors", "Postman");
+    TestHost released = cluster.owner();
+    TestHost upgraded = cluster.others().get(0);
+    upgrade(upgraded);
+    for (TestHost leader : List.of(released, upgraded)) {
+      makeLeader(leader);
+      SharedObjects objects = cluster.connect(vertx, leader == released ? upgraded : released);
+      List.of("postman/1", "postman/2").forEach(actor -> objects.call(actor, "walk").await());
+      ActorSearch<DictValue> all = objects.states("postman/", DictValue.class).where("rounds", ">", 0);
+      assertThat(all.toList().await()).hasSize(2);
+      assertThat(objects.host().actorStates("postman/", List.of(), "", 1).await().next()).contains("0:postman/1");
+      if (!version.equals("124251ae")) {
+        assertThat(all.orderBy("-rounds").toList().await()).map(each -> each.key()).containsExactly("2", "1");
+        assertThat(objects.host().readAs(StateReader.of(1), "actor_states",
+            Value.from(List.of("postman/", List.of("rounds>0")))).await().toString()).contains("postman/2");
+      }
+    }
   }
 
   @ReleaseTest
