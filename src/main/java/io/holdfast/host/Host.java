@@ -218,11 +218,12 @@ public final class Host implements Shareable {
         ledgers.own(), rates, () -> notReady().orElse(null), partitions::health,
         new LargestObjects(heap, objects.running(), objects::running, clock::nowMs), archives::statuses, certificates);
     service = new ObjectService(options, types, objects, actors, directory, platform::newId, standIns, overview, clock);
-    StateService states = new StateService(actors, directory);
+    SearchService searches = new SearchService(actors, directory, clock);
+    StateService states = new StateService(actors, directory, searches);
     ClusterService ofCluster = new ClusterService(directory, overview,
         new Backups(() -> directory.copy(options.getJournal()), platform::newId, clock), archives);
     HostService operations = new HostService(service, states, ofCluster,
-        new ReadService(actors, states, new SearchService(actors, directory, clock)),
+        new ReadService(actors, states, searches),
         new ClassService(actors),
         new HistoryService(actors, directory),
         new RepairService(actors, directory),

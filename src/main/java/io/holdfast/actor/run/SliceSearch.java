@@ -20,7 +20,6 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.schema.SortKey;
 import io.vertx.core.Future;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,9 +84,7 @@ public final class SliceSearch {
     if (slice.unsorted().map(LateCheck::isDue).orElse(true) && !table.covers(type + "/")) {
       return Future.failedFuture(new NoSuchObject("there is nothing to search: " + table.classes.missing(type)));
     }
-    return Future.succeededFuture().compose(now -> new SliceSearch(table, slice, versions).run(most))
-        .recover(e -> Future.failedFuture(e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e)
-            : StateReads.failure(e)));
+    return StateScan.guarded(table, () -> new SliceSearch(table, slice, versions).run(most));
   }
 
   private Future<SliceResult> run(int most) {

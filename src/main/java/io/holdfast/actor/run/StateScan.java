@@ -11,6 +11,7 @@ import io.holdfast.object.Loop;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,6 +70,12 @@ final class StateScan {
     this.taker = taker;
     this.isFull = isFull;
     callsBefore = table.calls();
+  }
+
+  /** Runs a search, and gives its failures the form that callers know. */
+  static <T> Future<T> guarded(ActorTable table, Supplier<Future<T>> search) {
+    return Future.succeededFuture().compose(now -> search.get()).recover(e -> Future.failedFuture(
+        e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e) : StateReads.failure(e)));
   }
 
   /**

@@ -22,12 +22,9 @@ import io.holdfast.overview.ActorPart;
 import io.holdfast.overview.FailedMessage;
 import io.holdfast.overview.StoredCall;
 import io.holdfast.overview.StoredCallPage;
-import io.holdfast.system.OwnThreads;
 import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,7 +40,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -86,9 +82,7 @@ public final class StoredCallSearch {
 
   /** Completes on any thread. The {@code next} of the page is a position. */
   public static Future<StoredCallPage> page(ActorTable table, CallQuery query) {
-    return Future.succeededFuture().compose(now -> new StoredCallSearch(table, query).run())
-        .recover(e -> Future.failedFuture(e instanceof UncheckedIOException && table.isOpen() ? table.unreadable(e)
-            : StateReads.failure(e)));
+    return StateScan.guarded(table, () -> new StoredCallSearch(table, query).run());
   }
 
   private Future<StoredCallPage> run() {
@@ -99,16 +93,11 @@ public final class StoredCallSearch {
       }
       end = names.hasNext() ? FailedMessage.position(names.next().getKey(), "") : null;
       return lookInHeap(actors);
-    }).compose(looked -> offLoop(() -> {
+    }).compose(looked -> StateScan.offLoop(table, () -> {
       readPacked(actors);
-      return shown();
-    })).compose(page -> table.confirmRead().map(page));
-  }
-
-  private <T> Future<T> offLoop(Supplier<T> task) {
-    ContextInternal context = table.firstLoop().context();
-    return context == null ? Future.succeededFuture().map(now -> task.get())
-        : OwnThreads.SEARCH.run(context, task::get);
+      StoredCallPage page = shown();
+      return table.confirmRead().map(page);
+    }));
   }
 
   /** The heap comes first, because an actor leaves it only when the file has it. */

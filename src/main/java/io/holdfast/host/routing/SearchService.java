@@ -6,6 +6,7 @@ import io.holdfast.actor.search.MergedSearch;
 import io.holdfast.actor.search.SearchSlice;
 import io.holdfast.actor.search.SearchSlice.SliceResult;
 import io.holdfast.error.HoldfastException;
+import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.error.HoldfastException.Timeout;
 import io.holdfast.error.HoldfastException.Unavailable;
@@ -14,7 +15,6 @@ import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.model.Call;
-import io.holdfast.model.Names;
 import io.holdfast.object.Clock;
 import io.holdfast.overview.SortedStates;
 import io.holdfast.overview.StatePage;
@@ -23,6 +23,7 @@ import io.holdfast.overview.StateTotals;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ public final class SearchService {
   private static final int MOST_SLICES = 1_024;
   /** These share so many actors, so that the heap suffices for many searches at once. */
   private static final int ACTORS_OF_ALL = 65_536;
-  private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0," + Names.MAX_LENGTH + "})", Pattern.DOTALL);
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
 
   private final HostedActors actors;
   private final Directory directory;
@@ -59,12 +60,21 @@ public final class SearchService {
 
   /** Goes through one partition after the other, from that of the cursor. */
   Future<StatePage> unsorted(SearchRequest request) {
-    Matcher cursor = StateService.cursor(CURSOR, request.after(), directory);
+    Matcher cursor = cursor(request.after());
     int first = Integer.parseInt(cursor.group(1));
     int end = directory.layout().spreadsActor(request.type() + "/") ? directory.partitions() : first + 1;
     return new MergedSearch(request.terms(), IntStream.range(first, end).boxed().toList(),
         (partition, slice) -> ask(partition, slice, request.where().isEmpty() ? null : request.reader()))
         .unsorted(cursor.group(2), request.after().isEmpty());
+  }
+
+  /** Reads a cursor of the form {@code PARTITION:PLACE}. */
+  Matcher cursor(String after) {
+    Matcher cursor = CURSOR.matcher(after.isEmpty() ? "0:" : after);
+    if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
+      throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
+    }
+    return cursor;
   }
 
   /** The search ends with its call. All leaders see the states in one version, also during a deployment. */
@@ -91,15 +101,18 @@ public final class SearchService {
   }
 
   private Future<SliceResult> here(int partition, SearchSlice slice, StateReader reader) {
+    return inTable(partition, table -> actors.versionsFor(slice.terms().type(), reader).compose(versions ->
+        SliceSearch.run(table, slice, versions, Math.min(SliceSearch.MOST_ACTORS, ACTORS_OF_ALL / slices.get()))));
+  }
+
+  /** Runs one step of any walk through the actors of a partition that this host leads. */
+  <T> Future<T> inTable(int partition, Function<ActorTable, Future<T>> step) {
     ActorTable table = actors.tableOf(partition).orElse(null);
     if (table == null) {
       return Future.failedFuture(NodeLink.ELSEWHERE);
     }
-    int waiting = slices.incrementAndGet();
-    Future<SliceResult> result = waiting > MOST_SLICES ? Future.failedFuture(new Unavailable(MOST_SLICES
-        + " searches wait at this host, the limit; try again later"))
-        : actors.versionsFor(slice.terms().type(), reader).compose(versions ->
-            SliceSearch.run(table, slice, versions, Math.min(SliceSearch.MOST_ACTORS, ACTORS_OF_ALL / waiting)));
+    Future<T> result = slices.incrementAndGet() <= MOST_SLICES ? Future.succeededFuture(table).compose(step)
+        : Future.failedFuture(new Unavailable(MOST_SLICES + " searches wait at this host, the limit; try again later"));
     return result.andThen(done -> slices.decrementAndGet());
   }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.host.routing;
 
 import io.holdfast.actor.history.HistoryQuery;
-import io.holdfast.actor.run.ActorTable;
 import io.holdfast.actor.run.KeyRelease;
 import io.holdfast.actor.run.StoredCallSearch;
 import io.holdfast.actor.run.StoredCallSearch.CallQuery;
@@ -13,11 +12,9 @@ import io.holdfast.actor.state.StateCalls.StateMend;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchOperation;
-import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.link.Message;
-import io.holdfast.host.link.NodeLink;
 import io.holdfast.host.objects.Directory;
 import io.holdfast.host.objects.HostedActors;
 import io.holdfast.model.Arguments;
@@ -47,20 +44,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /** Reads and mends the states of single actors, wherever they run, and lists their stored calls. Thread-safe. */
 @ApiStatus.Internal
 public final class StateService {
-  /** Pages that this host reads, or has yet to. */
-  static final int MOST_PAGES = 64;
   private static final int READS_THROUGH_FAILOVERS = 3;
   private static final int MOST_TYPES = 1_000;
-  private static final Pattern CALL_CURSOR = Pattern.compile("(\\d{1,4}):(.{0,4096})", Pattern.DOTALL);
 
   /** Has a {@link CallQuery}, and gives a {@link StoredCallPage}. */
   @Message.Topic("actors.calls")
@@ -74,18 +65,19 @@ public final class StateService {
 
   private final HostedActors actors;
   private final Directory directory;
-  private final AtomicInteger pages = new AtomicInteger();
+  private final SearchService searches;
 
-  public StateService(HostedActors actors, Directory directory) {
+  public StateService(HostedActors actors, Directory directory, SearchService searches) {
     this.actors = actors;
     this.directory = directory;
+    this.searches = searches;
     directory.answerAsLeader(SearchCalls.class, partition -> (from, said) -> {
       CallQuery query = JavaValues.toJava(said.query, CallQuery.class);
-      return page(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
+      return searches.inTable(partition, table -> StoredCallSearch.page(table, query)).map(JavaValues::toValue);
     });
     directory.answerAsLeader(FreeKeysOf.class, partition -> (from, said) -> {
       FreeKeys asked = JavaValues.toJava(said.asked, FreeKeys.class);
-      return page(partition, table -> KeyRelease.step(table, said.prefix, asked)).map(JavaValues::toValue);
+      return searches.inTable(partition, table -> KeyRelease.step(table, said.prefix, asked)).map(JavaValues::toValue);
     });
   }
 
@@ -147,7 +139,7 @@ public final class StateService {
     } else if (isOne) {
       return once(asked, pattern, StateCalls.FREE_KEYS, keys).map(said -> JavaValues.toJava(said, FreedKeys.class));
     }
-    Matcher cursor = cursor(CALL_CURSOR, keys.after(), directory);
+    Matcher cursor = searches.cursor(after);
     int partition = Integer.parseInt(cursor.group(1));
     return PeerFeature.FREE_KEYS.required(directory.askLeader(partition, new FreeKeysOf(
         pattern.substring(0, pattern.length() - 1), JavaValues.toValue(keys.after(cursor.group(2)))))).map(said -> {
@@ -244,31 +236,12 @@ public final class StateService {
         || types.stream().anyMatch(type -> type == null || type.length() > Names.MAX_LENGTH || type.contains("/"))) {
       throw new BadArguments("'types' takes 1 to " + MOST_TYPES + " names of types, without a slash");
     }
-    Matcher cursor = cursor(CALL_CURSOR, after, directory);
+    Matcher cursor = searches.cursor(after);
     int partition = Integer.parseInt(cursor.group(1));
     Value query = JavaValues.toValue(new CallQuery(Set.copyOf(types), cursor.group(2), limit));
     return PeerFeature.STORED_CALLS.required(directory.askLeader(partition, new SearchCalls(query)))
         .recover(e -> Future.failedFuture(HoldfastException.ofCallNotMade(e)))
         .map(said -> JavaValues.toJava(said, StoredCallPage.class))
         .map(page -> new StoredCallPage(page.calls(), next(partition, page.next())));
-  }
-
-  static Matcher cursor(Pattern form, String after, Directory directory) {
-    Matcher cursor = form.matcher(after.isEmpty() ? "0:" : after);
-    if (!cursor.matches() || Integer.parseInt(cursor.group(1)) >= directory.partitions()) {
-      throw new BadArguments("'after' is not the 'next' of a page; pass that as it is, or begin without it");
-    }
-    return cursor;
-  }
-
-  private <T> Future<T> page(int partition, Function<ActorTable, Future<T>> search) {
-    return actors.tableOf(partition).map(table -> {
-      if (pages.incrementAndGet() > MOST_PAGES) {
-        pages.decrementAndGet();
-        return Future.<T>failedFuture(new Unavailable(MOST_PAGES + " searches wait at this host, the limit; "
-            + "try again later"));
-      }
-      return search.apply(table).andThen(done -> pages.decrementAndGet());
-    }).orElseGet(() -> Future.failedFuture(NodeLink.ELSEWHERE));
   }
 }
