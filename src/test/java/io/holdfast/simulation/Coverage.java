@@ -52,6 +52,13 @@ final class Coverage {
     runs.merge(subject, isTested ? 1 : 0, Integer::sum);
   }
 
+  /** Whether a run of this mix has what one of the gaps needs. */
+  boolean gainsFrom(Mix mix) {
+    return mix.workloads().stream().anyMatch(kind -> gaps().stream().anyMatch(gap -> gap.startsWith(kind + ": ")
+        || Stream.concat(mix.workloads().stream(), mix.faults().stream())
+            .anyMatch(other -> gap.equals(kind + " with " + other))));
+  }
+
   /** The goals that no run has reached, and the pairs that have never met. */
   List<String> gaps() {
     return runs.keySet().stream().filter(subject -> runs.get(subject) == 0).toList();

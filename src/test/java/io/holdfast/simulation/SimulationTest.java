@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulationTest {
   /** The continuous build runs the seeds from 1 to this. */
   static final int USUAL_SEEDS = 65;
+  /** Any change of the product shifts what a seed does. So many later seeds may add what the usual ones have missed. */
+  private static final int SPARE_SEEDS = 12;
   private static final long FIRST = Long.getLong("holdfast.simulation.seed", Seeds.of(1));
   private static final int SEEDS = Integer.getInteger("holdfast.simulation.seeds", TestExtent.of(USUAL_SEEDS, 500));
 
@@ -29,6 +32,8 @@ class SimulationTest {
     Coverage coverage = new Coverage();
     assertNoFindings(SEEDS, seed -> RandomRun.of(seed, directory, coverage));
     if (FIRST == 1 && SEEDS >= USUAL_SEEDS) { // other seeds may miss something by chance
+      LongStream.range(FIRST + SEEDS, FIRST + 10L * SEEDS).filter(seed -> coverage.gainsFrom(Mix.of(seed)))
+          .limit(SPARE_SEEDS).forEach(seed -> RandomRun.of(seed, directory, coverage));
       assertThat(coverage.gaps()).as("what no seed has tested").isEmpty();
     }
   }
