@@ -1,6 +1,9 @@
 """Tasks keep to a declared rate, and slow down when they are throttled."""
+import contextlib
+import threading
 import time
 from collections import defaultdict
+from collections.abc import Iterator
 from concurrent.futures import Future
 from typing import Any, Callable
 from unittest import mock
@@ -8,10 +11,12 @@ from unittest import mock
 import holdfast
 from holdfast.actors.tasks import throttled_ms
 from holdfast.actors.worker.links import BridgeLink
+from holdfast.actors.worker.task_runner import FRESH_S, THREAD
 
 from .deployments import DeployingCase
 from .host import starts_hosts
 from .programs import LATEST_S
+from .test_actor_values import until
 
 MAILER = """
     @holdfast.task(attempts=1, %s)
@@ -149,6 +154,43 @@ class WorkerRatesTest(DeployingCase):
             m.actor(module.Mailer, 1).post(5, tenant="c")
             self.assertEqual((["sent"] * 2, {"b", "c"}), (self.ends_of(m, 2), module.provider.accepted.keys()))
             self.assertEqual([], holdfast.ActorKit(module.Mailer, 1).warnings())
+
+    @contextlib.contextmanager
+    def frozen_worker(self, options: str) -> Iterator[tuple[holdfast.Manager, list[float], threading.Event]]:
+        """Of 12 tasks, one is in the worker's socket. Yields when they begin, and the event that thaws the worker."""
+        module, call = self.load(MAILER % options), BridgeLink.call
+        frozen, thaw = threading.Event(), threading.Event()
+        starts: list[float] = []
+        module.provider = lambda *mail: starts.append(time.monotonic())
+
+        def freezing(link: BridgeLink, op: str, *args: Any) -> Any:
+            result = call(link, op, *args)
+            if op == "take" and args[-1] == THREAD and result:
+                frozen.set()
+                thaw.wait(LATEST_S)
+            return result
+
+        with mock.patch.object(BridgeLink, "call", freezing), holdfast.Manager() as m:
+            m.named("ends").Queue()
+            m.actor(module.Mailer, 1).post(12)
+            self.assertTrue(frozen.wait(LATEST_S))
+            time.sleep(FRESH_S + 0.2)  # the length of the freeze
+            yield m, starts, thaw
+            self.assertEqual((["sent"] * 12, 12), (self.ends_of(m, 12), len(starts)))
+
+    def test_attempts_do_not_pile_up_for_a_frozen_worker(self) -> None:
+        with self.frozen_worker("rate=20") as (_, starts, thaw):
+            thawed = time.monotonic()
+            thaw.set()
+        self.assertGreater(max(starts) - thawed, 8 / 20)
+
+    def test_a_pause_holds_back_attempts_that_wait_for_a_frozen_worker(self) -> None:
+        with self.frozen_worker("") as (m, starts, thaw):
+            m.host.set_paused("deployed.mail", True)
+            thaw.set()
+            self.assertTrue(until(lambda: not m.host.overview()["actors"][0]["tasks"][0]["running"]))
+            self.assertEqual([], starts)
+            m.host.set_paused("deployed.mail", False)
 
     def test_the_operator_hears_of_a_host_that_drops_the_rate(self) -> None:
         module, call = self.load(MAILER % "rate=20"), BridgeLink.call

@@ -215,11 +215,14 @@ def _warn_unless_paced(attempt: _Attempt) -> None:
 
 def _take(link: Link, worker_id: str) -> List[Dict[str, Any]]:
     """Attempts and cancellations. An attempt may have arrived while this process was frozen, and another worker may
-    have run it since. So after a wait, this asks again: the host then refuses the worker, or cancels the attempt."""
+    have run it since. So after a wait, this asks again: the host then refuses the worker, or cancels the attempt.
+    A host that knows rates gets the attempt back, and hands it out again unless its slot is over or it is paused."""
     began = time.monotonic()
     taken: List[Dict[str, Any]] = link.call("take", worker_id, [], 1, None, THREAD)
     if time.monotonic() - began > FRESH_S:
-        taken += link.call("take", worker_id, [], 1, 0, THREAD)
+        stale = [each["id"] for each in taken if "turn" in each and each["turn"]["task"].get("paced")]
+        taken = [each for each in taken if each["id"] not in stale]
+        taken += link.call("take", worker_id, [{"id": each, "unstarted": True} for each in stale], 1, 0, THREAD)
     return taken
 
 

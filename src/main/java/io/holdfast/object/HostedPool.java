@@ -61,6 +61,11 @@ public abstract class HostedPool<F> extends SharedObject<F> {
     return runsActors() && turn().live().host.client().poolHost().isRollingBack(type);
   }
 
+  /** See {@link PoolHost#pausesTask}. */
+  protected final boolean pausesTask(String type, String function) {
+    return runsActors() && turn().live().host.client().poolHost().pausesTask(type, function);
+  }
+
   /** Whether this is the pool that runs the actors of the host. */
   protected final boolean runsActors() {
     return turn().live().name.equals(Names.WORKERS);

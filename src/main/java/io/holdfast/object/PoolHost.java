@@ -21,6 +21,9 @@ public interface PoolHost {
   /** Whether later classes of the type store an earlier version now. */
   boolean isRollingBack(String type);
 
+  /** Whether an operator has paused this task of a type that runs in workers. */
+  boolean pausesTask(String type, String function);
+
   /** Ends the rollback of the type, unless this code has begun it, or a worker of a later version is attached. */
   Future<?> admitWorker(String type, Long fingerprint);
 

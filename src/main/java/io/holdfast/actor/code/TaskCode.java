@@ -88,7 +88,7 @@ public abstract class TaskCode {
     } else if (whyNot != null) {
       run.cannotRun(whyNot);
     } else if (!isAllowed) {
-      run.end(new TaskRun.Completion.TooEarly());
+      run.needsSlot();
     } else {
       run.placedAt(this);
       begin(run);

@@ -30,8 +30,8 @@ public abstract class TaskRun extends PromisedCall {
     /** It has not run to its end, and does not count as an attempt. Unless it backs off, its pauses stay short. */
     record Declined(HoldfastException reason, boolean backsOff) implements Completion { }
 
-    /** Its rate has not let it begin. */
-    record TooEarly() implements Completion { }
+    /** Its rate has not let it begin, or no worker has taken it during its slot. */
+    record NeedsSlot() implements Completion { }
 
     /** Its service has refused it because of a rate limit. It does not count as an attempt. */
     record Throttling(HoldfastException error, long pauseMs) implements Completion { }
@@ -92,6 +92,9 @@ public abstract class TaskRun extends PromisedCall {
 
   /** It has a place at this code. Tells soon, on its loop, whether its rate lets it begin. */
   protected abstract void checkRate(TaskCode runner, Consumer<Boolean> then);
+
+  /** How long it may wait for a worker, once its rate has let it begin. Empty for no limit. */
+  public abstract Optional<Long> slotMs();
 
   public abstract void began();
 
@@ -180,6 +183,11 @@ public abstract class TaskRun extends PromisedCall {
   /** As {@link #cannotRun}, for a cause that may end at any moment. */
   public final void mustWait(String why) {
     end(new Completion.Declined(new Unavailable(why), false));
+  }
+
+  /** It has not begun, and waits for another slot of its rate. */
+  public final void needsSlot() {
+    end(new Completion.NeedsSlot());
   }
 
   /** After {@link #cancel}, or because its code has been replaced. */

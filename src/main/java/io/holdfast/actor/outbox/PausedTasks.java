@@ -2,18 +2,26 @@ package io.holdfast.actor.outbox;
 
 import io.holdfast.actor.code.KnownSchemas;
 import io.holdfast.actor.store.BacklogIndex.LineKey;
+import io.holdfast.actor.store.BacklogIndex.Receiver;
 import io.holdfast.journal.format.Pauses;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides which tasks an operator has paused. A pause always covers whole {@link BacklogLine}s, so a paused task never
  * fills the window of one that may run.
  */
-final class PausedTasks {
+@ApiStatus.Internal
+public final class PausedTasks {
   static final String REASON = "an operator has paused it; 'holdfast top' shows how to resume it";
 
   private PausedTasks() {
+  }
+
+  /** Whether this task of a type that runs in workers is paused. */
+  public static boolean include(String type, String function, Pauses pauses, KnownSchemas schemas) {
+    return include(new LineKey(type, Receiver.TASK, type + "." + function, function), pauses, schemas);
   }
 
   static boolean include(LineKey line, Pauses pauses, KnownSchemas schemas) {

@@ -9,6 +9,7 @@ import io.holdfast.object.Loop;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Asks the {@link Pacer} whether one attempt may begin, and tells it how that has ended. On the attempt's loop. */
@@ -22,6 +23,7 @@ final class RateCheck {
   private final Loop loop;
   private final long beganMs;
   private boolean followsRefusal;
+  private long slotMs;
 
   RateCheck(Pacer pacer, RateRule rule, Value arguments, Loop loop) {
     this.pacer = pacer;
@@ -40,8 +42,13 @@ final class RateCheck {
     inTime(pacer.start(rule, rule.keyOf(arguments))).onComplete(done -> {
       PaceAnswer answer = done.result();
       followsRefusal = answer != null && answer.refusedForMs() != null;
+      slotMs = answer == null ? 0 : answer.waitMs();
       then.accept(answer != null && answer.slots() > 0);
     });
+  }
+
+  Optional<Long> slotMs() {
+    return slotMs == 0 ? Optional.empty() : Optional.of(slotMs);
   }
 
   /** Completes on the loop, and without a result if the answer fails or is late. */

@@ -74,7 +74,7 @@ import java.util.stream.Stream;
  * <p>A task that an operator has paused goes to Suspended instead of beginning an attempt, and from there to Ready.
  *
  * <p>A task is Limited while it waits in the {@link RateLanes}, and the backlog may take it then, too. If its rate does
- * not let it begin when it gets its place, it goes from Offered back to Ready.
+ * not let it begin when it gets its place, or no worker takes it during its slot, it goes back to Ready.
  */
 final class TaskRelay {
   private static final Backoff WITHOUT_CODE = new Backoff(500, ActorCounts.LONGEST_RETRY_MS);
@@ -146,7 +146,7 @@ final class TaskRelay {
   private static boolean mayFollow(TaskPhase last, TaskPhase next) {
     if (next instanceof Ready) {
       return last instanceof Made || last instanceof Pausing || last instanceof Suspended
-          || last instanceof Limited || last instanceof Offered;
+          || last instanceof Limited || last.run() != null;
     } else if (next instanceof Suspended) {
       return last instanceof Ready && last.outcome() == null || last.run() != null;
     } else if (next instanceof Offered || next instanceof Limited) {
@@ -278,8 +278,8 @@ final class TaskRelay {
       return null;
     }
     task.trouble = null;
-    if (how instanceof Completion.TooEarly) {
-      task.hasLostSlot = lanes.hasSlot(task.number);
+    if (how instanceof Completion.NeedsSlot) {
+      task.hasLostSlot = run.hasSlot;
       move(task, READY);
       return null;
     } else if (how instanceof Completion.Throttling throttling) {
@@ -708,6 +708,11 @@ final class TaskRelay {
     protected void checkRate(TaskCode code, Consumer<Boolean> then) {
       rate = new RateCheck(outboxes.pacer, code.rate(task.operation, outboxes.classes), message.call().args(), loop());
       rate.start(hasSlot, then);
+    }
+
+    @Override
+    public Optional<Long> slotMs() {
+      return rate.slotMs();
     }
 
     @Override

@@ -15,6 +15,8 @@ final class Pace {
   private static final int TOLERANCE = 4;
   /** Slots that are this close together are booked as one batch, which spares messages at high rates. */
   private static final double BATCH_MS = 20;
+  /** Even at a high rate, a worker has this long to take an attempt. */
+  private static final double SHORTEST_SLOT_MS = 50;
   private static final double SLOWDOWN = 0.7;
   /** In attempts per second. A service that allows fewer is paced by the pauses that it names. */
   private static final double LOWEST_SPEED = 1;
@@ -76,7 +78,7 @@ final class Pace {
       return answer(0, 0);
     }
     nextStartMs = Math.max(nextStartMs, nowMs) + declaredGapMs();
-    return answer(1, 0);
+    return answer(1, gapMs() == 0 ? 0 : (long) Math.max(gapMs(), SHORTEST_SLOT_MS));
   }
 
   PaceAnswer throttled(long pauseMs, long beganMs, long nowMs) {

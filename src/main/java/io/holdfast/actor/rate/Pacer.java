@@ -43,7 +43,10 @@ public abstract class Pacer {
     return ask(BOOK, rule, key, wanted, 0);
   }
 
-  /** Answers with one slot if an attempt may begin now, and else with none. */
+  /**
+   * Answers with one slot if an attempt may begin now, and else with none. The time in the answer is how long the
+   * attempt may wait for a worker before it would pile up with the next ones, or 0 for no limit.
+   */
   public final Future<PaceAnswer> start(RateRule rule, long key) {
     return ask(START, rule, key, 1, 0);
   }

@@ -85,7 +85,7 @@ final class WorkerTasks extends TaskCode {
   protected void begin(TaskRun run) {
     AttemptOfTask attempt = new AttemptOfTask(run.id(), run.number, run.wantsResult(), Optional.of(run.admitReports()),
         Optional.of(run.losses()), run.takerOfResult(),
-        Optional.of(true).filter(known -> rate(RUN, run.classes()) != withoutRate));
+        Optional.of(true).filter(known -> rate(RUN, run.classes()) != withoutRate), run.slotMs());
     run.began();
     run.onCancel(() -> run.loop().run(run::stopped));
     offer(run, attempt, function, what -> offerUnderFormerName(run, attempt,
@@ -141,6 +141,8 @@ final class WorkerTasks extends TaskCode {
     boolean isFinal = verdict.isFinal().orElse(false);
     if (error.type().equals(ActorTurn.TOO_LONG)) {
       run.tookTooLong();
+    } else if (error.type().equals(ActorTurn.MISSED_SLOT)) {
+      run.needsSlot();
     } else if (!isFinal && verdict.throttled().orElse(false)) {
       run.throttled(WorkerTurn.errorOf(error, verdict), verdict.pauseMs().orElse(0L));
     } else if (!isFinal && verdict.pauseMs().isPresent()) {

@@ -1,5 +1,6 @@
 package io.holdfast.host.routing;
 
+import io.holdfast.actor.outbox.PausedTasks;
 import io.holdfast.error.HoldfastException.Denied;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.session.ClientInfo;
@@ -87,6 +88,11 @@ public final class CallingObject implements ObjectClient, PoolHost, Session.Atta
   @Override
   public boolean pausesSchedules() {
     return router.actors().pauses().current().has(Pauses.ALL);
+  }
+
+  @Override
+  public boolean pausesTask(String type, String function) {
+    return PausedTasks.include(type, function, router.actors().pauses().current(), router.actors().classes().schemas());
   }
 
   @Override

@@ -50,6 +50,9 @@ public record ActorTurn(String type, String key, String method, long version, Di
   /** The type of the error with which the pool ends an attempt at its time limit. */
   @ApiStatus.Internal
   public static final String TOO_LONG = "holdfast.TimeLimit";
+  /** The type of the error with which the pool returns an attempt that no worker has taken during its slot. */
+  @ApiStatus.Internal
+  public static final String MISSED_SLOT = "holdfast.MissedSlot";
 
   /**
    * An attempt of a task.
@@ -61,11 +64,12 @@ public record ActorTurn(String type, String key, String method, long version, Di
    * @param losses how many workers were lost while they ran this task
    * @param then the continuation that takes the result
    * @param paced true if the hosts know the {@link OfferedRate} of its function
+   * @param slotMs how long it may wait in the pool; absent unless a rate applies
    */
   @ApiStatus.Internal
   public record AttemptOfTask(String id, int number, boolean wantsResult, @AbsentIfEmpty Optional<Long> token,
       @AbsentIfEmpty Optional<Integer> losses, @AbsentIfEmpty Optional<String> then,
-      @AbsentIfEmpty Optional<Boolean> paced) {
+      @AbsentIfEmpty Optional<Boolean> paced, @AbsentIfEmpty Optional<Long> slotMs) {
   }
 
   /**

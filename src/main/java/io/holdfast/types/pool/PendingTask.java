@@ -34,7 +34,8 @@ final class PendingTask {
   private long declinedAtMs;
   private ActorTask actor; // null unless it is a method of an actor
   private ActorTurn attempt; // null unless it is the attempt of a task
-  private Clock.Timer limit; // null unless a worker runs it as the attempt of a task
+  private long slotEndMs = Call.NO_DEADLINE;
+  private Clock.Timer limit; // of an attempt: ends its slot while it waits, and its time while it runs
   private TaskAnswer<Value> answer;
   private HoldfastException failure;
 
@@ -76,12 +77,14 @@ final class PendingTask {
     return actor != null && (refusals > 0 || actor.goesAlone());
   }
 
-  boolean hasBacklog() {
-    return actor != null && actor.turn().hasBacklog().orElse(false);
+  /** Whether it would starve at the end of a long line. */
+  boolean isUrgent() {
+    return hasSlot() || actor != null && actor.turn().hasBacklog().orElse(false);
   }
 
-  PendingTask attempting(ActorTurn turn) {
+  PendingTask attempting(ActorTurn turn, long nowMs) {
     attempt = turn;
+    turn.task().orElseThrow().slotMs().ifPresent(slotMs -> slotEndMs = nowMs + slotMs);
     if (losses() >= ActorTask.LOSSES_OF_SUSPECT) {
       suspect();
     }
@@ -101,6 +104,15 @@ final class PendingTask {
   /** Whether it is an attempt of an actor's task. */
   boolean isAttempt() {
     return attempt != null;
+  }
+
+  /** Whether it is an attempt that its rate lets begin only until {@link #slotEndMs}. */
+  boolean hasSlot() {
+    return slotEndMs != Call.NO_DEADLINE;
+  }
+
+  long slotEndMs() {
+    return slotEndMs;
   }
 
   /** Stops the earlier timer. @param timer null for none */

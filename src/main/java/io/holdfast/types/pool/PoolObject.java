@@ -204,6 +204,8 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     tasks.add(task);
     if (task.actor() != null) {
       methods.add(task);
+    } else if (task.hasSlot()) {
+      task.limitedBy(after(Math.max(0, task.slotEndMs() - nowMs()), () -> withdrawIfHeldBack(task)));
     }
     workers.wakeFor(task);
     return answer.recover(why -> Future.failedFuture(task.isOver() ? why : task.told((HoldfastException) why)));
@@ -353,6 +355,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
       tasks.takeBack(task);
       task.giveBack();
       tasks.queue(task);
+      withdrawIfHeldBack(task);
       workers.wakeAll();
     } else if (task != null && task.need() != null && answer.lacks().isPresent() && mayWaitForAnother(task)) {
       tasks.takeBack(task);
@@ -391,9 +394,9 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     thread.news().clear();
     List<WorkerTask<Value>> all = new ArrayList<>(given.news);
     long weight = 0;
-    for (PendingTask task = tasks.next(worker, thread); task != null && given.tasks.size() < most
+    for (PendingTask task = nextFor(worker, thread); task != null && given.tasks.size() < most
         && (given.tasks.isEmpty() || weight + task.weight() <= HEAVIEST_TAKEN && !task.goesAlone()
-            && !given.tasks.get(0).goesAlone()); task = tasks.next(worker, thread)) {
+            && !given.tasks.get(0).goesAlone()); task = nextFor(worker, thread)) {
       weight += task.weight();
       given.tasks.add(task);
       WorkerTask<Value> taken = tasks.take(task, worker, session, nowMs());
@@ -408,6 +411,38 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     latest = given;
     commit(new TasksTaken(worker.number(), given.tasks.stream().map(PendingTask::id).toList()));
     return all;
+  }
+
+  private PendingTask nextFor(PoolWorker worker, WorkerThread thread) {
+    PendingTask next = tasks.next(worker, thread);
+    while (next != null && withdrawIfHeldBack(next)) {
+      next = tasks.next(worker, thread);
+    }
+    return next;
+  }
+
+  /** Returns a waiting attempt to the host of its actor, if it can no longer begin. That costs the task nothing. */
+  private boolean withdrawIfHeldBack(PendingTask task) {
+    HoldfastException why = task.isAttempt() && !task.isTaken() && !task.isOver() ? whyHeldBack(task) : null;
+    if (why != null) {
+      tasks.unqueue(task);
+      task.fail(why);
+    }
+    return why != null;
+  }
+
+  /** Null if the attempt may begin. */
+  private HoldfastException whyHeldBack(PendingTask task) {
+    if (pausesTask(task.attempt().type(), task.attempt().method())) {
+      return new Unavailable("an operator has paused this task; 'holdfast top' shows how to resume it");
+    } else if (task.hasSlot() && nowMs() >= task.slotEndMs()) {
+      return new Failed(ActorTurn.MISSED_SLOT, "no worker has taken this attempt during its slot; book another");
+    }
+    return workers.offers(task.need()) ? null : lastWorkerHasGone();
+  }
+
+  private static Unavailable lastWorkerHasGone() {
+    return new Unavailable("the last worker that had this task has gone; start another");
   }
 
   /**
@@ -576,7 +611,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     }
     long id = newToken();
     return ask(task(id, need, 1, weight(args, named),
-        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)).attempting(turn),
+        (attempt, timeout) -> new WorkerTask.CallActor<>(id, turn, args, named)).attempting(turn, nowMs()),
         task -> task.outcome(turn));
   }
 
@@ -706,7 +741,7 @@ public final class PoolObject extends HostedPool<PoolFact> implements SharedPool
     ofTasks.stream().filter(need -> !workers.offers(need)).flatMap(need -> tasks.waitingFor(need).stream()).toList()
         .forEach(attempt -> {
           tasks.unqueue(attempt);
-          attempt.fail(new Unavailable("the last worker that had this task has gone; start another"));
+          attempt.fail(lastWorkerHasGone());
         });
     after(patienceMs, this::giveUpWaiting);
     for (PendingTask task : worker.waiting()) {

@@ -48,12 +48,12 @@ final class TaskBoard {
 
   /**
    * A call that is new. An actor has only one method here at a time. If it has a backlog, it would starve at the end of
-   * the line, so such actors get every second place from the front.
+   * the line, so such actors get every second place from the front. So do attempts that have only a slot to begin in.
    */
   void add(PendingTask task) {
     latestRank += 2;
-    frontRank += task.hasBacklog() ? 2 : 0;
-    task.rank = task.hasBacklog() ? frontRank : latestRank;
+    frontRank += task.isUrgent() ? 2 : 0;
+    task.rank = task.isUrgent() ? frontRank : latestRank;
     count(task, 1);
     queue(task);
   }
@@ -61,6 +61,7 @@ final class TaskBoard {
   /** Its caller has the answer, or does not wait for it any more. */
   void remove(PendingTask task) {
     count(task, -1);
+    task.limitedBy(null);
     if (task.isTaken()) {
       untake(task);
     } else if (!task.isOver()) {
