@@ -114,6 +114,19 @@ class KitRatesTest(DeployingCase):
         self.kit.advance(2)
         self.assertEqual(["sent"], self.ends()[100:])
 
+    def test_waiting_in_line_does_not_count_as_throttled(self) -> None:
+        self.begin("rate=1, throttled_for=3")
+        refusals = [holdfast.Throttled(1)] * 2
+
+        def provider(number: int) -> None:
+            if number == 0 and refusals:
+                raise refusals.pop()
+
+        self.kit.stub(self.module.mail, provider)
+        self.kit.actor.post(10)
+        self.kit.advance(20)
+        self.assertEqual(["sent"] * 10, self.ends())
+
     def test_throttled_counts_as_a_cause_or_a_base_unless_the_error_is_final(self) -> None:
         class TooMany(holdfast.Throttled):
             def __init__(self) -> None: ...

@@ -30,7 +30,7 @@ class _Pace:
     def __init__(self, rate: TaskRate) -> None:
         self.rate = rate
         self.line: OrderedDict[Letter, None] = OrderedDict()
-        self.refused_since_ms: Optional[int] = None  # since when all attempts were throttled
+        self.refused_for_ms: Optional[int] = None  # for how long all attempts were throttled, without idle time
         self._refused_at_ms = 0
         self._next_ms = self._held_until_ms = 0.0
         self._speed, self._step = math.inf, 0.0  # in attempts per second
@@ -52,16 +52,17 @@ class _Pace:
         self._speed += self._step if self.line else 0  # a speed that nobody uses proves nothing
 
     def throttled(self, pause_ms: int, began_ms: int, now_ms: int) -> None:
+        idle_ms = int(max(0, began_ms - max(self._held_until_ms, self._refused_at_ms + self._gap_ms())))
+        more_ms, self._refused_at_ms = now_ms - self._refused_at_ms - idle_ms, now_ms
+        self.refused_for_ms = 0 if self.refused_for_ms is None else self.refused_for_ms + more_ms
         if began_ms >= self._held_until_ms:  # attempts that were under way together slow it down only once
             slower = SLOWDOWN * 1_000 / (self._gap_ms() or math.inf)
             knows_limit = slower >= 2 * LOWEST_SPEED
             self._speed, self._step = (slower, CAREFUL_STEP) if knows_limit else (LOWEST_SPEED, SEARCHING_STEP)
         self._held_until_ms = max(self._held_until_ms, now_ms + pause_ms)
-        self.refused_since_ms, self._refused_at_ms = self.refused_since_ms or now_ms, now_ms
 
     def has_expired(self, letter: Letter, now_ms: int) -> bool:
-        return self.refused_since_ms is not None and self.rate.throttled_ms <= min(
-            self._refused_at_ms - self.refused_since_ms, now_ms - letter.since_ms)
+        return self.rate.throttled_ms <= min(self.refused_for_ms or 0, now_ms - letter.since_ms)
 
     def is_idle(self, now_ms: int) -> bool:
         return not self.line and now_ms > self.due_ms() + (REMEMBERS_SPEED_MS if self._step else 0)
@@ -101,7 +102,7 @@ class KitRates:
     def passed(self, key: RateKey) -> None:
         """An attempt has ended, and was not throttled."""
         if key in self._paces:
-            self._paces[key].refused_since_ms = None
+            self._paces[key].refused_for_ms = None
 
     def remove(self, letter: Letter) -> None:
         if pace := self._waiting.pop(letter, None):

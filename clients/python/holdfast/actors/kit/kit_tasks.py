@@ -23,6 +23,7 @@ from .kit_rates import KitRates, RateKey, key_of
 from .letters import Letter
 
 End = Tuple[Letter, Any]  # a task, and its result unless it has an error
+ALWAYS_COUNTED_MS = 1_000
 
 
 class _Running(NamedTuple):
@@ -32,6 +33,16 @@ class _Running(NamedTuple):
     key: RateKey
     began_ms: int
     limit_ms: int
+
+
+class _ThrottledTime(NamedTuple):
+    """How much of its time limit a task has used. `ThrottledTime.java` explains the rule."""
+    used_ms: int
+    at_ms: int
+    pause_ms: int
+
+    def used_ms_at(self, now_ms: int) -> int:
+        return self.used_ms + min(now_ms - self.at_ms, max(self.pause_ms, ALWAYS_COUNTED_MS))
 
 
 class KitTasks:
@@ -49,7 +60,7 @@ class KitTasks:
         self.open: Dict[Letter, None] = {}
         self._due: Dict[Letter, int] = {}  # when each may begin. It lacks those that wait for their rates
         self._rates = KitRates()
-        self._throttled_since: Dict[Letter, int] = {}  # of those whose latest attempt was throttled
+        self._throttled_time: Dict[Letter, _ThrottledTime] = {}  # of those whose latest attempt was throttled
         self.reports = 0  # how many have run
         self._running: Dict[Letter, _Running] = {}
         self._begun = 0
@@ -71,7 +82,7 @@ class KitTasks:
     def remove(self, letter: Letter) -> None:
         del self.open[letter]
         self._due.pop(letter, None)
-        self._throttled_since.pop(letter, None)
+        self._throttled_time.pop(letter, None)
         self._rates.remove(letter)
         self._stop(letter)
 
@@ -108,9 +119,14 @@ class KitTasks:
         return bool(called)
 
     def _give_up(self, now_ms: int) -> List[End]:
-        return [end for letter, rate in self._rates.expired(now_ms) for end in self._failed(letter, Throttled(
-            0, "the task %s was given up, because all attempts with its key were throttled for %d ms; check the quota "
-            "of the service that it calls" % (letter.message.object, rate.throttled_ms)), now_ms, may_retry=False)]
+        return [end for letter, rate in self._rates.expired(now_ms)
+                for end in self._throttled_too_long(letter, "all attempts with its key", rate.throttled_ms, now_ms)]
+
+    def _throttled_too_long(self, letter: Letter, attempts: str, limit_ms: int, now_ms: int) -> List[End]:
+        return self._failed(letter, Throttled(
+            0, "the task %s was given up, because %s were throttled for %d ms, its limit; check the quota of the "
+            "service that it calls, or raise the limit with @holdfast.task(throttled_for=…)"
+            % (letter.message.object, attempts, limit_ms)), now_ms, may_retry=False)
 
     def _begin_all(self, now_ms: int) -> List[End]:
         ended: List[End] = []
@@ -176,7 +192,7 @@ class KitTasks:
         except Mismatch as unfit:
             letter.error = Unavailable(str(unfit))
             return None
-        letter.error = letter.error if letter.times or letter in self._throttled_since else None
+        letter.error = letter.error if letter.times or letter in self._throttled_time else None
         rate_key = key_of(task, args, named)
         if not self._rates.admits(letter, rate_key, task._rate, now_ms):
             del self._due[letter]
@@ -222,8 +238,10 @@ class KitTasks:
         rate = attempt.task._rate
         pause_ms = min(pause_ms, rate.throttled_ms)
         self._rates.throttled(attempt.key, rate, pause_ms, attempt.began_ms, now_ms)
-        if now_ms - self._throttled_since.setdefault(letter, now_ms) >= rate.throttled_ms:
-            return self._failed(letter, error, now_ms, may_retry=False)
+        used_ms = self._throttled_time[letter].used_ms_at(now_ms) if letter in self._throttled_time else 0
+        if used_ms >= rate.throttled_ms:
+            return self._throttled_too_long(letter, "its attempts (%s)" % error, rate.throttled_ms, now_ms)
+        self._throttled_time[letter] = _ThrottledTime(used_ms, now_ms, pause_ms)
         letter.error = error
         self._stop(letter)
         self.schedule(letter, now_ms + pause_ms)
@@ -237,7 +255,7 @@ class KitTasks:
             self.remove(letter)
             return [(letter, None)]
         self._stop(letter)
-        self._throttled_since.pop(letter, None)
+        self._throttled_time.pop(letter, None)
         full_ms = int(backoff_pause(terms["first_pause_ms"], terms["longest_pause_ms"], letter.times - 1))
         jitter = random.Random("%s %d" % (letter.planned("id"), letter.times))
         self.schedule(letter, now_ms + (pause_ms or full_ms - jitter.randint(0, full_ms // 4)))

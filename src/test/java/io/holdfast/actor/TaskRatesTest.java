@@ -113,6 +113,14 @@ class TaskRatesTest {
   }
 
   @Test
+  void waitingInLineDoesNotCountAsThrottled() {
+    throttle(mail -> mail == 0);
+    kit.actor().mail("hourly", "acme", 30);
+    kit.advance(ofMinutes(33 * 60));
+    assertThat(List.of(bounced(), provider.accepted)).containsExactly(0, 29);
+  }
+
+  @Test
   void cancelledTasksUseNoSlots() {
     for (int replaced = 0; replaced < 50; replaced++) {
       kit.actor().mail("hourly", "acme", 3);

@@ -49,7 +49,17 @@ public abstract class TaskCode {
   protected abstract boolean declaresRate(ActorClasses classes);
 
   /** Returns the error that the code's own {@code Throttled} with this message would become. */
-  public abstract HoldfastException throttled(String message);
+  protected abstract HoldfastException throttled(String message);
+
+  /** Returns the error of a task that is given up, because these attempts have used up the time of its rule. */
+  public final HoldfastException throttledTooLong(String task, String attempts, RateRule rule) {
+    return throttled("the task " + task + " was given up, because " + attempts + " were throttled for "
+        + rule.throttledMs() + " ms, its limit; check the quota of the service that it calls, or raise the limit with "
+        + throttlingOption());
+  }
+
+  /** How users set the time limit of throttling, for errors. */
+  protected abstract String throttlingOption();
 
   /** How users set a timeout that reaches stored tasks, for errors. */
   protected abstract String timeoutOption();

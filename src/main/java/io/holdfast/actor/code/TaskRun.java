@@ -54,6 +54,11 @@ public abstract class TaskRun extends PromisedCall {
     return terms;
   }
 
+  /** Null until it has a place. */
+  public final TaskCode code() {
+    return code;
+  }
+
   final void placedAt(TaskCode runner) {
     code = runner;
     terms = code.terms(operation(), terms, classes());

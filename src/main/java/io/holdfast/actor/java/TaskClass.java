@@ -155,7 +155,12 @@ public final class TaskClass extends TaskCode {
   }
 
   @Override
-  public HoldfastException throttled(String message) {
+  protected String throttlingOption() {
+    return "@TaskPolicy(throttledFor = …) on its method";
+  }
+
+  @Override
+  protected HoldfastException throttled(String message) {
     return Failures.of(new Throttled(Duration.ZERO, message));
   }
 

@@ -37,6 +37,7 @@ final class RateLanes {
   private final Map<Long, RateLane> slots = new HashMap<>(); // that tasks have not used yet, by their numbers
   private final TreeSet<RateLane> sleeping = new TreeSet<>(Comparator.<RateLane>comparingLong(lane -> lane.dueMs)
       .thenComparingLong(lane -> lane.order));
+  private final Map<LineKey, Long> resumedMs = new HashMap<>();
   private long lanesMade;
   private Clock.Timer timer; // one serves all; null if none is set
 
@@ -63,6 +64,11 @@ final class RateLanes {
   boolean hasExpired(Pending task, long key) {
     RateLane lane = lanes.get(new LaneKey(task.line.key, key));
     return lane != null && lane.hasExpired(task.sinceMs);
+  }
+
+  /** An operator has resumed the line. What its tasks have waited so far does not count against them. */
+  void pauseEnded(BacklogLine line) {
+    resumedMs.put(line.key, loop.nowMs());
   }
 
   boolean hasSlot(long number) {
@@ -136,7 +142,8 @@ final class RateLanes {
     }
 
     boolean hasExpired(long sinceMs) {
-      return isHopeless && loop.nowMs() - sinceMs >= rule.throttledMs();
+      return isHopeless
+          && loop.nowMs() - Math.max(sinceMs, resumedMs.getOrDefault(id.line, sinceMs)) >= rule.throttledMs();
     }
 
     /** A lane is at most one booking ahead of its tasks, or they would queue for places in front of other keys. */

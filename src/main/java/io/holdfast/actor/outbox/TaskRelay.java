@@ -197,7 +197,7 @@ final class TaskRelay {
       task.kind.ready.remove(task);
     } else if (phase instanceof Pausing) {
       include(pausing, task, sign > 0);
-      (task.throttledSinceMs == null ? task.counts.pausing : task.counts.limited).addAndGet(sign);
+      (task.throttled == null ? task.counts.pausing : task.counts.limited).addAndGet(sign);
     } else if (phase instanceof Limited) {
       task.counts.limited.addAndGet(sign);
     } else if (phase instanceof Running) {
@@ -226,7 +226,7 @@ final class TaskRelay {
     if (latest != null) {
       task.failures = latest.failures();
       if (latest.wasThrottled()) {
-        task.throttledSinceMs = latest.throttledSinceMs().orElse(latest.atMs());
+        task.throttled = ThrottledTime.of(latest);
       } else {
         task.counts.waits(loop.nowMs() - Math.max(0, loop.wallMs() - latest.atMs()),
             "The task " + task + " has failed: " + latest.error());
@@ -286,7 +286,7 @@ final class TaskRelay {
       move(task, new Storing(throttled(task, run, throttling)));
       return task.phase.outcome();
     }
-    task.throttledSinceMs = null;
+    task.throttled = null;
     move(task, new Storing(how instanceof Completion.Threw threw
         ? new Delivery(run.message, null, threw.error(), threw.isFinal() ? null : new AttemptFailed(task.number,
             run.number, 0, threw.pauseMs(), ActorFact.shown(threw.error())))
@@ -352,8 +352,10 @@ final class TaskRelay {
     List<Kind> all;
     synchronized (outboxes) {
       pausing.stream().filter(task -> task.trouble != null).toList().forEach(Task::retry);
-      byNumber.values().stream().filter(task -> task.phase instanceof Suspended && !task.isPaused())
-          .forEach(task -> move(task, READY));
+      byNumber.values().stream().filter(task -> task.phase instanceof Suspended && !task.isPaused()).forEach(task -> {
+        lanes.pauseEnded(task.line);
+        move(task, READY);
+      });
       lanes.classesChanged();
       all = List.copyOf(kinds.values());
     }
@@ -407,9 +409,8 @@ final class TaskRelay {
     ObjectCall call = task.call();
     long key = rule.keyOf(call.args());
     if (lanes.hasExpired(task, key)) {
-      Delivery outcome = new Delivery(new MessageSent(task.number, call, false), null, code.throttled("the task " + task
-          + " was given up, because all attempts with its key were throttled for " + rule.throttledMs() + " ms; check "
-          + "the quota of the service that it calls"), null);
+      Delivery outcome = new Delivery(new MessageSent(task.number, call, false), null,
+          code.throttledTooLong(task.toString(), "all attempts with its key", rule), null);
       move(task, new Storing(outcome));
       steps.add(() -> store(task, outcome));
     } else {
@@ -421,11 +422,16 @@ final class TaskRelay {
   }
 
   private Delivery throttled(Task task, Run run, Completion.Throttling how) {
-    long sinceMs = Objects.requireNonNullElse(task.throttledSinceMs, loop.wallMs());
-    task.throttledSinceMs = sinceMs;
-    return new Delivery(run.message, null, how.error(), loop.wallMs() - sinceMs >= run.rate.rule.throttledMs() ? null
-        : new AttemptFailed(task.number, task.failures, 0, how.pauseMs(), ActorFact.shown(how.error()),
-            Optional.of(sinceMs).filter(stored -> outboxes.journal.protocol() >= ActorFact.PROTOCOL_OF_RATES)));
+    long nowMs = loop.wallMs();
+    long usedMs = task.throttled == null ? 0 : task.throttled.usedMsAt(nowMs);
+    task.throttled = new ThrottledTime(usedMs, nowMs, how.pauseMs());
+    String shown = ActorFact.shown(how.error());
+    if (usedMs >= run.rate.rule.throttledMs()) {
+      return new Delivery(run.message, null,
+          run.code().throttledTooLong(task.toString(), "its attempts (" + shown + ")", run.rate.rule), null);
+    }
+    return new Delivery(run.message, null, how.error(), new AttemptFailed(task.number, task.failures, 0, how.pauseMs(),
+        shown, Optional.of(nowMs - usedMs).filter(ms -> outboxes.journal.protocol() >= ActorFact.PROTOCOL_OF_RATES)));
   }
 
   /** Returns when a task was made. Empty unless it waits for its rate, here or in that line. */
@@ -532,7 +538,7 @@ final class TaskRelay {
     private int losses; // only its attempts use this, on the sender's loop
     private volatile boolean hasLostWorker; // in its latest attempt
     private boolean hasLostSlot;
-    private Long throttledSinceMs; // on the wall clock; null unless its latest attempt was throttled
+    private ThrottledTime throttled; // null unless its latest attempt was throttled
     private int waits; // how often in a row its code has declined
     private String trouble; // why it has the last time; null if it has not
 

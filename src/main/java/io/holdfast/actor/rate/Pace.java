@@ -33,8 +33,8 @@ final class Pace {
   private double speed = Double.POSITIVE_INFINITY;
   private double step; // 0 until it is throttled
   private long heldUntilMs = NEVER;
-  private long refusedSinceMs = NEVER; // since when all attempts were throttled
-  private long refusedForMs;
+  private long refusedAtMs = NEVER; // of the latest attempt, if that was throttled
+  private long refusedForMs; // without the time in which no task has tried, as during an operator's pause
 
   /** Follows a deployment. The relays book again after it, so their earlier bookings are void. */
   void adopt(Rate deployed, long throttledMs, long nowMs) {
@@ -82,6 +82,9 @@ final class Pace {
   }
 
   PaceAnswer throttled(long pauseMs, long beganMs, long nowMs) {
+    long idleMs = (long) Math.max(0, beganMs - Math.max(heldUntilMs, refusedAtMs + gapMs()));
+    refusedForMs = refusedAtMs == NEVER ? 0 : refusedForMs + nowMs - refusedAtMs - idleMs;
+    refusedAtMs = nowMs;
     if (beganMs >= heldUntilMs) { // attempts that were under way together slow it down only once
       double slower = gapMs() == 0 ? 0 : SLOWDOWN * 1_000 / gapMs();
       boolean knowsLimit = slower >= 2 * LOWEST_SPEED;
@@ -89,18 +92,16 @@ final class Pace {
       step = knowsLimit ? CAREFUL_STEP : SEARCHING_STEP;
     }
     heldUntilMs = Math.max(heldUntilMs, nowMs + pauseMs);
-    refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
-    refusedForMs = nowMs - refusedSinceMs;
     return answer(0, 0);
   }
 
   PaceAnswer passed() {
-    refusedSinceMs = NEVER;
+    refusedAtMs = NEVER;
     return answer(0, 0);
   }
 
   private PaceAnswer answer(int slots, long waitMs) {
-    return new PaceAnswer(slots, waitMs, refusedSinceMs == NEVER ? null : refusedForMs);
+    return new PaceAnswer(slots, waitMs, refusedAtMs == NEVER ? null : refusedForMs);
   }
 
   boolean isIdle(long nowMs) {

@@ -208,7 +208,7 @@ public sealed interface ActorFact {
    *
    * @param failures how many have, with this one
    * @param atMs when, in milliseconds since 1970
-   * @param throttledSinceMs when the first of the throttled attempts in a row has ended; empty unless this is one.
+   * @param throttledSinceMs that time, less what the throttled attempts in a row have used; empty unless this is one.
    *     They are not among the failures
    */
   @SinceProtocol(PROTOCOL_OF_OUTCOMES)

@@ -71,7 +71,12 @@ final class WorkerTasks extends TaskCode {
   }
 
   @Override
-  public HoldfastException throttled(String message) {
+  protected String throttlingOption() {
+    return "@holdfast.task(throttled_for=…)";
+  }
+
+  @Override
+  protected HoldfastException throttled(String message) {
     return new Failed("Throttled", message, List.of(message), "", null, List.of(), // libraries use that name, too
         DictValue.of("__class__", "holdfast.actors.tasks.Throttled"));
   }

@@ -42,6 +42,15 @@ class PacerTest {
     assertThat(pacer.keys()).isZero();
   }
 
+  @Test
+  void timeInWhichNoTaskTriesDoesNotCountAsThrottled() {
+    RateRule rule = RateRule.none("mail");
+    pacer.throttled(rule, 1, 2_000, 0);
+    clock.advance(Duration.ofSeconds(12));
+    pacer.throttled(rule, 1, 2_000, 0);
+    assertThat(pacer.book(rule, 1, 1).result().refusedForMs()).isEqualTo(2_000);
+  }
+
   private static Value json(String text) {
     return ValueJson.fromText(text.replace('\'', '"'));
   }
