@@ -49,7 +49,8 @@ class PauseCommandsTest {
       assertThat(said(1, host.runAsAna("pause sleeper/"))).contains("may not call 'set_paused'");
       assertThat(said(1, host.run("pause sleeper"))).contains("all, chores, chores.cook, chores.wash, sleeper/");
       assertThat(said(0, host.run("pause chores.wash --json"))).contains("\"name\":\"chores.wash\"");
-      assertThat(said(0, host.run("resume all"))).contains("STILL PAUSED", "holdfast resume chores.wash");
+      assertThat(said(0, host.run("resume all")))
+          .contains("no pause with the name 'all'", "STILL PAUSED", "holdfast resume chores.wash");
       assertThat(said(0, host.run("resume chores.wash"))).isEqualTo("Nothing is paused.");
       until("three lines", () -> audit.messages().size() >= 3);
       assertThat(String.join("\n", audit.messages())).contains("pause on 'chores.wash'", "resume on 'chores.wash'");

@@ -3,6 +3,7 @@ package io.holdfast.cli.commands;
 import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.TextTable;
 import io.holdfast.cli.terminal.VersionText;
+import io.holdfast.host.HostOperations;
 import io.holdfast.model.JavaValues;
 import io.holdfast.overview.Ages;
 import io.holdfast.overview.Pause;
@@ -10,6 +11,7 @@ import io.holdfast.server.settings.ExitCode;
 import io.holdfast.server.settings.Terminal;
 import io.holdfast.value.ValueJson;
 import io.vertx.core.Future;
+import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +72,7 @@ public abstract class PauseCommands implements CliCommand {
   }
 
   final Future<Integer> setPaused(Terminal terminal, boolean paused) {
-    return client.converse(terminal, objects -> objects.host().setPaused(name, paused).map(pauses -> {
+    return client.converse(terminal, objects -> change(objects.host(), paused, terminal).map(pauses -> {
       if (client.json()) {
         terminal.out().println(ValueJson.toText(JavaValues.toValue(pauses)));
       } else if (pauses.isEmpty()) {
@@ -80,6 +82,20 @@ public abstract class PauseCommands implements CliCommand {
       }
       return ExitCode.OK;
     }));
+  }
+
+  /** Resumes in any case, because that completes an earlier command whose outcome was unknown. */
+  private Future<List<Pause>> change(HostOperations host, boolean paused, Terminal terminal) {
+    if (paused || client.json()) {
+      return host.setPaused(name, paused);
+    }
+    return host.overview().map(all -> all.pauses().orElse(List.of()).stream().map(Pause::name).anyMatch(name::equals))
+        .otherwise(true) // the user may lack the permission for an overview
+        .compose(wasPaused -> host.setPaused(name, false).andThen(done -> {
+          if (done.succeeded() && !wasPaused) {
+            terminal.out().println("There was no pause with the name '" + TextTable.plain(name) + "'.");
+          }
+        }));
   }
 
   static String line(Pause pause) {
