@@ -805,13 +805,13 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
   act(turn: { type: string; key: string; method: string; version: Integer; state: object; reminders: object; now_ms:
       Integer; waits_for_code?: boolean | null; time_limit_ms?: Integer | null; data_only?: boolean | null; trace?:
       object | null; takes_plans?: boolean | null; task?: { id: string; number: Integer; wants_result: boolean; token?:
-      Integer | null; losses?: Integer | null; then?: string | null; paced?: boolean | null } | null; entries?: object |
-      null; entries_token?: Integer | null; versions?: { schemas: Integer; stored: Integer } | null; names?: readonly
-      unknown[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null;
-      takes_verdicts?: boolean | null }, args?: readonly V[], named?: object, waits?: boolean): Promise<{ result: V;
-      effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string; at_ms: number;
-      every_ms: number | null; op: string; args: any; names?: string[] | null })[]; cancelled: string[]; to_actors:
-      boolean[]; plans?: ({ message: number | null; task: { function: string; args: any; name: string | null;
+      Integer | null; losses?: Integer | null; then?: string | null; paced?: boolean | null; slot_ms?: Integer | null }
+      | null; entries?: object | null; entries_token?: Integer | null; versions?: { schemas: Integer; stored: Integer }
+      | null; names?: readonly unknown[] | null; takes_batches?: boolean | null; shown?: boolean | null; has_backlog?:
+      boolean | null; takes_verdicts?: boolean | null }, args?: readonly V[], named?: object, waits?: boolean):
+      Promise<{ result: V; effects: { deleted: boolean; version: number; state: any | null; reminders: ({ name: string;
+      at_ms: number; every_ms: number | null; op: string; args: any; names?: string[] | null })[]; cancelled: string[];
+      to_actors: boolean[]; plans?: ({ message: number | null; task: { function: string; args: any; name: string | null;
       timeout_ms: number; attempts: number; first_pause_ms: number; longest_pause_ms: number; names?: string[] | null }
       | null; then: { op: string; args: any; slot: any; names?: string[] | null } | null; or_else: { op: string; args:
       any; slot: any; names?: string[] | null } | null; dropped: boolean })[] | null; cancelled_tasks?: string[] | null;
@@ -950,10 +950,11 @@ export interface SharedPool<V = any> extends SharedObject, Mapped<V> {
       key: string; method: string; version: number; state: any; reminders: any; now_ms: number; waits_for_code?: boolean
       | null; time_limit_ms?: number | null; data_only?: boolean | null; trace?: any | null; takes_plans?: boolean |
       null; task?: { id: string; number: number; wants_result: boolean; token?: number | null; losses?: number | null;
-      then?: string | null; paced?: boolean | null } | null; entries?: any | null; entries_token?: number | null;
-      versions?: { schemas: number; stored: number } | null; names?: any[] | null; takes_batches?: boolean | null;
-      shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean | null }; args: V[]; named: any } |
-      { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number })[]>;
+      then?: string | null; paced?: boolean | null; slot_ms?: number | null } | null; entries?: any | null;
+      entries_token?: number | null; versions?: { schemas: number; stored: number } | null; names?: any[] | null;
+      takes_batches?: boolean | null; shown?: boolean | null; has_backlog?: boolean | null; takes_verdicts?: boolean |
+      null }; args: V[]; named: any } | { type: 'forget_object'; object: string } | { type: 'cancel_task'; id: number
+      })[]>;
 
   /**
    * Hands in progress reports for the attempt of a task that this worker runs, before its answer. Each is [method,

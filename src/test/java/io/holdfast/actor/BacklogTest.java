@@ -499,6 +499,11 @@ class BacklogTest {
       }
 
       @Override
+      protected String throttlingOption() {
+        return "";
+      }
+
+      @Override
       protected String timeoutOption() {
         return "timeout";
       }

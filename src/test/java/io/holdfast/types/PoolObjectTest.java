@@ -761,10 +761,14 @@ class PoolObjectTest {
   }
 
   private KitCall attempt(String function, long timeoutMs, int losses) {
+    return attempt(function, timeoutMs, losses, Optional.empty());
+  }
+
+  private KitCall attempt(String function, long timeoutMs, int losses, Optional<Long> slotMs) {
     return kit.callAnonymously("act", JavaValues.toValue(new ActorTurn("order", "1", function, 0, DictValue.of(),
         Map.of(), 0, Optional.empty(), Optional.of(timeoutMs), Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.of(new ActorTurn.AttemptOfTask("id", 1, true, Optional.empty(), Optional.of(losses),
-            Optional.empty(), Optional.empty())))));
+            Optional.empty(), Optional.empty(), slotMs)))));
   }
 
   private KitCall takeAttempt(String worker) {
@@ -789,6 +793,20 @@ class PoolObjectTest {
     assertThat(call.failure()).hasMessageContaining("longer than 4000 ms");
     assertThat(task(news)).isEqualTo(DictValue.of("type", "cancel_task", "id", id));
     assertThat(others).noneMatch(KitCall::isAnswered);
+  }
+
+  @Test
+  void anAttemptWithASlotPassesALongLineAndIsReturnedOnlyIfNoWorkerHasBegunIt() {
+    attach("w1");
+    offerOrder("w1", List.of(), List.of(), Map.of("charge", 9, "mail", 9)).result();
+    List<KitCall> unrated = List.of(attempt("charge"), attempt("charge"), attempt("charge"));
+    KitCall taken = attempt("mail", 4_000, 0, Optional.of(300L));
+    KitCall left = attempt("mail", 4_000, 0, Optional.of(300L));
+    assertThat(task(takeAttempt("w1")) + " " + task(takeAttempt("w1"))).contains("charge", "mail");
+    kit.passTime(300);
+    assertThat(left.failure()).hasMessageContaining("during its slot");
+    assertThat(taken.isAnswered()).isFalse();
+    assertThat(unrated).noneMatch(KitCall::isAnswered);
   }
 
   @Test
