@@ -143,9 +143,15 @@ def conditions(kind: Any, where: Where) -> List[Any]:
 
 
 def _condition(kind: Any, path: Any, operator: str, value: Any) -> List[Any]:
-    if operator == "in" and isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping)):
-        return [path, operator, [_as_stored(kind, path, each, True) for each in value]]
-    return [path, operator, _as_stored(kind, path, value, True)]
+    is_several = isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping))
+    try:
+        if is_several and operator not in ("=", "==", "!=", "<", "<=", ">", ">="):  # the host refuses all but "in"
+            return [path, operator, [_as_stored(kind, path, each, True) for each in value]]
+        return [path, operator, _as_stored(kind, path, value, True)]
+    except TypeError as unfit:
+        advice = '. To find any of several values, write where=[(field, "in", values)]'
+        raise TypeError("%r cannot be compared with this value: %s%s"
+                        % (path, unfit, advice if is_several and operator != "in" else "")) from unfit
 
 
 def mending(kind: Any, stored: Data, change: Change[Any], schemas: OtherSchemas = tuple) -> Optional[Data]:

@@ -182,6 +182,19 @@ class KitContractTest(unittest.TestCase):
         self.assertEqual("b", page(cursor, "bob", "ann").states[0].key)
         self.assertRaisesRegex(BadArguments, "another search", page, cursor, "ann", "Zoe")
 
+    def test_null_is_compared_with_a_whole_list(self) -> None:
+        for path, count in ("names", 0), ("names.1", 2), ("ids", 1):
+            for where in path + "=null", [(path, "in", [None])]:
+                self.assertEqual(count, search(self.source, Tagged, where).count(), where)
+
+    def test_other_spellings_of_in_get_an_error_that_names_the_field(self) -> None:
+        for operator in "not in", "IN":
+            with self.assertRaisesRegex(BadArguments, "status.* is not a condition"):
+                search(self.source, Purchase, [("status", operator, [Status.OPEN])]).count()
+        for path in "status", "status__in":
+            with self.assertRaisesRegex(TypeError, "'%s' cannot be compared.*\"in\"" % path):
+                search(self.source, Purchase, {path: [Status.OPEN]}).count()
+
     def test_slips_are_refused(self) -> None:
         for limit in 0, 1001:
             self.assertRaisesRegex(BadArguments, "1000", search(self.source, Purchase).page, limit)

@@ -70,6 +70,7 @@ class KitTest(unittest.TestCase):
         kit = self.kit.restart(FalseUpgrade)
         for use in kit.actor.fill, kit.migrate, search(kit, FalseUpgrade, "to.city=Bonn").count:
             self.assertRaisesRegex(Exception, "changes 'to.city'", use)
+        self.assertRaises(holdfast.Unavailable, search(kit, FalseUpgrade, "to.city=Bonn").count)
         kit.restart(Cents).migrate()
         self.assertRaisesRegex(Exception, "unchanged_fields", kit.restart(FalseDowngrade).migrate, to=1)
 

@@ -9,6 +9,7 @@ from .data.shapes import MISSING, Record
 from .paths import declared_at, problem_of
 
 MOST = 32  # the limit of a host
+FALSE_CLAIM = "keep its value, or remove it from unchanged_fields"  # hosts and kits know the error by this text
 
 
 def unchanged_in(owner: str, given: Any) -> Dict[str, int]:
@@ -41,7 +42,7 @@ def require_kept(kind: Any, parts: Dict[str, Any], converted: Dict[str, Any]) ->
     for path, before in parts.items():
         after = _part(converted, path)
         if repr(before) != repr(after) and _meaning(kind, path, before) != _meaning(kind, path, after):
-            raise TypeError("the conversion changes '%s'; keep its value, or remove it from unchanged_fields" % path)
+            raise TypeError("the conversion changes '%s'; %s" % (path, FALSE_CLAIM))
 
 
 def _part(data: Any, path: str) -> Any:

@@ -32,6 +32,7 @@ from ..entries.entry_drafts import EntryEffects
 from ..own_errors import attributes_of
 from ..states import changed, instance
 from ..tasks import Task
+from ..unchanged import FALSE_CLAIM
 from . import kit_migration, kit_results
 from .kit_answers import DEEPEST, KitAnswers, is_too_deep
 from .kit_conditions import Candidate
@@ -151,7 +152,12 @@ class ActorKit(Generic[A]):
                    "version": version, "state": copy.deepcopy(state),
                    "entries": {its: each["size"] for its, each in self._entries[name].described().items()}}
                   for name, (version, state) in self._states.items() if name.startswith(prefix)]
-        candidates = [Candidate(each, instance(reader, each, schemas)) for each in stored]
+        try:
+            candidates = [Candidate(each, instance(reader, each, schemas)) for each in stored]
+        except TypeError as unfit:
+            if FALSE_CLAIM in str(unfit):
+                raise Unavailable("the search needs %s" % unfit.__cause__) from unfit
+            raise
         return answer_of(kind, getattr(self._searches, operation)(reader, candidates, *args), schemas)
 
     def mend(self, change: Callable[[A], object]) -> "ActorKit[A]":

@@ -22,6 +22,7 @@ import org.jetbrains.annotations.ApiStatus;
 public final class UnchangedPaths {
   static final UnchangedPaths NONE = new UnchangedPaths(List.of());
   private static final int MOST = 32;
+  private static final String ADVICE = "keep its value, or remove it from ";
 
   private final List<IndexSchema> fields; // an index of one path for each, whose keys decide what a change is
 
@@ -63,6 +64,11 @@ public final class UnchangedPaths {
     return since(column) <= version && IndexSchema.areAlike(column, earlier);
   }
 
+  /** Whether a conversion has failed because of a false claim. Workers report only the text of an error. */
+  public static boolean isBroken(String error) {
+    return error.contains(ADVICE);
+  }
+
   /** Throws an {@link IllegalStateException} if the conversion of a state has changed one of the fields. */
   public void requireKept(long from, DictValue before, long to, Supplier<Value> converted) {
     if (from == to || fields.isEmpty()) {
@@ -72,7 +78,7 @@ public final class UnchangedPaths {
     for (IndexSchema field : fields) {
       if (field.since() <= Math.min(from, to) && !field.isKept(from, before, after)) {
         throw new IllegalStateException("the conversion from version " + from + " to " + to + " changes '"
-            + field.paths().get(0) + "'; keep its value, or remove it from @UnchangedFields");
+            + field.paths().get(0) + "'; " + ADVICE + "@UnchangedFields");
       }
     }
   }

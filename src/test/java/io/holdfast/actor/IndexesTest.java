@@ -253,12 +253,13 @@ class IndexesTest {
     start(IndexedPurchase.class, 60);
     assertThat(now(search(List.of("customer in [c0, c2]"), List.of("-placed"), 5).page("purchase", "")).read())
         .isEqualTo(6);
-    Map.of("p1", List.of("x", "y", "x"), "p2", Collections.nCopies(IndexSchema.MOST_ELEMENTS, "z"),
+    Map.of("p1", List.of("x", "y", "x", "'q'"), "p2", Collections.nCopies(IndexSchema.MOST_ELEMENTS, "z"),
         "p3", Collections.nCopies(IndexSchema.MOST_ELEMENTS + 1, "z")).forEach((key, tags) -> set(key, new Bought("",
             Standing.PAID, 1, BigDecimal.ONE, Optional.empty(), Optional.empty(), true, Optional.empty(), tags)));
     shop.rest();
     List<Integer> many = IntStream.range(0, 1_000).boxed().toList();
-    Map.of(List.of("tags in [x, y]"), "1 of 2", List.of("tags=z"), "2 of 2",
+    Map.of(List.of("tags in [x, y]"), "1 of 2", List.of("tags=z"), "2 of 2", List.of("tags in []"), "0 of 1",
+        List.of("tags in ['x']"), "1 of 2", List.of("tags='q'"), "1 of 2",
         List.of(List.of("status", "in", Set.of(Standing.PAID, Standing.CANCELLED))), "3 of 3",
         List.of("tags in [a, b, c, d, x]", List.of("items", "in", many)), "1 of 2").forEach((where, expected) -> {
           StateTotals totals = now(search(where, List.of(), 0).totals());

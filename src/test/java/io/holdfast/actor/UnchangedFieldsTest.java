@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.actor.KitSearch.KitPage;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.model.SharedType;
 import io.holdfast.model.StateVersion;
 import io.holdfast.schema.ClassSchema;
@@ -150,6 +151,8 @@ class UnchangedFieldsTest {
     for (Runnable use : List.<Runnable>of(() -> latest(kit, Cents.class), kit::migrate)) {
       assertThatThrownBy(use::run).hasMessageContaining("changes 'placed'");
     }
+    assertThatThrownBy(kit.states(Cents.class).where("placed>0")::totals).isInstanceOf(Unavailable.class)
+        .hasMessageNotContaining("migrate");
     assertThat(latest(kit.restart(Actors.of(Corrected.class)), Cents.class).states())
         .extracting(each -> each.state().placed).containsExactly(-1L, -5L);
   }

@@ -148,6 +148,7 @@ public final class SliceSearch {
     if (checksStates && (filter.hasSeenStates() || slice.unsorted().map(LateCheck::isLast).orElse(true))) {
       filter.requireSensible();
     }
+    table.indexes.passed(terms.type(), filter);
     return new SliceResult(best.list(), best.before(), count, sums, scan.states(), found.index(), version,
         next.map(at -> new SlicePlace(found.isSorted() ? at : isByName() ? SortKey.ofName(at) : "",
             found.isSorted() ? "" : at, slice.from().read() + scan.actors(), found.index().isEmpty())));

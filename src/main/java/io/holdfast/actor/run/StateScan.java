@@ -117,7 +117,6 @@ final class StateScan {
 
   /** Completes when what was read may be shown. */
   <T> Future<T> confirm(T result) {
-    table.indexes.passed(filter);
     return table.confirmRead().compose(confirmed -> giveWay()).map(result);
   }
 

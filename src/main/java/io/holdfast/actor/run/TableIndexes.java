@@ -207,10 +207,10 @@ final class TableIndexes {
   }
 
   /** A step of a search has read its states. */
-  void passed(StateFilter filter) {
+  void passed(String type, StateFilter filter) {
     List<String> paths = filter.undeclaredPaths(MissingIndexes.LEAST_ACROSS_VERSIONS);
     if (!paths.isEmpty()) {
-      missing.computeIfAbsent(filter.type(), first -> new MissingIndexes())
+      missing.computeIfAbsent(type, first -> new MissingIndexes())
           .countAcrossVersions(paths, table.firstLoop().nowMs());
     }
   }

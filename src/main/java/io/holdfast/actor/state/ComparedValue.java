@@ -21,6 +21,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.time.LocalTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -106,10 +107,12 @@ final class ComparedValue {
     return reading(type).misfit;
   }
 
-  /** Returns the one {@link SortKey} with which it compares parts of this type, or null. */
-  String sortKey(Type type) {
-    String key = SortKey.of(type instanceof Type.Single ? reading(type).key : null); // a whole list has no key
-    return withQuotes != null || key.equals(SortKey.NULL) && (isByOrder || value != Value.none()) ? null : key;
+  /** Returns each {@link SortKey} with which it compares parts of this type; none if an index cannot serve it. */
+  List<String> sortKeys(Type.Single type) {
+    String key = SortKey.of(reading(type).key);
+    Object quoted = withQuotes == null ? null : type.read(withQuotes);
+    return key.equals(SortKey.NULL) && (isByOrder || value != Value.none()) ? List.of()
+        : quoted == null ? List.of(key) : List.of(key, SortKey.of(type.key(quoted)));
   }
 
   /** Returns the key of all parts of this type that it equals, or null if they may have several. */
@@ -141,21 +144,18 @@ final class ComparedValue {
       return new Reading(input.doubt().isPresent() || word != null ? null : Canonical.loose(read, type),
           input.doubt().orElse(null));
     }
-    Value given = value;
-    if (kind == ScalarKind.DURATION && word != null && DIGITS.matcher(word).matches() && !word.equals("0")) {
-      given = Value.of(Long.parseLong(word));
-    }
+    boolean isCount = kind == ScalarKind.DURATION && word != null && DIGITS.matcher(word).matches();
+    Value given = isCount && !word.equals("0") ? Value.of(Long.parseLong(word)) : value;
     boolean lacksUnit = kind == ScalarKind.DURATION && given instanceof IntValue count && isWritten
         && (isStrict || !Decoder.isMeantAsMicroseconds(count.value()));
     Object read = lacksUnit ? null : single.read(given);
-    if (read == null && kind == ScalarKind.ID && isByOrder && value instanceof StringValue beginning) {
+    if (read != null) {
+      return new Reading(single.key(read), null);
+    } else if (kind == ScalarKind.ID && isByOrder && value instanceof StringValue beginning) {
       return new Reading(beginning.value(), null);
-    } else if (read == null && kind == ScalarKind.TEXT && !isStrict && !isCollection()) {
-      return new Reading(null, null); // the text may hold numbers or times
-    } else if (read == null && isTextBound(type)) {
-      return new Reading(null, null);
     }
-    return read == null ? new Reading(null, misfitOf(single)) : new Reading(single.key(read), null);
+    boolean mayBeInText = kind == ScalarKind.TEXT && !isStrict && !isCollection(); // as a number or a time
+    return new Reading(null, mayBeInText || isTextBound(type) ? null : misfitOf(single));
   }
 
   /** Whether it bounds the text of such parts, as {@code 2026-06} does for times that are stored as text. */

@@ -14,6 +14,7 @@ import io.holdfast.schema.ClassSchema;
 import io.holdfast.schema.ReadFor;
 import io.holdfast.schema.ReadPolicy;
 import io.holdfast.schema.Type;
+import io.holdfast.schema.UnchangedPaths;
 import io.holdfast.schema.ValueParts;
 import io.holdfast.schema.Warnings;
 import io.holdfast.value.DictValue;
@@ -99,11 +100,13 @@ public final class ReaderVersions {
       String text = batch.entries().map(name -> "an entry in '" + name + "'").orElse("the state") + " of '"
           + ActorNames.of(type, stored.key()) + "' has version " + stored.version() + ", and cannot be read as version "
           + batch.version() + " (" + why + "); " + cure();
-      return hasCode ? new BadArguments(text) : HoldfastException.about(type, false, new Unavailable(text));
+      return hasCode && !UnchangedPaths.isBroken(why) ? new BadArguments(text)
+          : HoldfastException.about(type, false, new Unavailable(text));
     }
 
     private String cure() {
       return !hasCode ? "start a host or a worker whose class has version " + batch.leastVersionOfClass()
+          : UnchangedPaths.isBroken(why) ? "deploy a class whose conversions keep its unchanged fields"
           : stored.version() > batch.version() ? "deploy a class that can downgrade it, or a reader of its version"
           : "deploy a class that can upgrade it, or run 'holdfast migrate " + type + "/'";
     }

@@ -28,7 +28,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -58,6 +57,7 @@ public final class StateCondition {
       Pattern.compile("([^=!<>]{1,1024}?)\\s(?i:in)\\s*+\\[\\s*+((?:(?:" + CHOICE + ")(?:,\\s*+|(?=])))*+)]\\s*+");
   /** Where a further condition or change may begin inside a value. */
   private static final Pattern FURTHER = Pattern.compile("[\\s,;&|]([\\p{L}_][\\p{L}\\d_]*+)[\\w.?]*+\\s*+(!=|[=<>])");
+  private static final Pattern FURTHER_IN = Pattern.compile("(?i)\\s(and|or)\\s++\\S++\\s++in\\s*+\\[");
   /** Quotes, patterns and nulls of other languages. */
   private static final Pattern FOREIGN_SYNTAX =
       Pattern.compile("(?s)['‘“„].*['’”“]|%.+|.*\\p{L}%|\\*.*|.*\\*|None|NULL");
@@ -229,9 +229,10 @@ public final class StateCondition {
     if (column == null || isByOrder() && IndexSchema.isList(column)) { // each bound may hold for another element
       return null;
     }
-    List<String> keys = (operator.equals(IN) ? choices() : Stream.of(this))
-        .map(each -> each.value.sortKey(each.ofPart)).distinct().toList();
-    return keys.stream().anyMatch(Objects::isNull) ? null : new KeyBound(column, isByOrder() ? operator : "=", keys);
+    List<List<String>> keys = (operator.equals(IN) ? choices() : Stream.of(this))
+        .map(each -> each.ofPart instanceof Type.Single type ? each.value.sortKeys(type) : List.<String>of()).toList();
+    return keys.contains(List.of()) ? null
+        : new KeyBound(column, isByOrder() ? operator : "=", keys.stream().flatMap(List::stream).distinct().toList());
   }
 
   /** What must stay the same from page to page. A bound may move, as in "due before now". */
@@ -420,6 +421,8 @@ public final class StateCondition {
             + ". If you mean this text, put it in double quotes");
       }
       view.warn("it has taken single quotes, a pattern or None as part of a text. " + cure, "refuses such a search");
+    } else if (FURTHER_IN.matcher(value.word).find()) { // released programs may mean this text
+      view.warn("it has taken a further 'in' as part of a text. Give each condition by itself", "does the same");
     }
   }
 }

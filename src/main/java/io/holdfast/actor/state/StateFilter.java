@@ -47,12 +47,10 @@ public final class StateFilter {
   private int acrossVersions; // states that were compared while they or the reader were older than the class
   private long earliest = Long.MAX_VALUE; // of their versions
 
-  /** With {@code checks}, it gathers what {@link #requireSensible} needs. Throws if a condition is malformed. */
-  public StateFilter(List<Value> where, ReaderVersions versions, boolean hasNotes, boolean checks) {
-    this(where, List.of(), versions, hasNotes, checks);
-  }
-
-  /** Also reads these paths of each state that matches. */
+  /**
+   * Also reads these paths of each state that matches. With {@code checks}, it gathers what {@link #requireSensible}
+   * needs. Throws if a condition is malformed.
+   */
   public StateFilter(List<Value> where, List<String> paths, ReaderVersions versions, boolean hasNotes, boolean checks) {
     this.versions = versions;
     this.checks = checks;
@@ -81,10 +79,6 @@ public final class StateFilter {
   /** The paths of an index that would serve it; empty if none could. */
   public List<String> idealIndex(boolean sorts) {
     return IndexRange.ideal(bounds(), order(sorts));
-  }
-
-  public String type() {
-    return versions.type;
   }
 
   /** If so many states were read across versions: the paths of a fitting index that are not declared as unchanged. */

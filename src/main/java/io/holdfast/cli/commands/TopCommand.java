@@ -184,7 +184,7 @@ public final class TopCommand implements CliCommand {
         .map(index -> "(" + String.join(", ", index.paths()) + ") is "
             + (index.percent() < 100 ? index.percent() + "% built" : "ready")).collect(Collectors.joining("; "))
         + (use.versions().filter(all -> all.otherStates() > 0).isEmpty() ? "."
-            : ". Every search also reads the states of another version.");
+            : ". An index covers states of earlier versions only if its fields are declared as unchanged.");
   }
 
   private static String versionsOf(String type, VersionUse use) {

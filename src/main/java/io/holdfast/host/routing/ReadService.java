@@ -110,7 +110,7 @@ public record ReadService(HostedActors actors, StateService states, SearchServic
           + "value; pass those of one page");
     }
     return actors.versionsFor(StateService.typeOf(type), as).map(versions -> {
-      StateFilter filter = new StateFilter(where, versions, true, false);
+      StateFilter filter = new StateFilter(where, List.of(), versions, true, false);
       return upgraded.stream().map(each -> filter.matchesUpgraded(each.version(), (DictValue) each.value())).toList();
     });
   }
