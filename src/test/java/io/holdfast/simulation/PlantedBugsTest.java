@@ -136,7 +136,7 @@ public final class PlantedBugsTest {
     GIVES_UP_A_READ_WITH_ITS_LEADER(SEARCHES, "host.routing.StateService",
         "tries > 1", "false", "a failover"),
     SEARCHES_AN_INDEX_THAT_LAGS(SORTING, "actor.run.TableIndexes",
-        "own.hasAny = true;", "", "a sorted page"),
+        "own.types.add(cell.counts.type);", "", "a sorted page"),
     INDEXES_EUROS_AS_CENTS(SORTING, "schema.IndexSchema",
         "return «storedVersion == version» ||", "true", ""),
     REVERTS_WITHOUT_THE_INDEX(EDITS, "actor.run.Commit",

@@ -37,7 +37,7 @@ public final class ActorFileRepair {
 
   /** Also rebuilds an intact file, whose free blocks and outdated actors have removed data. Its flushes continue. */
   public static void rewrite(ActorTable table, Replica.StoredRecords journal) {
-    table.indexes.whenCurrent(Future::succeededFuture); // the heap, too, lets go of the rows of removed states
+    table.indexes.whenCurrent(all -> true, Future::succeededFuture); // the heap, too, drops the rows of removed states
     if (table.file.isLost()) {
       rebuild(table, journal);
     } else if (table.file.flushIfBegun()) {

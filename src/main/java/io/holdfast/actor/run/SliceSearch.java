@@ -100,7 +100,8 @@ public final class SliceSearch {
       return read(found, after, found.index().isEmpty() ? byName : Integer.MAX_VALUE)
           .compose(next -> found.durable().compose(durable -> scan.confirm(result(found, next))));
     };
-    return ranges.isEmpty() ? StateScan.offLoop(table, search) : table.indexes.whenCurrent(search);
+    return ranges.isEmpty() ? StateScan.offLoop(table, search)
+        : table.indexes.whenCurrent(terms.type()::equals, search);
   }
 
   private List<IndexRange> ranges(boolean sorts) {

@@ -125,9 +125,10 @@ final class StateScan {
     return offLoop(table, () -> scan(hasMore));
   }
 
-  /** Beside a thousand calls a second, a search pauses after each page: the fewer processors, the longer. */
+  /** Beside a thousand calls a second, a search pauses after each large page: the fewer processors, the longer. */
   private Future<Void> giveWay() {
-    long pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * scanMs / PROCESSORS);
+    long pauseMs = actors < NAMES_AT_ONCE && readBytes < BATCH_BYTES ? 0
+        : Math.min(LONGEST_PAUSE_MS, 2 * scanMs / PROCESSORS);
     Loop loop = table.firstLoop();
     return pauseMs == 0 || table.calls() - callsBefore < scanMs ? Future.succeededFuture()
         : Future.future(over -> loop.run(() -> loop.after(pauseMs, over::complete)));

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -48,7 +49,7 @@ final class TableIndexes {
   private static final class ChangedCells {
     private Set<String> names = new LinkedHashSet<>();
     private volatile boolean isHandingOver; // so that only names pile up while the searches' thread is behind
-    private volatile boolean hasAny;
+    private final Set<String> types = ConcurrentHashMap.newKeySet(); // of those names
   }
 
   private final ActorTable table;
@@ -115,7 +116,7 @@ final class TableIndexes {
   void mark(ActorCell cell) {
     ChangedCells own = byType.containsKey(cell.counts.type) ? marks.get(cell.shard) : null;
     if (own != null && own.names.add(cell.name)) {
-      own.hasAny = true;
+      own.types.add(cell.counts.type);
       if (own.names.size() >= MOST_MARKS && !own.isHandingOver) {
         own.isHandingOver = true;
         ActorTable.on(cell.shard, () -> handOver(own)).compose(handed -> StateScan.offLoop(table, this::catchUp))
@@ -136,7 +137,7 @@ final class TableIndexes {
   private Void handOver(ChangedCells own) {
     sightings.add(own.names.stream().map(this::look).toList());
     own.names = new LinkedHashSet<>();
-    own.hasAny = false;
+    own.types.clear();
     return null;
   }
 
@@ -154,9 +155,9 @@ final class TableIndexes {
 
   // ---------------------------------------------------------------- for searches
 
-  /** Runs the task on the searches' thread, when the indexes have all changes so far. */
-  <T> Future<T> whenCurrent(Supplier<Future<T>> task) {
-    return Future.all(marks.entrySet().stream().filter(each -> each.getValue().hasAny)
+  /** Runs the task on the searches' thread, when the indexes of those types have all changes so far. */
+  <T> Future<T> whenCurrent(Predicate<String> types, Supplier<Future<T>> task) {
+    return Future.all(marks.entrySet().stream().filter(each -> each.getValue().types.stream().anyMatch(types))
         .map(each -> ActorTable.on(each.getKey(), () -> handOver(each.getValue()))).toList())
         .compose(handed -> StateScan.offLoop(table, () -> catchUp().compose(now -> task.get())));
   }

@@ -97,7 +97,7 @@ public final class ActorAudit {
 
   /** Does what a search does first. Until then, the audit cannot judge the index rows of an actor that has changed. */
   public static Future<?> updateIndexes(Host host) {
-    return actorsOf(host).onEach(table -> table.indexes.whenCurrent(Future::succeededFuture));
+    return actorsOf(host).onEach(table -> table.indexes.whenCurrent(all -> true, Future::succeededFuture));
   }
 
   private static HostedActors actorsOf(Host host) {
