@@ -197,6 +197,21 @@ class WorkerRatesTest(DeployingCase):
             thaw.set()
         self.assertGreater(max(starts) - thawed, 8 / 20)
 
+    def test_an_attempt_runs_although_it_always_arrives_after_its_slot(self) -> None:
+        module, call = self.load(MAILER % "rate=20"), BridgeLink.call
+        module.provider = lambda *mail: None
+
+        def slow(link: BridgeLink, op: str, *args: Any) -> Any:
+            result = call(link, op, *args)
+            if op == "take" and args[-1] == THREAD and result:
+                time.sleep(FRESH_S + 0.1)  # large arguments on a slow network
+            return result
+
+        with mock.patch.object(BridgeLink, "call", slow), holdfast.Manager() as m:
+            m.named("ends").Queue()
+            m.actor(module.Mailer, 1).post(1)
+            self.assertEqual(["sent"], self.ends_of(m, 1))
+
     def test_a_pause_holds_back_attempts_that_wait_for_a_frozen_worker(self) -> None:
         with self.frozen_worker("") as (m, starts, thaw):
             m.host.set_paused("deployed.mail", True)

@@ -1,11 +1,12 @@
 """Runs the tasks of actors in a worker. They have their own threads and event loop, so they hold up no method."""
 import asyncio
+import collections
 import functools
 import inspect
 import queue
 import threading
 import time
-from typing import Any, Awaitable, Callable, ContextManager, Dict, List, Optional, Set, Tuple
+from typing import Any, Awaitable, Callable, ContextManager, Deque, Dict, List, Optional, Set, Tuple
 
 from ...outages import tell
 from ..calls import Mismatch
@@ -21,6 +22,7 @@ THREAD = "tasks"  # the pool hands out attempts only under this name
 GIVEN_UP_PER_PLACE = 10
 PAUSE_S = 0.2  # before an answer is handed in again
 FRESH_S = 0.5  # an attempt that was asked for so recently begins at once
+REMEMBERED_RETURNS = 1_000
 
 
 class _Attempt(Channel):
@@ -56,9 +58,10 @@ class TaskRunner:
         """Takes attempts until the link fails. The host gives them to others then."""
         answers = self._answers = queue.SimpleQueue()
         threading.Thread(target=self._hand_in, args=(worker_id, answers), name="holdfast-answers", daemon=True).start()
+        returned: Deque[Tuple[str, int]] = collections.deque(maxlen=REMEMBERED_RETURNS)
         try:
             while True:
-                taken = _take(link, worker_id)
+                taken = _take(link, worker_id, returned)
                 cancelled = {each["id"] for each in taken if "turn" not in each}
                 for given in taken:
                     if "turn" in given:
@@ -213,14 +216,23 @@ def _warn_unless_paced(attempt: _Attempt) -> None:
             "Upgrade all hosts, and then restart the workers" % attempt.task.name)
 
 
-def _take(link: Link, worker_id: str) -> List[Dict[str, Any]]:
+def _goes_back(attempt: Dict[str, Any], returned: Deque[Tuple[str, int]]) -> bool:
+    """Only once, because over a slow link it would arrive late each time, and never run."""
+    name = attempt["id"], attempt["number"]
+    if not attempt.get("paced") or name in returned:
+        return False
+    returned.append(name)
+    return True
+
+
+def _take(link: Link, worker_id: str, returned: Deque[Tuple[str, int]]) -> List[Dict[str, Any]]:
     """Attempts and cancellations. An attempt may have arrived while this process was frozen, and another worker may
     have run it since. So after a wait, this asks again: the host then refuses the worker, or cancels the attempt.
     A host that knows rates gets the attempt back, and hands it out again unless its slot is over or it is paused."""
     began = time.monotonic()
     taken: List[Dict[str, Any]] = link.call("take", worker_id, [], 1, None, THREAD)
     if time.monotonic() - began > FRESH_S:
-        stale = [each["id"] for each in taken if "turn" in each and each["turn"]["task"].get("paced")]
+        stale = [each["id"] for each in taken if "turn" in each and _goes_back(each["turn"]["task"], returned)]
         taken = [each for each in taken if each["id"] not in stale]
         taken += link.call("take", worker_id, [{"id": each, "unstarted": True} for each in stale], 1, 0, THREAD)
     return taken
