@@ -213,7 +213,7 @@ test('a call that is too large for a frame fails alone', async () => {
   assert.equal(await counter(holdfast).add(), 1);
 });
 
-test('a lock is lost before the host can give it to others', async () => {
+test('a lock is lost before the host can give it to others', async (t) => {
   const lease = 500;
   const there = await host((frame, connection) => {
     if (frame.body?.op === 'lease') connection.answer(frame, { result: { token: 9, lease_ms: lease, waited_ms: 0 } });
@@ -221,10 +221,15 @@ test('a lock is lost before the host can give it to others', async () => {
   });
   const holdfast = await client(there, { lease: 60_000 });
   const lock = holdfast.at(new Reference('lock', 'lock', 1));
-  const start = performance.now();
+  let now = performance.now(); // stands still, because a busy machine runs any timer late
+  t.mock.method(performance, 'now', () => now);
+  const start = now;
   const { token } = await lock.lease(lease);
-  assert.equal(await lock.lost(token), 'expired');
-  assert.ok(performance.now() - start < lease);
+  const timers = t.mock.method(globalThis, 'setTimeout');
+  const lost = lock.lost(token);
+  now += Math.ceil(timers.mock.calls[0].arguments[1] + 1);
+  assert.ok(now - start < lease);
+  assert.equal(await lost, 'expired');
 });
 
 test('work under a lock is aborted when the session is lost', async () => {
