@@ -84,7 +84,7 @@ class EraseClusterIT {
     assertErased(hosts.subList(0, 2));
     client.host().clusterMove(Optional.of(released.address("cluster"))).await();
     assertThat(client.counter("later").add().await()).isEqualTo(1);
-    assertThat(String.join("\n", first.run("erase").out())).contains("the leader runs a version", "on 3 of 3 hosts");
+    assertThat(String.join("\n", first.run("erase").out())).contains("too old to erase", "on 3 of 3 hosts");
   }
 
   @Test
