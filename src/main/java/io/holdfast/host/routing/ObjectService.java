@@ -125,7 +125,7 @@ public final class ObjectService {
     return HostNotes.with(options, HostNotes.CREATOR, Value.of(asked.user().name()));
   }
 
-  /** For the host itself. @param loop where the object runs if it is made here; null for the next event loop */
+  /** For the host itself. If the object is made here, it runs on that loop, or with null on the next one. */
   public Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
     return directory.inAnyTerm(name.orElse(""), () -> createNow(ofHost, type, name, options, loop));
   }

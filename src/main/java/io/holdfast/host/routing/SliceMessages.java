@@ -43,7 +43,7 @@ final class SliceMessages {
       boolean isLast) {
   }
 
-  /** @param page its {@code next} is a name @param hasChecked whether it has had states to check the conditions */
+  /** The page's {@code next} is a name. The leader has checked the conditions only if it had states for that. */
   record FoundStates(StatePage page, boolean hasChecked) {
   }
 
