@@ -8,12 +8,13 @@ import contextlib
 import json
 import statistics
 import sys
-from typing import Any, NamedTuple
+from typing import Any, Callable, NamedTuple
 
 import servers
 
 IN_FLIGHT = 64
 MERCHANTS = 100
+SUSTAINED_S = 180
 
 
 class Round(NamedTuple):
@@ -22,6 +23,9 @@ class Round(NamedTuple):
     processor_us: float  # this and the next: of the servers, for each payment
     written_bytes: float
     longest_ms: float
+
+    def speed(self) -> str:
+        return f"{self.rate:,.0f}/s, p99 {self.p99_ms:.0f} ms"
 
 
 class Side:
@@ -76,20 +80,38 @@ class Run:
                  for _ in range(self._options.rounds)]
         one, other = (Round(*map(statistics.median, zip(*own))) for own in zip(*turns))
         ratios = [mine.rate / yours.rate for mine, yours in turns]
-        print(f"| {work} | {one.rate:,.0f} | {other.rate:,.0f} | {statistics.median(ratios):.1f} ({min(ratios):.1f} to "
-              f"{max(ratios):.1f}) | {one.p99_ms:.0f} and {other.p99_ms:.0f} |", flush=True)
+        print(f"| {work} | PostgreSQL | {one.speed()} | {other.speed()} | {statistics.median(ratios):.1f} "
+              f"({min(ratios):.1f} to {max(ratios):.1f}) | |", flush=True)
+
+    def _sustain(self, name: str, start: Callable[[contextlib.ExitStack], servers.Server], warm_up: int) -> Round:
+        """Each side runs alone, so that its snapshots or vacuums slow down nobody else."""
+        with contextlib.ExitStack() as stack:
+            side = Run(stack, self._options)._warm(name, start(stack), warm_up)
+            server, before = side.server, side.payments
+            threads, allocated = server.thread_ns(), server.allocated_bytes() if server.collections else 0
+            made = side.round(seconds=SUSTAINED_S * self._options.scale)
+            count = side.payments - before
+            print(f"{name}: p99 {made.p99_ms:.0f} ms; a payment takes {made.processor_us:.0f} µs of processor time")
+            if server.collections:
+                kinds = (f"{kind} {ns / count / 1e3:.0f}" for kind, ns in (server.thread_ns() - threads).most_common(8))
+                print(f"  the host allocates {(server.allocated_bytes() - allocated) / count / 1e3:.1f} KB for it "
+                      f"(target: 20); µs by thread: {', '.join(kinds)}", flush=True)
+            side.check_books()
+            return made
+
+    def sustained(self) -> None:
+        java = self._sustain("Java", servers.holdfast, 300_000)
+        theirs = self._sustain("PostgreSQL", servers.postgres, 30_000)
+        python = self._sustain("Python", lambda stack: servers.holdfast(stack, actors=None), 60_000)
+        for language, ours, target in (("Java", java, "2, with no worse a p99"), ("Python", python, "0.6")):
+            print(f"| {language} payments, 64 in flight, without a pause | PostgreSQL | {ours.speed()} | "
+                  f"{theirs.speed()} | {ours.rate / theirs.rate:.2f} | {target} |", flush=True)
 
     def java(self) -> None:
         ours = self._warm("Java", servers.holdfast(self._stack), 300_000)
         theirs = self._warm("PostgreSQL", servers.postgres(self._stack), 30_000)
-        self._compare("Java actors, 64 in flight", ours, theirs)
         self._compare("one at a time", ours, theirs, in_flight=1)
         self._compare("all to one merchant", ours, theirs, merchants=1)
-
-    def python(self) -> None:
-        self._compare("Python actors, one worker process",
-                      self._warm("Python", servers.holdfast(self._stack, actors=None), 100_000),
-                      self._warm("PostgreSQL", servers.postgres(self._stack), 30_000))
 
     def cluster(self) -> None:
         ours = self._warm("three hosts", servers.holdfast(self._stack, hosts=3), 300_000)
@@ -102,27 +124,19 @@ class Run:
         side = self._warm("floor", servers.floor(self._stack), 30_000)
         many, one = (statistics.median(side.round(in_flight, seconds=self._options.seconds / 3).rate
                                        for _ in range(self._options.rounds)) for in_flight in (IN_FLIGHT, 1))
-        print(f"| the floor: {many:,.0f}, and {one:,.0f} one at a time | | | | |", flush=True)
-
-    def growth(self) -> None:
-        """Both spans are long, so that they have their share of snapshots."""
-        scale = self._options.scale
-        ours = self._warm("Java", servers.holdfast(self._stack), 300_000)
-        spans = [ours.round(payments=300_000 * scale) for _ in range(11)]
-        early, late = (statistics.harmonic_mean([span.rate for span in some]) for some in (spans[:2], spans[-2:]))
-        print(f"\nAfter {3_000_000 * scale:,.0f} payments, the rate is {late / early:.2f} of that after "
-              f"{300_000 * scale:,.0f}. The host writes {statistics.mean(span.written_bytes for span in spans):,.0f} "
-              "bytes for each.")
+        print(f"The floor is {many:,.0f}/s, and {one:,.0f}/s one at a time.", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--parts", default="floor,java,python,cluster,growth", help="default: %(default)s")
+    parser.add_argument("--parts", default="floor,sustained,java,cluster", help="default: %(default)s")
     parser.add_argument("--rounds", type=int, default=5, help="of each side, for each row")
     parser.add_argument("--seconds", type=float, default=3, help="of a round")
-    parser.add_argument("--scale", type=float, default=1, help="multiplies the numbers of accounts and of payments")
+    parser.add_argument("--scale", type=float, default=1, help="multiplies accounts, payments and the sustained time")
+    parser.add_argument("--quick", action="store_true", help="only shows that the benchmark works")
     options = parser.parse_args()
-    print("| payments a second | Holdfast | PostgreSQL | ratio | p99 in ms |\n|---|---|---|---|---|", flush=True)
+    if options.quick:
+        options.rounds, options.seconds, options.scale = 1, 1, 0.02
     for part in options.parts.split(","):
         with contextlib.ExitStack() as stack:
             run = Run(stack, options)

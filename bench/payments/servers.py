@@ -3,6 +3,7 @@ import contextlib
 import glob
 import json
 import os
+import re
 import secrets
 import shutil
 import signal
@@ -11,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections import Counter
 from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple, Optional
 
@@ -24,6 +26,7 @@ class Server(NamedTuple):
     address: list[str]  # the arguments of payer.mjs
     pids: list[int]
     start_again: Optional[Callable[[], int]] = None  # of a single server: waits until it is ready, and gives its pid
+    collections: Optional[Path] = None  # the log of the first host's garbage collector
 
     def kill_and_start(self) -> float:
         """Returns the seconds of the start."""
@@ -40,6 +43,22 @@ class Server(NamedTuple):
     def processor_s(self) -> float:
         return sum(int(ticks) for stat in self._read("stat")
                    for ticks in stat.rsplit(")", 1)[1].split()[11:15]) / os.sysconf("SC_CLK_TCK")
+
+    def thread_ns(self) -> Counter[str]:
+        """The processor time of the first process, by the names of its threads. Threads that have ended are missing."""
+        times: Counter[str] = Counter()
+        for thread in Path("/proc/%d/task" % self.pids[0]).iterdir():
+            with contextlib.suppress(OSError):
+                kind = (thread / "comm").read_text().rstrip("\n#-0123456789")
+                times[kind] += int((thread / "schedstat").read_text().split()[0])
+        return times
+
+    def allocated_bytes(self) -> int:
+        """What the first host has allocated up to its latest collection."""
+        assert self.collections
+        sizes = [(int(before), int(after)) for before, after
+                 in re.findall(r"(\d+)M->(\d+)M", self.collections.read_text())] or [(0, 0)]
+        return (sum(before - after for before, after in sizes) + sizes[-1][1]) << 20
 
     def written_bytes(self) -> int:
         """To files and sockets."""
@@ -88,7 +107,7 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
     """Without actors, one worker process runs those in Python. The address is the leader's."""
     data, key = _directory(stack), secrets.token_hex()
     env = dict(os.environ, HOLDFAST_AUTHKEY=key, PYTHONPATH=str(build / "clients/python"),
-               HOLDFAST_JAVA_OPTS="-Xmx%s %s" % (heap, os.environ.get("HOLDFAST_JAVA_OPTS", "")))
+               HOLDFAST_JAVA_OPTS=f"-Xmx{heap} -Xlog:gc:file={data}/gc-%p {os.environ.get('HOLDFAST_JAVA_OPTS', '')}")
     members = ["127.0.0.1:%d" % _free_port() for _ in range(hosts)]
     (data / "secret").write_text(secrets.token_hex())
     processes = []
@@ -117,7 +136,8 @@ def holdfast(stack: contextlib.ExitStack, hosts: int = 1, actors: Optional[list[
         _ready(process)
         return int(process.pid)
 
-    return Server(["holdfast", leader, key], [process.pid for process in processes], start_again)
+    return Server(["holdfast", leader, key], [process.pid for process in processes], start_again,
+                  data / f"gc-{processes[0].pid}")
 
 
 def floor(stack: contextlib.ExitStack) -> Server:
