@@ -62,7 +62,8 @@ class ImageIT {
     assertThat(version.out()).as("%s", version).singleElement().asString().startsWith("holdfast 0.");
     assertThat(config.getJsonArray("Entrypoint").encode()).as("it would override the user's").doesNotContain("-XX:");
     assertThat(run(directory, root + "/java/bin/java", "-XX:+PrintFlagsFinal", "-version").out())
-        .anyMatch(line -> line.matches(".* MaxRAMPercentage += 75\\..*"));
+        .anyMatch(line -> line.matches(".* MaxRAMPercentage += 75\\..*"))
+        .anyMatch(line -> line.matches(".* G1ReservePercent .*\\{jimage}"));
     Ended misspelt = start(config, root, List.of("ls", "--at", "gr\\303\\266\\303\\237e")).ended();
     assertThat(misspelt.onlyError()).contains("'größe'");
     List<String> serve = new ArrayList<>();

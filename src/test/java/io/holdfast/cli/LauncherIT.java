@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
@@ -18,9 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher in a tree of its own, with tools of its own on the PATH. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it tests the script for bash")
 class LauncherIT {
   private static final String JAR = "target/holdfast-run.jar";
 
@@ -35,6 +39,7 @@ class LauncherIT {
     root = Files.createDirectories(directory.resolve("tree with blanks"));
     tools = Files.createDirectories(directory.resolve("tools"));
     Files.copy(Path.of("holdfast"), root.resolve("holdfast"), StandardCopyOption.COPY_ATTRIBUTES);
+    Files.copy(Path.of("conf/jvm.options"), Files.createDirectory(root.resolve("conf")).resolve("jvm.options"));
     Files.writeString(root.resolve("pom.xml"), "<project/>");
     Files.createDirectories(root.resolve("src/main"));
     Files.createDirectories(root.resolve("examples/python-manager/leases"));
@@ -224,6 +229,30 @@ class LauncherIT {
     maven();
     Ended ended = start(root.resolve("holdfast"), Map.of("HOLDFAST_JAVA_OPTS", "-Xmx64m -Dx=y"), "ls").ended();
     assertThat(ended.out()).containsSubsequence("-Xmx64m", "-Dx=y", "-jar");
+  }
+
+  @Test
+  void theOptionsComeFromTheirFile() throws Exception {
+    javaWithArchives();
+    Files.writeString(root.resolve("conf/jvm.options"),
+        "# all -Dno\n\nall -Da=*\r\njava24 -Db\nshort -Dc\nserve -Dd other mine\nserve -De other");
+    assertThat(run("ls").out()).startsWith("-Da=*", "-Dc", "-jar");
+    assertThat(start(root.resolve("holdfast"), Map.of("JAVA_TOOL_OPTIONS", "-Dmine"), "serve").ended().out())
+        .startsWith("-Da=*", "-De", "-jar");
+  }
+
+  @Test
+  void aCheckoutWithAutocrlfHasAScriptThatRuns() throws Exception {
+    java("17");
+    maven();
+    Files.copy(Path.of(".gitattributes"), root.resolve(".gitattributes"));
+    Path recorded = Files.createDirectories(root.resolve("src/test/resources")).resolve("recorded");
+    Files.writeString(recorded, "a\r\nb\n");
+    assumeTrue(CommandRun.works("git", "--version"), "git is not installed");
+    CommandRun.program(root, Map.of(), List.of("sh", "-ec", "unset GIT_DIR GIT_INDEX_FILE GIT_WORK_TREE; git init;"
+        + " git config core.autocrlf true; git add .; rm -r holdfast src/test; git checkout-index -af")).output(60);
+    assertThat(run("ls").out()).endsWith("ls");
+    assertThat(Files.readString(recorded)).isEqualTo("a\r\nb\n");
   }
 
   @Test

@@ -81,8 +81,9 @@ class WheelsIT {
   void theWheelOfSourcesThatWereNeverBuiltRunsMaven() throws Exception {
     Interpreter python = PythonScript.assumeForClient();
     Path sources = Files.createDirectory(directory.resolve("sources"));
-    for (String file : List.of("pom.xml", "holdfast", "conf/logback.xml", "clients/python/server/pyproject.toml",
-        "clients/python/server/hatch_build.py", "clients/python/server/holdfast_server/__init__.py")) {
+    for (String file : List.of("pom.xml", "holdfast", "conf/logback.xml", "conf/jvm.options",
+        "clients/python/server/pyproject.toml", "clients/python/server/hatch_build.py",
+        "clients/python/server/holdfast_server/__init__.py")) {
       Files.createDirectories(sources.resolve(file).getParent());
       Files.copy(Path.of(file), sources.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
