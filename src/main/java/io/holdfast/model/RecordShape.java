@@ -47,6 +47,7 @@ public final class RecordShape implements Conversion {
   private static final Value STATE = Value.of("state");
   private static final List<Value> OF_CHANGE = Stream.of("actor", "key", "number", "version").map(Value::of).toList();
   private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
+  private static final MethodType LONG_ACCESSOR = MethodType.methodType(long.class, Object.class);
   private static final MethodType CONSTRUCTOR = MethodType.methodType(Object.class, Object[].class);
 
   private final Class<?> type;
@@ -54,6 +55,7 @@ public final class RecordShape implements Conversion {
   private final StringValue[] names;
   private final Conversion[] conversions;
   private final MethodHandle[] accessors;
+  private final MethodHandle[] longAccessors; // null for components of other types
   private final boolean[] absentIfEmpty;
   private final boolean mayLackComponents;
   private final LazyHandle constructor;
@@ -88,6 +90,7 @@ public final class RecordShape implements Conversion {
     names = new StringValue[components.length];
     conversions = new Conversion[components.length];
     accessors = new MethodHandle[components.length];
+    longAccessors = new MethodHandle[components.length];
     absentIfEmpty = new boolean[components.length];
     mayLackComponents = Arrays.stream(components).anyMatch(each -> each.isAnnotationPresent(AbsentIfEmpty.class));
     state = Arrays.stream(components).filter(each -> each.getName().equals("state"))
@@ -106,7 +109,9 @@ public final class RecordShape implements Conversion {
         }
         conversions[i] = conversion(components[i], record, parts);
         absentIfEmpty[i] = components[i].isAnnotationPresent(AbsentIfEmpty.class);
-        accessors[i] = lookup.unreflect(components[i].getAccessor()).asType(ACCESSOR);
+        MethodHandle accessor = lookup.unreflect(components[i].getAccessor());
+        accessors[i] = accessor.asType(ACCESSOR);
+        longAccessors[i] = components[i].getType() == long.class ? accessor.asType(LONG_ACCESSOR) : null;
       }
       Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
       constructor = new LazyHandle(lookup.unreflectConstructor(type.getDeclaredConstructor(types)), types.length,
@@ -303,7 +308,7 @@ public final class RecordShape implements Conversion {
   public long weigh(Object object, long enough) {
     long weight = 0;
     for (int i = 0; i < names.length && weight < enough; i++) {
-      Object part = part(object, i);
+      Object part = longAccessors[i] != null ? null : part(object, i);
       if (part == null || part instanceof Number || part instanceof Boolean) {
         weight += SCALAR_WEIGHT;
       } else if (part instanceof String text) {
@@ -315,6 +320,17 @@ public final class RecordShape implements Conversion {
       }
     }
     return weight;
+  }
+
+  /** As {@link #part(Object, int)} for a component of the type {@code long}, without boxing it. */
+  public long longPart(Object record, int index) {
+    try {
+      return (long) longAccessors[index].invokeExact(record);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalArgumentException(type.getSimpleName() + ": " + e.getMessage(), e);
+    }
   }
 
   public Object part(Object record, int index) {

@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Failed;
 import io.holdfast.error.HoldfastException.TooLarge;
 import io.holdfast.journal.format.PlainJson;
+import io.holdfast.journal.format.RecordOutput;
 import io.holdfast.model.Names;
 import io.holdfast.overview.StoredEntry;
 import io.holdfast.value.IntValue;
@@ -108,7 +109,7 @@ public final class EntryBytes {
 
   /** The version, and then the JSON. */
   public static byte[] stored(long version, Value value) {
-    return join(number(version), PlainJson.toBytes(value));
+    return RecordOutput.borrow().raw(number(version)).json(value).giveBack();
   }
 
   /** As {@link #stored}. @param what names the entry @throws HoldfastException if no entry can have this value */

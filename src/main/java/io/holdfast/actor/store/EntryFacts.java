@@ -34,7 +34,7 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public final class EntryFacts {
   private static final byte[] COUNTED = StateNumbers.beginning("entries_counted");
-  private static final int USUAL_ROW_BYTES = 100;
+  private static final int AROUND_ROW = 16;
   private static final int PAGE = 1_024;
   private static final int PAGE_BYTES = 64 << 10;
 
@@ -48,7 +48,7 @@ public final class EntryFacts {
    */
   static void apply(ActorFact fact, ActorData data, long incarnation, EntryStore store) {
     if (fact instanceof EntriesWritten written) {
-      List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>();
+      List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>(written.removed().size() + written.put().size());
       written.removed().forEach(key -> changes.add(Map.entry(EntryBytes.key(key), EntryBytes.REMOVED)));
       written.put().forEach(pair -> changes.add(Map.entry(EntryBytes.key(pair.get(0)),
           EntryBytes.stored(written.version(), pair.get(1)))));
@@ -56,7 +56,10 @@ public final class EntryFacts {
         store.write(new Space(incarnation, written.space()), changes);
       }
     } else if (store != null && !data.entries().isEmpty()) {
-      forget(ended(fact, data), incarnation, store);
+      Collection<EntriesCounted> cleared = ended(fact, data);
+      if (!cleared.isEmpty()) {
+        forget(cleared, incarnation, store);
+      }
     }
   }
 
@@ -128,8 +131,7 @@ public final class EntryFacts {
   private static byte[] encode(Space space, long version, List<Map.Entry<byte[], byte[]>> entries) {
     return withRows(new EntriesWritten(space.number(), version, List.of(), List.of()), entries, (entry, out) -> {
       if (EntryBytes.isText(entry.getKey()) || !PlainJson.number(out, EntryBytes.numberIn(entry.getKey()))) {
-        byte[] key = PlainJson.toBytes(EntryBytes.keyOf(entry.getKey()));
-        out.raw(key, 0, key.length);
+        out.json(EntryBytes.keyOf(entry.getKey()));
       }
     });
   }
@@ -143,13 +145,17 @@ public final class EntryFacts {
       BiConsumer<Map.Entry<byte[], byte[]>, RecordOutput> head) {
     byte[] empty = FactObject.STORED.facts().encode(fact);
     int end = empty.length - "]}]".length();
-    RecordOutput out = new RecordOutput(empty.length + USUAL_ROW_BYTES * rows.size()).raw(empty, 0, end);
+    int expected = empty.length;
+    for (Map.Entry<byte[], byte[]> row : rows) {
+      expected += AROUND_ROW + row.getKey().length + row.getValue().length;
+    }
+    RecordOutput out = RecordOutput.borrow().reserve(expected).raw(empty, 0, end);
     for (Map.Entry<byte[], byte[]> row : rows) {
       head.accept(row, (out.length() == end ? out : out.octet(',')).octet('['));
       byte[] stored = row.getValue();
       out.octet(',').raw(stored, EntryBytes.lengthOfNumber(stored), EntryBytes.lengthOfJson(stored)).octet(']');
     }
-    return out.raw(empty, end, empty.length - end).toBytes();
+    return out.raw(empty, end, empty.length - end).giveBack();
   }
 
   /** What the facts of one operation do to entries. Call this before the actor's data gets them. */

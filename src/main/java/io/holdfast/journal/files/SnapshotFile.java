@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jetbrains.annotations.ApiStatus;
@@ -44,6 +46,8 @@ public final class SnapshotFile {
   private static final int FORCED_BYTES = 2 << 20;
   /** The most bytes of facts in one record. */
   private static final int FACTS_BYTES = 128 << 10;
+  /** Room for a full entry whose facts are short. It is less than what G1 takes for a humongous object. */
+  private static final int USUAL_BYTES = ENTRY_BYTES + FACTS_BYTES + Entry.Pieces.LONG_BYTES;
   /** A longer entry is checked before it is read, because a damaged length could fill the heap. */
   private static final int UNCHECKED_BYTES = 2 << 20;
 
@@ -55,7 +59,8 @@ public final class SnapshotFile {
     private final FileChannel channel;
     private final long term;
     private final LogHead head;
-    private Entry.Pieces entry;
+    private final Entry.Pieces entry = new Entry.Pieces(USUAL_BYTES);
+    private boolean isAmidEntry;
     private long written;
     private long forced;
     private long incarnation; // of the object that is being written
@@ -68,19 +73,20 @@ public final class SnapshotFile {
       this.term = term;
       this.head = head;
       write(ByteBuffer.wrap(MAGIC));
-      entry = new Entry.Pieces(ENTRY_BYTES, term, head); // even without objects, because the entry contains the head
+      entry(); // even without objects, because the entry contains the head
     }
 
     /** Adds a session, or a call that dropped an object. */
     public void add(StoredRecord record) throws IOException {
-      record(List.of(RecordCodec.encodeStored(record)));
+      entry().record(RecordCodec.encodeStored(record));
+      flushIfFull();
     }
 
     /** Begins an object. Its facts follow. */
     public void object(Kept object) throws IOException {
       endFacts();
       incarnation = object.incarnation();
-      record(List.of(RecordCodec.encode(object)));
+      add(object);
     }
 
     /** Adds a fact to the current object. */
@@ -94,29 +100,34 @@ public final class SnapshotFile {
 
     private void endFacts() throws IOException {
       if (!facts.isEmpty()) {
-        record(RecordCodec.pieces(new KeptFacts(incarnation, facts)));
+        entry().record(new KeptFacts(incarnation, facts));
+        flushIfFull();
         facts.clear();
         factsBytes = 0;
       }
     }
 
-    private void record(List<byte[]> pieces) throws IOException {
-      if (entry == null) {
-        entry = new Entry.Pieces(ENTRY_BYTES, term, head);
+    private Entry.Pieces entry() {
+      if (!isAmidEntry) {
+        entry.begin(term, head);
+        isAmidEntry = true;
       }
-      entry.record(pieces);
+      return entry;
+    }
+
+    private void flushIfFull() throws IOException {
       if (entry.length() >= ENTRY_BYTES) {
         flush();
       }
     }
 
     private void flush() throws IOException {
-      if (entry != null) {
-        List<byte[]> pieces = entry.end();
+      if (isAmidEntry) {
+        List<ByteBuffer> pieces = entry.end();
         write(ByteBuffer.allocate(4).putInt(entry.length()).flip());
-        entry = null;
-        for (byte[] piece : pieces) {
-          write(ByteBuffer.wrap(piece));
+        isAmidEntry = false;
+        for (ByteBuffer piece : pieces) {
+          write(piece);
         }
       }
     }
@@ -160,12 +171,13 @@ public final class SnapshotFile {
   static void read(Path file, Consumer<Entry.Header> entries, Consumer<StoredRecord> records, LongConsumer read)
       throws IOException {
     Entry.Joiner reader = new Entry.Joiner();
-    read(file, entry -> entries.accept(reader.read(entry, records)), read);
+    readEach(file, byte[]::new, (entry, length) -> entries.accept(reader.read(entry, records)), read);
   }
 
   /** Checks all checksums, and decodes no record. Throws what a read would throw. */
   static void verify(Path file, LongConsumer read) throws IOException {
-    read(file, Entry::header, read);
+    byte[] usual = new byte[(int) Math.min(USUAL_BYTES, Files.size(file))];
+    readEach(file, length -> length <= usual.length ? usual : new byte[length], Entry::header, read);
   }
 
   /**
@@ -210,7 +222,9 @@ public final class SnapshotFile {
     }
   }
 
-  private static void read(Path file, Consumer<byte[]> entries, LongConsumer read) throws IOException {
+  /** Reads each entry into the array that it gets for that length, and passes on both. */
+  private static void readEach(Path file, IntFunction<byte[]> arrays, ObjIntConsumer<byte[]> entries, LongConsumer read)
+      throws IOException {
     long position = MAGIC.length;
     try (InputStream stream = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
         DataInputStream in = new DataInputStream(stream)) {
@@ -229,7 +243,11 @@ public final class SnapshotFile {
         if (length > UNCHECKED_BYTES) {
           requireChecksum(file, position + Integer.BYTES, length);
         }
-        entries.accept(in.readNBytes(length));
+        byte[] entry = arrays.apply(length);
+        for (int at = 0; at < length; at += FACTS_BYTES) { // a read takes as much memory again outside the heap
+          in.readFully(entry, at, Math.min(FACTS_BYTES, length - at));
+        }
+        entries.accept(entry, length);
         position += 4L + length;
         read.accept(4L + length);
       }

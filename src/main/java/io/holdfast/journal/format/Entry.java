@@ -1,5 +1,6 @@
 package io.holdfast.journal.format;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,9 +35,19 @@ public final class Entry {
   private Entry() {
   }
 
-  /** Begins an entry. */
+  /** Begins an entry. If its records take exactly the expected bytes, it is never copied. */
   public static RecordOutput begin(int expected, long term, LogHead head) {
-    return new RecordOutput(expected + 32).octet(head.protocol()).number(term).number(head.numbers());
+    byte[] header = writeHeader(RecordOutput.borrow(), term, head).giveBack();
+    return new RecordOutput(header.length + expected + CHECKSUM_BYTES).raw(header);
+  }
+
+  private static RecordOutput writeHeader(RecordOutput out, long term, LogHead head) {
+    return out.octet(head.protocol()).number(term).number(head.numbers());
+  }
+
+  /** The bytes that a record takes in an entry, or a fact in a record. */
+  public static int withLength(byte[] bytes) {
+    return RecordOutput.widthOf(bytes.length) + bytes.length;
   }
 
   public static void record(RecordOutput entry, byte[] record) {
@@ -64,57 +75,74 @@ public final class Entry {
     return entry.word(checksum(entry.array(), 0, entry.length())).toBytes();
   }
 
-  /** Builds an entry without copying the long pieces of its records, since the heap may have no room for a copy. */
+  /**
+   * Builds one entry after the other in the same buffer. It does not copy long records and facts, since the heap may
+   * have no room for a copy.
+   */
   public static final class Pieces {
     /** Shorter pieces are joined, so that they need no write of their own. */
-    private static final int LONG_BYTES = 32 << 10;
+    public static final int LONG_BYTES = 32 << 10;
 
-    private final List<byte[]> pieces = new ArrayList<>();
-    private int piecesBytes;
-    private RecordOutput tail; // what follows those pieces
+    private final RecordOutput joined;
+    private final List<ByteBuffer> pieces = new ArrayList<>();
+    private int listed; // so many of the joined bytes are among the pieces
+    private int longBytes;
 
-    public Pieces(int expected, long term, LogHead head) {
-      tail = begin(expected, term, head);
+    public Pieces(int expected) {
+      joined = new RecordOutput(expected);
     }
 
-    /** Adds one record, which consists of these pieces. */
-    public void record(List<byte[]> record) {
-      long bytes = 0;
-      for (byte[] piece : record) {
-        bytes += piece.length;
-      }
-      tail.number(bytes);
-      for (byte[] piece : record) {
-        if (piece.length < LONG_BYTES) {
-          tail.raw(piece, 0, piece.length);
-        } else {
-          endTail();
-          add(piece);
-        }
-      }
+    /** Begins an entry. The pieces of the one before become invalid. */
+    public void begin(long term, LogHead head) {
+      writeHeader(joined.cut(0), term, head);
+      listed = 0;
+      longBytes = 0;
     }
 
-    private void endTail() {
-      add(tail.toBytes());
-      tail = new RecordOutput(32);
+    public void record(byte[] record) {
+      add(record);
+    }
+
+    public void record(StoredRecord.KeptFacts record) {
+      byte[] beginning = RecordCodec.beforeFacts(RecordOutput.borrow(), record).giveBack();
+      long bytes = beginning.length;
+      for (byte[] fact : record.facts()) {
+        bytes += withLength(fact);
+      }
+      joined.number(bytes).raw(beginning);
+      record.facts().forEach(this::add);
     }
 
     private void add(byte[] piece) {
-      piecesBytes = Math.addExact(piecesBytes, piece.length);
-      pieces.add(piece);
+      joined.number(piece.length);
+      if (piece.length < LONG_BYTES) {
+        joined.raw(piece);
+      } else {
+        listJoined();
+        pieces.add(ByteBuffer.wrap(piece));
+        longBytes = Math.addExact(longBytes, piece.length);
+      }
+    }
+
+    private void listJoined() {
+      pieces.add(ByteBuffer.wrap(joined.array(), listed, joined.length() - listed));
+      listed = joined.length();
     }
 
     public int length() {
-      return piecesBytes + tail.length();
+      return Math.addExact(longBytes, joined.length());
     }
 
     /** Adds the checksum, and returns all pieces in the order in which they are written. */
-    public List<byte[]> end() {
-      endTail();
+    public List<ByteBuffer> end() {
+      listJoined();
       CRC32C sum = new CRC32C();
-      pieces.forEach(sum::update);
-      add(new RecordOutput(CHECKSUM_BYTES).word((int) sum.getValue()).toBytes());
-      return pieces;
+      pieces.forEach(piece -> sum.update(piece.duplicate()));
+      joined.word((int) sum.getValue());
+      listJoined();
+      List<ByteBuffer> all = List.copyOf(pieces);
+      pieces.clear();
+      return all;
     }
   }
 
@@ -130,9 +158,14 @@ public final class Entry {
 
   /** @throws MalformedRecord if the entry is damaged or has another format */
   public static Header header(byte[] entry) {
-    int end = entry.length - CHECKSUM_BYTES;
+    return header(entry, entry.length);
+  }
+
+  /** The same for an entry in the first bytes of the array. */
+  public static Header header(byte[] entry, int length) {
+    int end = length - CHECKSUM_BYTES;
     if (end < 3) {
-      throw new MalformedRecord("an entry has only " + entry.length + " bytes, which is too short");
+      throw new MalformedRecord("an entry has only " + length + " bytes, which is too short");
     }
     int said = (entry[end] & 0xFF) << 24 | (entry[end + 1] & 0xFF) << 16 | (entry[end + 2] & 0xFF) << 8
         | entry[end + 3] & 0xFF;

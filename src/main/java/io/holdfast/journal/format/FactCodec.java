@@ -39,11 +39,21 @@ public final class FactCodec {
       + COMMON.get(CommonFact.Expired.class).name()), COMMON.get(CommonFact.Expired.class)
       .toValue(new CommonFact.Expired())));
 
+  /** How a component gets into the JSON. Most need no value to be made of them. */
+  private enum ComponentWay {
+    AS_LONG, AS_IT_IS, AS_VALUE;
+
+    static ComponentWay of(RecordComponent component) {
+      return component.getType() == long.class ? AS_LONG
+          : PlainJson.takes(component.getGenericType()) ? AS_IT_IS : AS_VALUE;
+    }
+  }
+
   /**
    * @param protocol the earliest in which the fact can be written
    * @param heads the bytes before each component, and after the last one
    */
-  private record Named(StringValue name, RecordShape shape, int protocol, byte[][] heads) {
+  private record Named(StringValue name, RecordShape shape, int protocol, byte[][] heads, ComponentWay[] ways) {
     static Named of(String name, Class<?> fact, RecordShape shape) {
       List<String> components = shape.names();
       byte[][] heads = new byte[components.size() + 1][];
@@ -54,7 +64,8 @@ public final class FactCodec {
       }
       heads[components.size()] = (components.isEmpty() ? before + "}]" : "}]").getBytes(StandardCharsets.UTF_8);
       SinceProtocol since = fact.getAnnotation(SinceProtocol.class);
-      return new Named(new StringValue(name), shape, since == null ? 0 : since.value(), heads);
+      return new Named(new StringValue(name), shape, since == null ? 0 : since.value(), heads,
+          Arrays.stream(fact.getRecordComponents()).map(ComponentWay::of).toArray(ComponentWay[]::new));
     }
 
     /** Keys that begin with $ are escaped, as in {@link ValueJson}. */
@@ -180,8 +191,12 @@ public final class FactCodec {
   }
 
   public byte[] encode(Object fact) {
-    RecordOutput out = new RecordOutput(160);
-    return writePlain(out, fact) ? out.toBytes() : ValueJson.toBytes(form(fact));
+    RecordOutput out = RecordOutput.borrow();
+    if (writePlain(out, fact)) {
+      return out.giveBack();
+    }
+    out.cut(0).giveBack();
+    return ValueJson.toBytes(form(fact));
   }
 
   /**
@@ -193,12 +208,17 @@ public final class FactCodec {
     Named named = named(fact);
     int components = named.heads.length - 1;
     for (int i = 0; i < components; i++) {
-      out.raw(named.heads[i], 0, named.heads[i].length);
-      if (!PlainJson.write(out, named.shape.value(fact, i), COMPONENT_DEPTH)) {
+      out.raw(named.heads[i]);
+      boolean isPlain = switch (named.ways[i]) {
+        case AS_LONG -> PlainJson.number(out, named.shape.longPart(fact, i));
+        case AS_IT_IS -> PlainJson.write(out, named.shape.part(fact, i), COMPONENT_DEPTH);
+        case AS_VALUE -> PlainJson.write(out, named.shape.value(fact, i), COMPONENT_DEPTH);
+      };
+      if (!isPlain) {
         return false;
       }
     }
-    out.raw(named.heads[components], 0, named.heads[components].length);
+    out.raw(named.heads[components]);
     return true;
   }
 

@@ -9,8 +9,13 @@ import io.holdfast.value.StateJson;
 import io.holdfast.value.StringValue;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.RandomAccess;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -28,8 +33,12 @@ public final class PlainJson {
 
   /** As {@link ValueJson#toBytes}, for any value. */
   public static byte[] toBytes(Value value) {
-    RecordOutput out = new RecordOutput(128);
-    return write(out, value) ? out.toBytes() : ValueJson.toBytes(value);
+    RecordOutput out = RecordOutput.borrow();
+    if (write(out, value)) {
+      return out.giveBack();
+    }
+    out.cut(0).giveBack();
+    return ValueJson.toBytes(value);
   }
 
   /** As {@link ValueJson#fromBytes}, for any JSON from there to the end of the array. */
@@ -44,8 +53,18 @@ public final class PlainJson {
     return write(out, value, 0);
   }
 
-  /** @param depth the number of lists and dicts around the value */
-  static boolean write(RecordOutput out, Value value, int depth) {
+  /** Whether objects of this declared type can be written without a conversion to values. */
+  static boolean takes(Type type) {
+    return type instanceof ParameterizedType generic
+        ? generic.getRawType() == List.class && takes(generic.getActualTypeArguments()[0])
+        : type == String.class || type instanceof Class<?> raw && Value.class.isAssignableFrom(raw);
+  }
+
+  /**
+   * @param value of a type that this class {@link #takes}
+   * @param depth the number of lists and dicts around the value
+   */
+  static boolean write(RecordOutput out, Object value, int depth) {
     if (value instanceof StringValue text) {
       return text(out, text.value());
     } else if (value instanceof IntValue number) {
@@ -58,13 +77,15 @@ public final class PlainJson {
       }
       return depth < MOST_DEPTH && dict(out, dict, depth);
     } else if (value instanceof ListValue list) {
-      return depth < MOST_DEPTH && list(out, list, depth);
+      return depth < MOST_DEPTH && list(out, list.items(), depth);
     } else if (value == NoneValue.NONE) {
       return out.ascii("null");
     } else if (value instanceof BoolValue bool) {
       return out.ascii(bool.value() ? "true" : "false");
+    } else if (value instanceof String text) {
+      return text(out, text);
     }
-    return false;
+    return value instanceof List<?> items && depth < MOST_DEPTH && list(out, items, depth);
   }
 
   /** Returns false, and writes nothing, if the number needs a tag. */
@@ -83,15 +104,12 @@ public final class PlainJson {
     return plain;
   }
 
-  private static boolean list(RecordOutput out, ListValue list, int depth) {
+  private static boolean list(RecordOutput out, List<?> list, int depth) {
+    List<?> items = list instanceof RandomAccess ? list : Arrays.asList(list.toArray());
     out.octet('[');
-    Iterator<Value> items = list.items().iterator();
-    while (items.hasNext()) {
-      if (!write(out, items.next(), depth + 1)) {
+    for (int i = 0, count = items.size(); i < count; i++) {
+      if (!write(i == 0 ? out : out.octet(','), items.get(i), depth + 1)) {
         return false;
-      }
-      if (items.hasNext()) {
-        out.octet(',');
       }
     }
     out.octet(']');

@@ -65,8 +65,10 @@ public final class RecordCodec {
       return encode(turn);
     } else if (record instanceof Made made) {
       return encode(made);
+    } else if (record instanceof BatchRecord batch) {
+      return encode(batch);
     }
-    RecordOutput out = new RecordOutput(128);
+    RecordOutput out = RecordOutput.borrow();
     if (record instanceof Dropped dropped) {
       out.octet(DROPPED).number(dropped.incarnation()).text(dropped.object());
       out.octet(dropped.caller() == null ? 0 : 1);
@@ -98,27 +100,30 @@ public final class RecordCodec {
     } else if (record instanceof Pauses pauses) {
       out.octet(PAUSES).number(pauses.revision()).number(pauses.names().size());
       pauses.names().forEach(each -> out.text(each.name()).number(each.wallMs()));
-    } else if (record instanceof BatchRecord batch) {
-      out.octet(BATCH).number(batch.turns().size());
-      batch.turns().forEach(turn -> out.bytes(encode(turn)));
     }
-    return out.toBytes();
+    return out.giveBack();
   }
 
   /** Writes a record again that was read. */
   public static byte[] encodeStored(StoredRecord record) {
     return record instanceof KeptDrop drop ? encode(drop)
-        : record instanceof KeptUntil end ? new RecordOutput(16).octet(KEPT_UNTIL).number(end.timeMs()).toBytes()
+        : record instanceof KeptUntil end ? RecordOutput.borrow().octet(KEPT_UNTIL).number(end.timeMs()).giveBack()
         : record instanceof Kept kept ? encode(kept)
         : record instanceof KeptFacts more ? encode(more)
         : record instanceof Turn turn ? encode(turn) : encode((JournalRecord) record);
+  }
+
+  private static byte[] encode(BatchRecord batch) {
+    RecordOutput out = new RecordOutput(128).octet(BATCH).number(batch.turns().size()); // its turns borrow the buffer
+    batch.turns().forEach(turn -> out.bytes(encode(turn)));
+    return out.toBytes();
   }
 
   private static byte[] encode(Turn turn) {
     RecordOutput out = turn(turn.incarnation(), turn.firstNumber(), turn.sessions(), turn.answers(),
         turn.facts().size());
     turn.facts().forEach(out::bytes);
-    return stamp(out, turn.stamp()).toBytes();
+    return stamp(out, turn.stamp()).giveBack();
   }
 
   /** A stamp comes last, and is left out if it is null. */
@@ -129,17 +134,16 @@ public final class RecordCodec {
 
   private static RecordOutput turn(long incarnation, long firstNumber, List<Progress> sessions, List<Answer> answers,
       int facts) {
-    RecordOutput out = new RecordOutput(112 * (1 + Math.min(facts, 8))).octet(TURN).number(incarnation)
-        .number(firstNumber);
+    RecordOutput out = RecordOutput.borrow().octet(TURN).number(incarnation).number(firstNumber);
     progress(out, sessions);
     answers(out, sessions, answers);
     return out.number(facts);
   }
 
   private static byte[] encode(Made made) {
-    RecordOutput out = new RecordOutput(128).octet(MADE);
+    RecordOutput out = RecordOutput.borrow().octet(MADE);
     made(out, made);
-    return out.toBytes();
+    return out.giveBack();
   }
 
   private static void made(RecordOutput out, Made made) {
@@ -152,40 +156,34 @@ public final class RecordCodec {
     for (Object fact : turn.facts()) {
       out.fact(turn.codec(), fact);
     }
-    return stamp(out, turn.stamp()).toBytes();
+    return stamp(out, turn.stamp()).giveBack();
   }
 
   public static byte[] encode(Kept kept) {
-    RecordOutput out = new RecordOutput(256).octet(KEPT);
+    RecordOutput out = RecordOutput.borrow().octet(KEPT);
     made(out, kept.made());
     out.number(kept.factNumber());
     progress(out, kept.sessions());
     kept.latest().forEach(out::number);
     answers(out, kept.sessions(), kept.answers());
-    return out.toBytes();
+    return out.giveBack();
   }
 
   public static byte[] encode(KeptFacts more) {
-    RecordOutput out = new RecordOutput(1024);
-    pieces(more).forEach(piece -> out.raw(piece, 0, piece.length));
-    return out.toBytes();
+    RecordOutput out = beforeFacts(RecordOutput.borrow(), more);
+    more.facts().forEach(out::bytes);
+    return out.giveBack();
   }
 
-  /** The bytes of the record in order. Its facts are among them, and are not copied. */
-  public static List<byte[]> pieces(KeptFacts more) {
-    List<byte[]> pieces = new ArrayList<>(1 + 2 * more.facts().size());
-    pieces.add(new RecordOutput(32).octet(KEPT_FACTS).number(more.incarnation()).number(more.facts().size()).toBytes());
-    for (byte[] fact : more.facts()) {
-      pieces.add(RecordOutput.ofNumber(fact.length));
-      pieces.add(fact);
-    }
-    return pieces;
+  /** Writes the beginning of the record. Its facts follow, each after its length. */
+  static RecordOutput beforeFacts(RecordOutput out, KeptFacts more) {
+    return out.octet(KEPT_FACTS).number(more.incarnation()).number(more.facts().size());
   }
 
   static byte[] encode(KeptDrop drop) {
-    RecordOutput out = new RecordOutput(64).octet(KEPT_DROP);
+    RecordOutput out = RecordOutput.borrow().octet(KEPT_DROP);
     caller(out, drop.caller());
-    return out.toBytes();
+    return out.giveBack();
   }
 
   private static void caller(RecordOutput out, CallNumber caller) {

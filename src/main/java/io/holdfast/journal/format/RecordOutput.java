@@ -14,19 +14,58 @@ import org.jetbrains.annotations.ApiStatus;
 public final class RecordOutput {
   /** Room for what follows a long value. Its closing quote alone would double the buffer. */
   private static final int SPARE = 256;
+  /** A thread keeps no larger buffer. */
+  private static final int MOST_KEPT = 16 << 10;
+  private static final ThreadLocal<RecordOutput> KEPT = new ThreadLocal<>();
 
   private byte[] bytes;
   private int length;
+  private boolean isBorrowed;
 
   public RecordOutput(int expected) {
     bytes = new byte[expected];
   }
 
-  private void reserve(int more) {
-    if (bytes.length - length < more) {
-      int doubled = (int) Math.min(2L * bytes.length, 1 << 30);
-      bytes = Arrays.copyOf(bytes, more <= doubled - length ? doubled : Math.toIntExact((long) length + more + SPARE));
+  /**
+   * Returns the empty buffer of this thread, for use until {@link #giveBack}. If that buffer is still borrowed, by a
+   * caller further up or by one that has failed, a new one takes its place.
+   */
+  public static RecordOutput borrow() {
+    RecordOutput out = KEPT.get();
+    if (out == null || out.isBorrowed) {
+      out = new RecordOutput(SPARE);
+      KEPT.set(out);
     }
+    out.isBorrowed = true;
+    return out.cut(0);
+  }
+
+  /** Ends the use of a borrowed buffer, and returns a copy of what was written. */
+  public byte[] giveBack() {
+    isBorrowed = false;
+    return Arrays.copyOf(bytes, length);
+  }
+
+  /** Makes room for so many more bytes. */
+  public RecordOutput reserve(int more) {
+    if (bytes.length - length < more) {
+      grow(more);
+    }
+    return this;
+  }
+
+  private void grow(int more) {
+    int doubled = (int) Math.min(2L * bytes.length, 1 << 30);
+    bytes = Arrays.copyOf(bytes, more <= doubled - length ? doubled : Math.toIntExact((long) length + more + SPARE));
+    if (isBorrowed && bytes.length > MOST_KEPT) {
+      KEPT.remove();
+    }
+  }
+
+  /** Keeps only the first bytes of those that were written. */
+  public RecordOutput cut(int count) {
+    length = count;
+    return this;
   }
 
   public RecordOutput octet(int value) {
@@ -37,7 +76,7 @@ public final class RecordOutput {
 
   /** @param value usually 0 or more; a negative number takes ten bytes */
   RecordOutput number(long value) {
-    reserve(10);
+    reserve(widthOf(value));
     long left = value;
     while ((left & ~0x7FL) != 0) {
       bytes[length++] = (byte) (left & 0x7F | 0x80);
@@ -47,8 +86,13 @@ public final class RecordOutput {
     return this;
   }
 
-  static byte[] ofNumber(long value) {
-    return new RecordOutput(10).number(value).toBytes();
+  /** The bytes that {@link #number} takes. */
+  static int widthOf(long number) {
+    return (Long.SIZE - Long.numberOfLeadingZeros(number | 1) + 6) / 7;
+  }
+
+  public RecordOutput raw(byte[] source) {
+    return raw(source, 0, source.length);
   }
 
   public RecordOutput raw(byte[] source, int offset, int count) {
@@ -59,11 +103,18 @@ public final class RecordOutput {
   }
 
   RecordOutput bytes(byte[] value) {
-    return number(value.length).raw(value, 0, value.length);
+    return number(value.length).raw(value);
   }
 
   RecordOutput text(String value) {
-    return bytes(value.getBytes(StandardCharsets.UTF_8));
+    int before = length;
+    return number(value.length()).ascii(value) ? this : cut(before).bytes(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes the value as JSON. */
+  public RecordOutput json(Value value) {
+    int before = length;
+    return PlainJson.write(this, value) ? this : cut(before).raw(ValueJson.toBytes(value));
   }
 
   /** Writes the value as JSON, after its length. */
@@ -98,7 +149,7 @@ public final class RecordOutput {
       bytes[before] = (byte) count;
       return this;
     }
-    int width = (Integer.SIZE - Integer.numberOfLeadingZeros(count) + 6) / 7;
+    int width = widthOf(count);
     reserve(width - 1);
     System.arraycopy(bytes, before + 1, bytes, before + width, count);
     length = before;

@@ -82,7 +82,11 @@ public final class RecordQueue {
     }
 
     private void build() {
-      RecordOutput out = Entry.begin(bytes + 8 * records.size(), term, head);
+      int length = 0;
+      for (Pending one : records) {
+        length += Entry.withLength(one.record);
+      }
+      RecordOutput out = Entry.begin(length, term, head);
       records.forEach(one -> Entry.record(out, one.record));
       entry = Entry.end(out);
     }

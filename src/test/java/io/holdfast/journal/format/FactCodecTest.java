@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fact is written without making values of it first, and to the same bytes. */
 class FactCodecTest {
-  sealed interface SomeFact permits Nothing, OneThing, ManyThings, OddNames {
+  sealed interface SomeFact permits Nothing, OneThing, ManyThings, OddNames, Rows {
   }
 
   record Nothing() implements SomeFact {
@@ -29,12 +31,17 @@ class FactCodecTest {
   record OddNames(String $x, long caf\u00e9, long $int) implements SomeFact {
   }
 
+  record Rows(List<String> names, List<List<Value>> rows, List<Long> numbers) implements SomeFact {
+  }
+
   private static List<Object> facts() {
     return List.of(new Nothing(), new OneThing(0), new OneThing(-1), new OneThing(Long.MAX_VALUE),
         new ManyThings("plain", Value.list(Value.of(1), Value.of("two")), Optional.of(3L), true, 0.5),
         new ManyThings("q\"uo\\te \u00e9", Value.of(new byte[] {1, 2}), Optional.empty(), false, Double.NaN),
         new ManyThings("x".repeat(300), deep(20), Optional.of(1L << 60), true, 1), new OddNames("v", 5, 6),
-        new OddNames("\u00e9", 5, 6), new CommonFact.Expired());
+        new OddNames("\u00e9", 5, 6), new CommonFact.Expired(),
+        new Rows(new LinkedList<>(List.of("a", "b")), List.of(List.of(), List.of(Value.of(1), deep(2))), List.of(7L)),
+        new Rows(List.of("a", "\n"), List.of(), List.of()), new Rows(List.of(), List.of(List.of(deep(9))), List.of()));
   }
 
   private static Value deep(int depth) {
@@ -43,6 +50,17 @@ class FactCodecTest {
       value = Value.list(value);
     }
     return value;
+  }
+
+  @Test
+  void aBorrowedBufferHasOneUserAndIsKeptOnlyWhileItIsSmall() {
+    RecordOutput outer = RecordOutput.borrow().octet(1);
+    RecordOutput inner = RecordOutput.borrow().octet(2);
+    assertThat(inner.giveBack()).containsExactly(2);
+    assertThat(outer.giveBack()).containsExactly(1);
+    assertThat(RecordOutput.borrow()).isSameAs(inner);
+    inner.raw(new byte[100_000]).giveBack();
+    assertThat(RecordOutput.borrow()).isNotSameAs(inner);
   }
 
   @ParameterizedTest
