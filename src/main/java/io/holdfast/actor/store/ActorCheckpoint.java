@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.PinnedBlocks.PinnedVersion;
+import io.holdfast.actor.store.SpaceChanges.FewChanges;
 import io.holdfast.journal.FilePin;
 import io.holdfast.journal.Scratch;
 import io.holdfast.system.DurableFiles;
@@ -49,7 +50,7 @@ public final class ActorCheckpoint implements FilePin {
   private final PinnedVersion version;
 
   /** What is taken between two flushes, and written while they go on. */
-  private record Pinned(ActorCheckpoint pin, List<Map.Entry<Space, SpaceChanges>> unwritten, List<Space> forgotten) {
+  private record Pinned(ActorCheckpoint pin, EntryStore.Unwritten unwritten, List<Space> forgotten) {
   }
 
   private interface Writing {
@@ -84,8 +85,7 @@ public final class ActorCheckpoint implements FilePin {
       pinned.pin.writeVersion(out);
       out.writeInt(pinned.forgotten.size());
       for (Space space : pinned.forgotten) {
-        out.writeLong(space.incarnation());
-        out.writeLong(space.number());
+        writeSpace(space, out);
       }
     });
   }
@@ -101,20 +101,46 @@ public final class ActorCheckpoint implements FilePin {
     }
   }
 
-  private static void writeChanges(List<Map.Entry<Space, SpaceChanges>> all, DataOutputStream out) throws IOException {
-    for (Map.Entry<Space, SpaceChanges> each : all) {
+  private static void writeChanges(EntryStore.Unwritten all, DataOutputStream out) throws IOException {
+    for (Map.Entry<Space, SpaceChanges> each : all.fresh().entrySet()) {
       List<Map.Entry<byte[], byte[]>> changes = new ArrayList<>();
       each.getValue().in(KeyRange.ALL, false).forEachRemaining(changes::add);
       out.writeInt(changes.size());
-      out.writeLong(each.getKey().incarnation());
-      out.writeLong(each.getKey().number());
+      writeSpace(each.getKey(), out);
       for (Map.Entry<byte[], byte[]> change : changes) {
         out.writeLong((long) change.getKey().length << Integer.SIZE | change.getValue().length);
         out.write(change.getKey());
         out.write(change.getValue());
       }
     }
+    for (GatheredPage page : all.gathered()) {
+      for (Map.Entry<Space, FewChanges> each : page.all()) {
+        writeFew(each.getKey(), each.getValue(), out);
+      }
+      page.release();
+    }
     out.writeInt(-1);
+  }
+
+  /** Writes the same form without copying each change first. */
+  private static void writeFew(Space space, FewChanges few, DataOutputStream out) throws IOException {
+    int count = 0;
+    for (int key = few.from(); key < few.to(); key = few.after(few.after(key))) {
+      count++;
+    }
+    out.writeInt(count);
+    writeSpace(space, out);
+    for (int key = few.from(); key < few.to(); key = few.after(few.after(key))) {
+      int value = few.after(key);
+      out.writeLong((long) few.lengthAt(key) << Integer.SIZE | few.lengthAt(value));
+      out.write(few.rows(), key + Character.BYTES, few.lengthAt(key));
+      out.write(few.rows(), value + Character.BYTES, few.lengthAt(value));
+    }
+  }
+
+  private static void writeSpace(Space space, DataOutputStream out) throws IOException {
+    out.writeLong(space.incarnation());
+    out.writeLong(space.number());
   }
 
   private void writeVersion(DataOutputStream out) throws IOException {

@@ -2,6 +2,7 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryScan.Asked;
 import io.holdfast.actor.store.EntryScan.Found;
+import io.holdfast.actor.store.SpaceChanges.FewChanges;
 import io.holdfast.actor.store.SpaceChanges.ManyChanges;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.journal.BadJournal;
@@ -23,7 +24,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import org.h2.mvstore.Cursor;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -55,8 +55,12 @@ public final class EntryStore {
   public record Space(long incarnation, long number) implements Comparable<Space> {
     @Override
     public int compareTo(Space other) {
-      return incarnation != other.incarnation ? Long.compare(incarnation, other.incarnation)
-          : Long.compare(number, other.number);
+      return compareTo(other.incarnation, other.number);
+    }
+
+    int compareTo(long otherIncarnation, long otherNumber) {
+      return incarnation != otherIncarnation ? Long.compare(incarnation, otherIncarnation)
+          : Long.compare(number, otherNumber);
     }
 
     private byte[] prefix() {
@@ -65,26 +69,11 @@ public final class EntryStore {
   }
 
   /** Where the entries of a space are. Each layer hides those after it. */
-  private record Layers(Space space, SpaceChanges latest, SpaceChanges writing, KeyFilter ofDisk) {
-    boolean isOnDisk() {
-      return ofDisk != null;
-    }
+  private record Layers(SpaceChanges latest, SpaceChanges writing, boolean isOnDisk) {
+  }
 
-    /** Null if only the disk knows. */
-    byte[] get(byte[] key) {
-      byte[] stored = latest == null ? null : latest.get(key);
-      stored = stored != null || writing == null ? stored : writing.get(key);
-      return stored != null || isOnDisk() && ofDisk.mayHave(space, key) ? stored : EntryBytes.REMOVED;
-    }
-
-    /** Blocks. Returns null if the file does not have the key. */
-    byte[] read(ActorMaps open, byte[] key) {
-      byte[] stored = open.entries.get(EntryBytes.join(space.prefix(), key));
-      if (stored == null) {
-        ofDisk.missed(open.entries.sizeAsLong());
-      }
-      return stored;
-    }
+  /** The changes that the file lacks. Release each page when it is read. */
+  record Unwritten(Map<Space, SpaceChanges> fresh, List<GatheredPage> gathered) {
   }
 
   private final KeyFilter answerKeys;
@@ -154,15 +143,10 @@ public final class EntryStore {
     return gatheredBytes() > dueBytes();
   }
 
-  /** Returns what the file lacks. Call this after a flush has succeeded, and before the next. */
-  synchronized List<Map.Entry<Space, SpaceChanges>> unwritten() {
-    if (isClosed) {
-      throw givenUp();
-    }
-    List<Map.Entry<Space, SpaceChanges>> all = new ArrayList<>(fresh.size() + gathered.all().size());
-    fresh.forEach((space, own) -> all.add(Map.entry(space, own)));
-    gathered.all().forEach((space, own) -> all.add(Map.entry(space, own)));
-    return all;
+  /** Call this after a flush has succeeded, and before the next. */
+  synchronized Unwritten unwritten() {
+    requireOpen();
+    return new Unwritten(new HashMap<>(fresh), gathered.share());
   }
 
   /** Those that are still to be purged from the file. */
@@ -218,7 +202,7 @@ public final class EntryStore {
   void forget(Space space) {
     synchronized (this) {
       gathered.remove(space);
-      SpaceChanges own = fresh.remove(space);
+      ManyChanges own = (ManyChanges) fresh.remove(space);
       freshBytes -= own == null ? 0 : own.heapBytes();
       if (mayBeBelow()) {
         forgotten.add(space);
@@ -414,6 +398,12 @@ public final class EntryStore {
     woken.forEach(one -> one.fail(givenUp()));
   }
 
+  private void requireOpen() {
+    if (isClosed) {
+      throw givenUp();
+    }
+  }
+
   private static Unavailable givenUp() {
     return new Unavailable("this host does not run these actors any more; try again");
   }
@@ -421,12 +411,27 @@ public final class EntryStore {
   // ---------------------------------------------------------------- reading
 
   private synchronized Layers layers(Space space) {
-    if (isClosed) {
-      throw givenUp();
+    requireOpen();
+    SpaceChanges many = fresh.get(space);
+    return new Layers(many != null ? many : gathered.of(space).copy(), writing.get(space), isOnDisk);
+  }
+
+  /** Returns {@link EntryBytes#REMOVED} if there is no such key, and null if only the disk knows. */
+  private synchronized byte[] inHeap(Space space, byte[] key) {
+    requireOpen();
+    SpaceChanges many = fresh.get(space);
+    byte[] stored = (many != null ? many : gathered.of(space)).get(key);
+    stored = stored != null ? stored : writing.getOrDefault(space, FewChanges.NONE).get(key);
+    return stored != null || isOnDisk && filterOf(space).mayHave(space, key) ? stored : EntryBytes.REMOVED;
+  }
+
+  /** Blocks. Returns null if the file does not have the key. */
+  private byte[] inFile(ActorMaps open, Space space, byte[] key) {
+    byte[] stored = open.entries.get(EntryBytes.join(space.prefix(), key));
+    if (stored == null) {
+      filterOf(space).missed(open.entries.sizeAsLong());
     }
-    SpaceChanges few = gathered.of(space);
-    return new Layers(space, few != null ? few : fresh.get(space), writing.get(space),
-        isOnDisk ? filterOf(space) : null);
+    return stored;
   }
 
   /**
@@ -436,17 +441,16 @@ public final class EntryStore {
    */
   public <T> Future<List<T>> find(Space space, List<byte[]> keys, BiFunction<byte[], byte[], T> keep) {
     return Future.succeededFuture().compose(now -> {
-      Layers layers = layers(space);
       byte[][] known = new byte[keys.size()][];
       boolean needsDisk = false;
       for (int i = 0; i < known.length; i++) {
-        known[i] = layers.get(keys.get(i));
+        known[i] = inHeap(space, keys.get(i));
         needsDisk |= known[i] == null;
       }
       Function<ActorMaps, List<T>> lookUp = open -> {
         List<T> all = new ArrayList<>(known.length);
         for (int i = 0; i < known.length; i++) {
-          all.add(keep.apply(keys.get(i), known[i] == null ? layers.read(open, keys.get(i))
+          all.add(keep.apply(keys.get(i), known[i] == null ? inFile(open, space, keys.get(i))
               : known[i] == EntryBytes.REMOVED ? null : known[i]));
         }
         return all;
@@ -457,14 +461,12 @@ public final class EntryStore {
 
   /** Returns the values that one key has in spaces that do not change meanwhile. Completes on any thread. */
   Future<List<byte[]>> findInEach(List<Space> spaces, byte[] key) {
-    Supplier<List<byte[]>> lookUp = () -> spaces.stream().map(space -> findNow(space, key)).filter(Objects::nonNull)
-        .toList();
     return Future.succeededFuture().compose(now -> {
       List<byte[]> found = new ArrayList<>(0);
       for (Space space : spaces) {
-        byte[] known = layers(space).get(key);
+        byte[] known = inHeap(space, key);
         if (known == null) {
-          return file.soon(lookUp);
+          return file.soon(() -> spaces.stream().map(each -> findNow(each, key)).filter(Objects::nonNull).toList());
         } else if (known != EntryBytes.REMOVED) {
           found.add(known);
         }
@@ -475,9 +477,8 @@ public final class EntryStore {
 
   /** Blocks. Returns null if there is no such key. */
   byte[] findNow(Space space, byte[] key) {
-    Layers layers = layers(space);
-    byte[] known = layers.get(key);
-    return known == null ? file.read(open -> layers.read(open, key)) : known == EntryBytes.REMOVED ? null : known;
+    byte[] known = inHeap(space, key);
+    return known == null ? file.read(open -> inFile(open, space, key)) : known == EntryBytes.REMOVED ? null : known;
   }
 
   /** Completes on any thread. @param above changes that the store does not have, all within the range */
@@ -496,9 +497,10 @@ public final class EntryStore {
 
   private Found scan(Space space, Layers layers, Asked asked, List<Map.Entry<byte[], byte[]>> above) {
     Function<ActorMaps, Found> read = open -> {
-      List<Iterator<Map.Entry<byte[], byte[]>>> all = new ArrayList<>(List.of(above.iterator()));
+      List<Iterator<Map.Entry<byte[], byte[]>>> all = new ArrayList<>(4);
+      all.add(above.iterator());
       for (SpaceChanges layer : new SpaceChanges[] {layers.latest, layers.writing}) {
-        if (layer != null) {
+        if (layer != null && layer != FewChanges.NONE) {
           all.add(layer.in(asked.range(), asked.descending()));
         }
       }

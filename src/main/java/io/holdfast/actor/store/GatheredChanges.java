@@ -2,12 +2,11 @@ package io.holdfast.actor.store;
 
 import io.holdfast.actor.store.EntryStore.Space;
 import io.holdfast.actor.store.SpaceChanges.FewChanges;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * Small changes of many spaces, which wait in spare heap for more of the same space. Written one by one, each would
@@ -15,57 +14,90 @@ import java.util.TreeSet;
  * whole round, and neighbours share their pages. Guarded by its {@link EntryStore}.
  */
 final class GatheredChanges {
-  private final Map<Space, FewChanges> bySpace = new HashMap<>();
-  private final NavigableSet<Space> inOrder = new TreeSet<>();
-  private Space latest = new Space(0, 0); // of the latest slice
+  /** Of one space: about a page of the file. To gather more would save few writes. */
+  private static final int MOST_BYTES = 2_048;
+  private static final Space LOWEST = new Space(Long.MIN_VALUE, Long.MIN_VALUE);
+
+  private final NavigableMap<Space, GatheredPage> pages = new TreeMap<>(); // by the lowest space that each may have
+  private Space latest = LOWEST; // of the latest slice
   private long bytes;
 
   long heapBytes() {
     return bytes;
   }
 
-  /** Returns null if there are none. */
+  /** The result is valid until the next change of any space. */
   FewChanges of(Space space) {
-    return bySpace.get(space);
+    Map.Entry<Space, GatheredPage> place = pages.floorEntry(space);
+    return place == null ? FewChanges.NONE : place.getValue().of(space);
   }
 
-  Map<Space, FewChanges> all() {
-    return bySpace;
+  /** Returns all pages. Each stays as it is until the caller releases it. */
+  List<GatheredPage> share() {
+    pages.values().forEach(GatheredPage::share);
+    return List.copyOf(pages.values());
   }
 
-  /** Returns false, and takes none of them, unless they may wait here. */
+  /** Returns false, and takes none of them, unless they may wait here. A removal may not, because it frees the disk. */
   boolean add(Space space, List<Map.Entry<byte[], byte[]>> changes) {
-    FewChanges after = bySpace.getOrDefault(space, FewChanges.NONE);
-    for (Map.Entry<byte[], byte[]> change : changes) {
-      after = after.with(change.getKey(), change.getValue());
-      if (after == null) {
+    Map.Entry<Space, GatheredPage> place = pages.floorEntry(space);
+    FewChanges before = place == null ? FewChanges.NONE : place.getValue().of(space);
+    int more = 0; // at most, at any point
+    for (int i = 0; i < changes.size(); i++) {
+      byte[] key = changes.get(i).getKey();
+      byte[] stored = changes.get(i).getValue();
+      more += Math.max(0, FewChanges.bytesOf(key, stored) - before.bytesAt(before.ceiling(key), key));
+      if (stored == EntryBytes.REMOVED || before.bytes() + more > MOST_BYTES) {
         return false;
       }
     }
-    FewChanges before = bySpace.put(space, after);
-    bytes += after.heapBytes() - (before == null ? 0 : before.heapBytes());
-    if (before == null) {
-      inOrder.add(space);
+    GatheredPage page = place == null ? put(LOWEST, new GatheredPage()) : toChange(place);
+    while (!page.hasRoomFor(more)) {
+      GatheredPage upper = page.split();
+      put(upper.first(), upper);
+      page = pages.floorEntry(space).getValue();
     }
+    bytes -= page.heapBytes();
+    for (int i = 0; i < changes.size(); i++) {
+      page.set(space, changes.get(i).getKey(), changes.get(i).getValue());
+    }
+    bytes += page.heapBytes();
     return true;
   }
 
+  private GatheredPage put(Space lowest, GatheredPage page) {
+    GatheredPage former = pages.put(lowest, page);
+    bytes += page.heapBytes() - (former == null ? 0 : former.heapBytes());
+    return page;
+  }
+
+  private GatheredPage toChange(Map.Entry<Space, GatheredPage> place) {
+    return place.getValue().isShared() ? put(place.getKey(), place.getValue().copy()) : place.getValue();
+  }
+
   FewChanges remove(Space space) {
-    FewChanges own = bySpace.remove(space);
-    if (own == null) {
-      return FewChanges.NONE;
+    FewChanges own = of(space).copy();
+    if (own.bytes() > 0) {
+      Map.Entry<Space, GatheredPage> place = pages.floorEntry(space);
+      GatheredPage page = toChange(place);
+      page.remove(space);
+      if (page.isEmpty()) {
+        bytes -= pages.remove(place.getKey()).heapBytes();
+      }
     }
-    inOrder.remove(space);
-    bytes -= own.heapBytes();
     return own;
   }
 
   /** Moves about so many bytes to the map, and returns how many they were. */
   long takeSlice(long wantedBytes, Map<Space, SpaceChanges> into) {
     long before = bytes;
-    while (before - bytes < wantedBytes && !inOrder.isEmpty()) {
-      latest = Objects.requireNonNullElseGet(inOrder.higher(latest), inOrder::first);
-      into.put(latest, remove(latest));
+    while (before - bytes < wantedBytes && !pages.isEmpty()) {
+      GatheredPage page = pages.remove(Objects.requireNonNullElseGet(pages.higherKey(latest), pages::firstKey));
+      bytes -= page.heapBytes();
+      for (Map.Entry<Space, FewChanges> each : page.all()) {
+        latest = each.getKey();
+        into.put(latest, each.getValue());
+      }
     }
     return before - bytes;
   }

@@ -1,6 +1,5 @@
 package io.holdfast.actor.store;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -16,9 +15,6 @@ sealed interface SpaceChanges {
 
   /** The range must not be empty. */
   Iterator<Map.Entry<byte[], byte[]>> in(KeyRange range, boolean descending);
-
-  /** About the heap that they take. */
-  long heapBytes();
 
   /** Any number of changes. For one writer at a time. */
   final class ManyChanges implements SpaceChanges {
@@ -47,75 +43,76 @@ sealed interface SpaceChanges {
       return range.of(byKey, descending).entrySet().iterator();
     }
 
-    @Override
-    public long heapBytes() {
+    /** About the heap that they take. */
+    long heapBytes() {
       return bytes;
     }
   }
 
   /**
-   * A few small changes in one array, which takes half the heap of a map, and far less of the collector's time. Keys
-   * and values alternate in the order of the keys, each behind two bytes with its length. Immutable.
+   * A few small changes in a part of an array, as a {@link GatheredPage} has them. Keys and values alternate in the
+   * order of the keys, each behind two bytes with its length. None of them is a removal.
    */
-  record FewChanges(byte[] rows) implements SpaceChanges {
-    static final FewChanges NONE = new FewChanges(new byte[0]);
-    /** About a page of the file. To gather more would save few writes. */
-    private static final int MOST_BYTES = 2_048;
-    private static final int AROUND_SPACE = 150;
+  record FewChanges(byte[] rows, int from, int to) implements SpaceChanges {
+    static final FewChanges NONE = new FewChanges(new byte[0], 0, 0);
 
-    /** Returns null if that would be too many, and for a removal, which must not wait because it frees the disk. */
-    FewChanges with(byte[] key, byte[] stored) {
-      int from = ceiling(key);
-      int to = has(from, key) ? after(after(from)) : from;
-      int length = rows.length - (to - from) + 2 * Character.BYTES + key.length + stored.length;
-      return stored == EntryBytes.REMOVED || length > MOST_BYTES ? null
-          : new FewChanges(ByteBuffer.allocate(length).put(rows, 0, from).putChar((char) key.length).put(key)
-              .putChar((char) stored.length).put(stored).put(rows, to, rows.length - to).array());
+    static int bytesOf(byte[] key, byte[] stored) {
+      return 2 * Character.BYTES + key.length + stored.length;
+    }
+
+    int bytes() {
+      return to - from;
+    }
+
+    /** Returns the same changes in an array of their own. */
+    FewChanges copy() {
+      return from == to ? NONE : new FewChanges(Arrays.copyOfRange(rows, from, to), 0, bytes());
     }
 
     /** Returns the position of the first key that is not below this one. */
-    private int ceiling(byte[] key) {
-      int at = 0;
-      while (at < rows.length && compare(at, key) < 0) {
+    int ceiling(byte[] key) {
+      int at = from;
+      while (at < to && compare(at, key) < 0) {
         at = after(after(at));
       }
       return at;
     }
 
-    private boolean has(int at, byte[] key) {
-      return at < rows.length && compare(at, key) == 0;
+    /** Returns the length of the change at that position; 0 unless it has this key. */
+    int bytesAt(int at, byte[] key) {
+      return at < to && compare(at, key) == 0 ? after(after(at)) - at : 0;
     }
 
     private int compare(int at, byte[] key) {
       return Arrays.compareUnsigned(rows, at + Character.BYTES, after(at), key, 0, key.length);
     }
 
-    private int after(int at) {
-      return at + Character.BYTES + (rows[at] << Byte.SIZE | Byte.toUnsignedInt(rows[at + 1]));
+    /** Returns the length of the key or the value at that position. */
+    int lengthAt(int at) {
+      return rows[at] << Byte.SIZE | Byte.toUnsignedInt(rows[at + 1]);
     }
 
-    private byte[] copy(int at) {
+    int after(int at) {
+      return at + Character.BYTES + lengthAt(at);
+    }
+
+    private byte[] read(int at) {
       return Arrays.copyOfRange(rows, at + Character.BYTES, after(at));
     }
 
     @Override
     public byte[] get(byte[] key) {
       int at = ceiling(key);
-      return has(at, key) ? copy(after(at)) : null;
+      return bytesAt(at, key) > 0 ? read(after(at)) : null;
     }
 
     @Override
     public Iterator<Map.Entry<byte[], byte[]>> in(KeyRange range, boolean descending) {
       Deque<Map.Entry<byte[], byte[]>> found = new ArrayDeque<>();
-      for (int at = ceiling(range.low()); at < rows.length && compare(at, range.high()) < 0; at = after(after(at))) {
-        found.add(Map.entry(copy(at), copy(after(at))));
+      for (int at = ceiling(range.low()); at < to && compare(at, range.high()) < 0; at = after(after(at))) {
+        found.add(Map.entry(read(at), read(after(at))));
       }
       return descending ? found.descendingIterator() : found.iterator();
-    }
-
-    @Override
-    public long heapBytes() {
-      return AROUND_SPACE + rows.length;
     }
   }
 }

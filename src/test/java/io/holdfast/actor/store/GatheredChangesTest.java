@@ -9,12 +9,17 @@ import io.holdfast.journal.FilePin;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +135,48 @@ class GatheredChangesTest {
     for (int actor = 0; actor < ACTORS; actor++) {
       assertThat(file.entries().findNow(new Space(actor, 1), EntryBytes.number(-1))).isEqualTo(line(actor, -1));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 300, 2_100})
+  void pagesHaveWhatAMapWouldAndSharedOnesNeverChange(int longestValue) {
+    Random random = new Random(longestValue);
+    GatheredChanges gathered = new GatheredChanges();
+    Map<Space, Map<Long, ByteBuffer>> expected = new HashMap<>();
+    for (int round = 0; round < 30; round++) {
+      List<GatheredPage> shared = gathered.share();
+      Map<Space, Map<Long, ByteBuffer>> whenShared = Map.copyOf(expected);
+      for (int step = 0; step < 300; step++) {
+        Space space = new Space(random.nextInt(100), random.nextInt(3) - 1);
+        Map<Long, ByteBuffer> own = new HashMap<>(expected.getOrDefault(space, Map.of()));
+        List<Map.Entry<byte[], byte[]>> changes = Stream.generate(() -> Map.entry(EntryBytes.number(random.nextInt(12)),
+            new byte[1 + random.nextInt(longestValue)])).limit(1 + random.nextInt(3)).toList();
+        changes.forEach(change -> random.nextBytes(change.getValue()));
+        if (gathered.add(space, changes)) {
+          changes.forEach(change -> own.put(EntryBytes.numberIn(change.getKey()), ByteBuffer.wrap(change.getValue())));
+          expected.put(space, own);
+          assertThat(contents(gathered.of(space))).isEqualTo(own);
+        } else {
+          assertThat(contents(gathered.remove(space))).isEqualTo(own);
+          expected.remove(space);
+        }
+      }
+      assertThat(shared.stream().flatMap(page -> page.all().stream())
+          .collect(Collectors.toMap(Map.Entry::getKey, each -> contents(each.getValue())))).isEqualTo(whenShared);
+      shared.forEach(GatheredPage::release);
+      Map<Space, SpaceChanges> slice = new HashMap<>();
+      gathered.takeSlice(round == 29 ? Long.MAX_VALUE : round % 2, slice);
+      slice.forEach((space, own) -> assertThat(contents(own)).isEqualTo(expected.remove(space)));
+    }
+    assertThat(expected).isEmpty();
+    assertThat(gathered.heapBytes()).isZero();
+  }
+
+  private static Map<Long, ByteBuffer> contents(SpaceChanges changes) {
+    Map<Long, ByteBuffer> all = new HashMap<>();
+    changes.in(KeyRange.ALL, false)
+        .forEachRemaining(each -> all.put(EntryBytes.numberIn(each.getKey()), ByteBuffer.wrap(each.getValue())));
+    return all;
   }
 
   @Test

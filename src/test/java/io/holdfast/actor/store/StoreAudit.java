@@ -94,7 +94,9 @@ public final class StoreAudit {
   /** What was deleted, delivered or has expired must leave the store. */
   private void auditSpaces() {
     Set<Space> stored = new TreeSet<>();
-    file.entries().unwritten().forEach(changes -> stored.add(changes.getKey()));
+    EntryStore.Unwritten unwritten = file.entries().unwritten();
+    stored.addAll(unwritten.fresh().keySet());
+    unwritten.gathered().forEach(page -> page.all().forEach(changes -> stored.add(changes.getKey())));
     for (byte[] key : this.<byte[], byte[]>read("entries").keySet()) {
       byte[] rest = Arrays.copyOfRange(key, EntryBytes.lengthOfNumber(key), key.length);
       stored.add(new Space(EntryBytes.numberIn(key), EntryBytes.numberIn(rest)));
