@@ -8,11 +8,12 @@ import io.holdfast.schema.Fields;
 import io.holdfast.schema.Fields.Field;
 import io.holdfast.schema.forms.Canonical;
 import io.holdfast.value.DictValue;
+import io.holdfast.value.RecordEntries;
 import io.holdfast.value.Value;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,13 +32,42 @@ final class CallFingerprint {
   /** It is only compared with that of one earlier call by the same user. */
   private static final int FINGERPRINT_BYTES = 9;
   private static final int PART = FINGERPRINT_BYTES * 4 / 3; // in base64
-  private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(() -> {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+  private static final int USUAL_LENGTH = 64;
+  private static final ThreadLocal<TextDigest> SHA_256 = ThreadLocal.withInitial(TextDigest::new);
+
+  /** Hashes the UTF-8 of a text. It makes no garbage if that is short and in ASCII. */
+  private static final class TextDigest {
+    private final MessageDigest digest;
+    private final byte[] buffer = new byte[512];
+
+    TextDigest() {
+      try {
+        digest = MessageDigest.getInstance("SHA-256");
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException("every JDK has SHA-256", e);
+      }
     }
-  });
+
+    /** Puts the first bytes of the hash into the target, and empties the text. */
+    void take(StringBuilder text, byte[] target, int at, int count) {
+      int ascii = 0;
+      for (int most = Math.min(text.length(), buffer.length); ascii < most && text.charAt(ascii) < 0x80; ascii++) {
+        buffer[ascii] = (byte) text.charAt(ascii);
+      }
+      if (ascii == text.length()) {
+        digest.update(buffer, 0, ascii);
+      } else {
+        digest.update(text.toString().getBytes(StandardCharsets.UTF_8));
+      }
+      try {
+        digest.digest(buffer, 0, buffer.length);
+      } catch (DigestException e) {
+        throw new IllegalStateException("the buffer has room for a hash", e);
+      }
+      System.arraycopy(buffer, 0, target, at, count);
+      text.setLength(0);
+    }
+  }
 
   private CallFingerprint() {
   }
@@ -58,8 +88,16 @@ final class CallFingerprint {
   }
 
   private static String of(String operation, Arguments arguments, DictValue named, Fields parameters) {
-    return first(operation, named, parameters) + first(operation, named(arguments, Fields.UNKNOWN), Fields.UNKNOWN)
-        + hash(text(Canonical.exact(named, parameters), beginning(operation)), FINGERPRINT_BYTES);
+    TextDigest digest = SHA_256.get();
+    StringBuilder out = new StringBuilder(2 * USUAL_LENGTH);
+    byte[] parts = new byte[3 * FINGERPRINT_BYTES];
+    FirstCallForm.entries(named.entries(), parameters, text(operation, out));
+    digest.take(out, parts, 0, FINGERPRINT_BYTES);
+    FirstCallForm.entries(named(arguments, Fields.UNKNOWN).entries(), Fields.UNKNOWN, text(operation, out));
+    digest.take(out, parts, FINGERPRINT_BYTES, FINGERPRINT_BYTES);
+    text(Canonical.exact(named, parameters), text(operation, out));
+    digest.take(out, parts, 2 * FINGERPRINT_BYTES, FINGERPRINT_BYTES);
+    return Base64.getUrlEncoder().encodeToString(parts);
   }
 
   /** Returns whether two fingerprints are those of the same call. */
@@ -81,23 +119,34 @@ final class CallFingerprint {
   /** An argument without a parameter has its position as its name. */
   static DictValue named(Arguments arguments, Fields parameters) {
     List<Field> all = parameters.all();
-    Map<Value, Value> byName = new LinkedHashMap<>();
-    for (int i = 0; i < arguments.size(); i++) {
-      Value name = arguments.name(i) != null ? Value.of(arguments.name(i))
+    Value[] names = new Value[arguments.size()];
+    Value[] values = new Value[names.length];
+    boolean isRecord = arguments.positionalCount() == names.length; // otherwise a name may come twice
+    for (int i = 0; i < names.length; i++) {
+      names[i] = arguments.name(i) != null ? Value.of(arguments.name(i))
           : i < all.size() && !all.get(i).isKeywordOnly() ? all.get(i).name() : Value.of(i);
-      if (arguments.value(i) != null) {
-        byName.put(name, arguments.value(i));
+      values[i] = arguments.value(i);
+      isRecord &= values[i] != null;
+    }
+    if (isRecord) {
+      return RecordEntries.dict(names, values);
+    }
+    Map<Value, Value> byName = new LinkedHashMap<>();
+    for (int i = 0; i < names.length; i++) {
+      if (values[i] != null) {
+        byName.put(names[i], values[i]);
       }
     }
     return new DictValue(byName);
   }
 
   private static StringBuilder beginning(String first) {
-    return text(first, new StringBuilder(2 * FirstCallForm.USUAL_LENGTH));
+    return text(first, new StringBuilder(USUAL_LENGTH));
   }
 
   private static String hash(StringBuilder canonical, int bytes) {
-    byte[] digest = SHA_256.get().digest(canonical.toString().getBytes(StandardCharsets.UTF_8));
-    return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, bytes));
+    byte[] hash = new byte[bytes];
+    SHA_256.get().take(canonical, hash, 0, bytes);
+    return Base64.getUrlEncoder().encodeToString(hash);
   }
 }

@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 
 /** The text of which version 0.5 makes its fingerprints. Journals have those, so that text must never change. */
 final class FirstCallForm {
-  static final int USUAL_LENGTH = 64;
   private static final int MOST_DIGITS = 1_000;
   private static final double GREATEST_EXACT = 1L << 53;
 
@@ -136,14 +135,12 @@ final class FirstCallForm {
     entries.forEach((key, value) -> {
       Field property = schema.fields().find(key);
       Type own = property != null ? property.type() : orAny(schema.part(key));
-      if (property == null || property.absent() == null) {
-        all.add(write(value, own, write(property == null ? key : property.name(), Type.ANYTHING,
-            new StringBuilder(USUAL_LENGTH))).toString());
-      } else {
-        String written = canonical(value, own);
-        if (!written.equals(canonical(property.absent(), own))) {
-          all.add(canonical(property.name(), Type.ANYTHING) + written);
-        }
+      int start = out.length();
+      Value name = property == null ? key : property.name();
+      String written = cut(write(value, own, write(name, Type.ANYTHING, out)), start);
+      if (property == null || property.absent() == null
+          || !written.equals(cut(write(property.absent(), own, write(name, Type.ANYTHING, out)), start))) {
+        all.add(written);
       }
     });
     all.sort(null);
@@ -153,11 +150,14 @@ final class FirstCallForm {
 
   private static StringBuilder items(Collection<Value> items, Type schema, boolean isSet, StringBuilder out) {
     List<String> all = new ArrayList<>(items.size());
-    items.forEach(item -> all.add(canonical(item, schema instanceof Items its ? its.item() : Type.ANYTHING)));
+    Type own = schema instanceof Items its ? its.item() : Type.ANYTHING;
+    int start = out.length();
+    items.forEach(item -> all.add(cut(write(item, own, out), start)));
     if (isSet) {
       all.sort(null);
     }
-    return out.append('[').append(String.join("", all)).append(']');
+    all.forEach(out.append('[')::append);
+    return out.append(']');
   }
 
   private static StringBuilder foreign(ForeignValue value, Type schema, StringBuilder out) {
@@ -171,8 +171,11 @@ final class FirstCallForm {
         text(instance.name(), out.append('<')));
   }
 
-  private static String canonical(Value value, Type schema) {
-    return write(value, schema, new StringBuilder()).toString();
+  /** Removes the end of the text, and returns it. So parts that have to be sorted need no builders of their own. */
+  private static String cut(StringBuilder out, int start) {
+    String part = out.substring(start);
+    out.setLength(start);
+    return part;
   }
 
   private static Type orAny(Type schema) {

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -42,7 +43,7 @@ public final class Canonical extends Walk {
   private static final int MOST_DIGITS = 1_000;
 
   private final boolean isLoose;
-  private final Map<Field, Value> defaults = new IdentityHashMap<>(2);
+  private Map<Field, Value> defaults; // null until a field has one
   private boolean inModel;
 
   private Canonical(boolean isLoose) {
@@ -102,8 +103,11 @@ public final class Canonical extends Walk {
     if (inModel && declared.kind() == ScalarKind.DURATION && ValueParts.scalar(value) instanceof Number seconds) {
       value = Value.of("PT" + seconds + "S");
     }
-    Type type = declared instanceof Type.Single its && its.read(value) != null ? its : ScalarKind.typeOf(value);
-    Object read = type instanceof Type.Single its ? its.read(value) : null;
+    Object read = declared instanceof Type.Single its ? its.read(value) : null;
+    Type type = read != null ? declared : ScalarKind.typeOf(value);
+    if (read == null && type instanceof Type.Single its) {
+      read = its.read(value);
+    }
     if (read == null && value instanceof ForeignValue foreign) {
       PythonInstance instance = PythonInstance.of(foreign); // which leaves out the seal of its maker
       return Value.of("<" + exact(instance == null ? Value.list(Value.of(foreign.type()), foreign.parts())
@@ -126,7 +130,7 @@ public final class Canonical extends Walk {
   /** A deployment may add a parameter or a component with a default, so a default counts as left out. */
   @Override
   protected Value record(DictValue record, Fields fields, Place at) {
-    List<String> all = new ArrayList<>();
+    List<String> all = new ArrayList<>(record.entries().size());
     record.entries().forEach((name, part) -> {
       Field field = fields.findEver(name);
       Value text = visit(part, typeOfPart(fields, name), at);
@@ -135,18 +139,24 @@ public final class Canonical extends Walk {
       }
     });
     all.sort(null);
-    return Value.of("{" + String.join("", all) + "}");
+    StringJoiner joined = new StringJoiner("", "{", "}");
+    all.forEach(joined::add);
+    return Value.of(joined.toString());
   }
 
   /** Returns null if the field has no default. That of a recursive type may contain the field again. */
   private Value ofAbsent(Field field) {
     Value absent = field.omitted() != null ? field.omitted() : field.absent() == null && isLoose ? Value.none()
         : field.absent();
-    if (absent != null && !defaults.containsKey(field)) {
+    if (absent == null) {
+      return null;
+    }
+    defaults = defaults == null ? new IdentityHashMap<>(2) : defaults;
+    if (!defaults.containsKey(field)) {
       defaults.put(field, null);
       defaults.put(field, of(absent, field.type()));
     }
-    return absent == null ? null : defaults.get(field);
+    return defaults.get(field);
   }
 
   @Override

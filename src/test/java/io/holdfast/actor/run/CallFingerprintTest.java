@@ -11,6 +11,8 @@ import io.holdfast.value.PythonLiteral;
 import io.holdfast.value.Value;
 import io.holdfast.value.ValueJson;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,40 @@ class CallFingerprintTest {
     String before = CallFingerprint.of("add", Arguments.of(ValueJson.fromText(sent)), Fields.UNKNOWN);
     assertThat(CallFingerprint.match(before, of(sent))).isTrue();
     assertThat(CallFingerprint.match(before, of("[{\"sku\": \"tea\"}, [1]]"))).isFalse();
+  }
+
+  /** The expected number is what version 0.6 computes. */
+  @Test
+  void randomCallsAndKeysHaveTheHashesThatJournalsHaveStored() {
+    Fields typed = TypeParser.parse((DictValue) ValueJson.fromText("""
+        {"type": "object", "properties": {"to": {"type": "string"}, "cents": {"type": "integer", "default": 100},
+          "tags": {"type": "string", "format": "decimal"}}}""")).fields();
+    Random random = new Random(1);
+    StringBuilder all = new StringBuilder();
+    for (int i = 0; i < 2_000; i++) {
+      Value[] values = Stream.generate(() -> random.nextInt(9) == 0 ? null : anyValue(random))
+          .limit(1 + random.nextInt(4)).toArray(Value[]::new);
+      Arguments given = i % 4 == 0 ? Arguments.mixed(new String[] {"tags"}, values) : Arguments.positional(values);
+      Stream.of(typed, PARAMETERS, Fields.UNKNOWN).forEach(each -> all.append(CallFingerprint.of("add", given, each)));
+      all.append(CallFingerprint.idAtTombstone(anyText(random), "k".repeat(i % 600)));
+    }
+    assertThat(all.toString().hashCode()).isEqualTo(273_765_001);
+  }
+
+  private static Value anyValue(Random random) {
+    return switch (random.nextInt(9)) {
+      case 0 -> Value.list(anyValue(random), anyValue(random));
+      case 1 -> DictValue.of(anyText(random), anyValue(random), "count", random.nextInt(3));
+      case 2 -> Value.list();
+      case 3 -> Value.none();
+      case 4 -> Value.of(random.nextInt(9) / 2.0);
+      case 5, 6 -> Value.of(random.nextInt(-8, 8) * 25L);
+      default -> Value.of(anyText(random));
+    };
+  }
+
+  private static String anyText(Random random) {
+    return List.of("", "sku", "10.50", "a\"b\\", "é", "\ud800", "😀", "x".repeat(480)).get(random.nextInt(8));
   }
 
   @Test
