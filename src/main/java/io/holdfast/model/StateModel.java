@@ -230,7 +230,8 @@ public final class StateModel {
   /** A state as the journal gets it. One thread uses it at a time. */
   public static final class Written {
     private final DictValue parts;
-    private final byte[] json; // to compare states: 1 and 1.0 are equal values, but different states
+    /** To compare states: 1 and 1.0 are equal values, but different states. Null if {@link StateJson#isBrief}. */
+    private final byte[] json;
     private final SortedParts sorted;
     private final Map<Value, SortedParts.Sorting> sortings; // by the identity of the parts
     private Object state;
@@ -269,7 +270,8 @@ public final class StateModel {
 
     /** As {@link #isSameAs}, whichever maps and sets are sorted. */
     public boolean hasSameParts(Written other) {
-      return other != null && Arrays.equals(json, other.json);
+      return other != null && (json == null || other.json == null ? StateJson.isSurelySame(parts, other.parts)
+          : Arrays.equals(json, other.json));
     }
   }
 
@@ -374,7 +376,7 @@ public final class StateModel {
         : new SortedParts.Noted(shape.toValue(state), SortedParts.NONE, Map.of());
     if (noted.value() instanceof DictValue parts) {
       return new Written(state, parts, noted.sorted(), noted.sortings(),
-          StateJson.encode(parts, DEPTH_IN_FACT, mayShareLists ? null : earlier));
+          StateJson.isBrief(parts) ? null : StateJson.encode(parts, DEPTH_IN_FACT, mayShareLists ? null : earlier));
     }
     throw new IllegalStateException("its annotations write it as one value, and a state is a dict. Remove them");
   }
@@ -393,7 +395,7 @@ public final class StateModel {
 
   /** @throws HoldfastException when the state is too large, unreadable, or of a strict class and would not come back */
   public Written requireStorable(Written state) {
-    int bytes = state.json.length + DEPTH_IN_FACT * "[]".length();
+    int bytes = state.json == null ? 0 : state.json.length + DEPTH_IN_FACT * "[]".length();
     if (bytes > MOST_BYTES) {
       throw new TooLarge("the state of " + type.getName() + " has " + bytes + " bytes as JSON, and the "
           + "limit is " + MOST_BYTES + "; keep less in one object, and large data in "
@@ -486,7 +488,8 @@ public final class StateModel {
 
   /** Returns the components at the top of a stored state of this version that the class has under no name. */
   public Map<Value, Value> unknownComponents(DictValue parts, List<ClassSchema> known) {
-    if (!schema.isRecord() || schema.fields().names().containsAll(parts.entries().keySet())) {
+    if (!schema.isRecord() || schema.fields().areExactlyIn(parts)
+        || schema.fields().names().containsAll(parts.entries().keySet())) {
       return Map.of();
     }
     DictValue renamed = (DictValue) reader(ReadFor.COMPLETION, known).read(parts, schema);

@@ -142,6 +142,25 @@ public final class Fields implements Type {
     return Collections.unmodifiableSet(byName.keySet());
   }
 
+  /** Whether the record has each field under its stored name, and nothing else. */
+  public boolean areExactlyIn(DictValue record) {
+    boolean fits = record.entries().size() == all.size();
+    for (int i = 0; fits && i < all.size(); i++) {
+      fits = record.entries().containsKey(all.get(i).name);
+    }
+    return fits;
+  }
+
+  /** Whether each field {@linkplain Type#isLeaf is a leaf}. */
+  boolean areLeaves() {
+    for (int i = 0; i < all.size(); i++) {
+      if (!all.get(i).type.isLeaf()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Returns the field with this stored name, or null. */
   public Field get(Value name) {
     return byName.get(name);

@@ -51,6 +51,10 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
 
   /** The function gets each collection and its copy, and returns the copy. */
   public Value read(Value value, Type type, BinaryOperator<Value> copied) {
+    if (type.core() instanceof Fields fields && value instanceof DictValue record && fields.areLeaves()
+        && fields.areExactlyIn(record)) {
+      return value;
+    }
     Resolver resolver = new Resolver(purpose, versions, copied);
     Value read = resolver.visit(value, type, null);
     if (!purpose.refusesNothing()) {
@@ -105,8 +109,11 @@ public record ReadPolicy(ReadFor purpose, Strictness strictness, Supplier<List<T
         }
       }
     }
-    resolver.unchecked.stream().filter(each -> operation != null && each.unknown().size() + each.unused().size() > 0)
-        .forEach(each -> adviseOfUnused(each, each.unused().isEmpty() ? each.unknown() : each.unused(), operation));
+    for (Misfit each : resolver.unchecked) {
+      if (operation != null && each.unknown().size() + each.unused().size() > 0) {
+        adviseOfUnused(each, each.unused().isEmpty() ? each.unknown() : each.unused(), operation);
+      }
+    }
   }
 
   private void judgeNames(Misfit misfit) {

@@ -101,7 +101,7 @@ final class Resolver extends Walk {
 
   @Override
   protected DictValue record(DictValue stored, Fields fields, Place at) {
-    if (stored.entries().size() != fields.all().size() || !stored.entries().keySet().containsAll(fields.names())) {
+    if (!fields.areExactlyIn(stored)) {
       Map<Value, Value> read = new LinkedHashMap<>();
       misfits.add(match(stored, fields, at, read));
       return new DictValue(read);

@@ -11,6 +11,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class StateJson {
+  private static final int MOST_BRIEF_PARTS = 32;
+  private static final int LONGEST_BRIEF_TEXT = 64;
+
   final byte[] bytes;
   final long weight;
   private final int depth; // with so many values around it, it is known to stay within the limit on nesting
@@ -19,6 +22,25 @@ public final class StateJson {
     this.bytes = bytes;
     this.depth = depth;
     weight = Weight.of(dict, Long.MAX_VALUE);
+  }
+
+  /**
+   * Whether the state is a record of a few whole numbers, flags, nulls and short texts. Such a state needs no JSON
+   * before the journal writes it: it is within all limits, and {@link #isSurelySame} never misses its equal.
+   */
+  public static boolean isBrief(DictValue state) {
+    return state.entries() instanceof RecordEntries entries && entries.size() <= MOST_BRIEF_PARTS
+        && areBrief(entries.names) && areBrief(entries.parts);
+  }
+
+  private static boolean areBrief(Value[] parts) {
+    for (Value part : parts) {
+      if (!(part instanceof IntValue || part instanceof BoolValue || part == NoneValue.NONE
+          || part instanceof StringValue text && text.value().length() <= LONGEST_BRIEF_TEXT)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -50,7 +72,7 @@ public final class StateJson {
   }
 
   /** Returns true only if the two have the same JSON. Unlike {@code equals}, it sees order, and tells 1 from 1.0. */
-  static boolean isSurelySame(Value one, Value other) {
+  public static boolean isSurelySame(Value one, Value other) {
     if (one == other) {
       return true;
     } else if (one.getClass() != other.getClass()) {
