@@ -32,7 +32,7 @@ public final class ActorAccess {
       made.vertx = vertx; // the factory may have made it earlier
       return made;
     } finally {
-      FOR_CONSTRUCTOR.remove();
+      FOR_CONSTRUCTOR.set(null); // after remove(), each load would make a weak reference, and clear it
     }
   }
 

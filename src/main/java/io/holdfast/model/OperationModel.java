@@ -491,13 +491,18 @@ public final class OperationModel {
   /** The same arguments in one value, as {@link Arguments#of} takes it: by position, or by name if one is left out. */
   public Value inOneValue(Arguments arguments) {
     List<Value> list = new ArrayList<>(arguments.size());
+    for (int i = 0; i < arguments.size(); i++) {
+      list.add(arguments.value(i));
+    }
+    if (!list.contains(null)) {
+      return new ListValue(list);
+    }
     Map<Value, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < arguments.size(); i++) {
       if (arguments.value(i) != null) {
-        list.add(arguments.value(i));
         named.put(new StringValue(parameters().get(i).name()), arguments.value(i));
       }
     }
-    return list.size() == arguments.size() ? new ListValue(list) : new DictValue(named);
+    return new DictValue(named);
   }
 }

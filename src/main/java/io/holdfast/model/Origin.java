@@ -39,7 +39,7 @@ public record Origin(String object, long incarnation, long number, Origin before
 
   /** From now on, this is {@link #current} on that duplicate of a context. */
   public void mark(ContextInternal duplicate) {
-    ContextInternal.LOCAL_MAP.get(duplicate, ConcurrentHashMap::new).put(Origin.class, this);
+    ContextInternal.LOCAL_MAP.get(duplicate, () -> new ConcurrentHashMap<>(2)).put(Origin.class, this);
   }
 
   /**

@@ -43,7 +43,7 @@ final class SessionNotes {
   /** A call of this caller made a fact. */
   void madeFact(Caller caller) {
     if (durable && caller.session() != null) {
-      note(new Progress(caller.session(), caller.floor(), caller.open()));
+      note(caller);
     }
   }
 
@@ -57,7 +57,7 @@ final class SessionNotes {
   /** The call of this caller must get the same answer when it is repeated. */
   void answered(Caller caller, Value result, HoldfastException failure, Removed removed) {
     if (durable) {
-      note(new Progress(caller.session(), caller.floor(), caller.open()));
+      note(caller);
       add(new Answer(caller.session(), caller.callId(), result, failure, removed));
     }
   }
@@ -73,6 +73,14 @@ final class SessionNotes {
   private void add(Answer answer) {
     answers = answers.isEmpty() ? new ArrayList<>(1) : answers;
     answers.add(answer);
+  }
+
+  /** A call is noted for each of its facts, and for its answer. */
+  private void note(Caller caller) {
+    Progress last = sessions.isEmpty() ? null : sessions.get(sessions.size() - 1);
+    if (last == null || last.floor() < caller.floor() || !last.session().equals(caller.session())) {
+      note(new Progress(caller.session(), caller.floor(), caller.open()));
+    }
   }
 
   private void note(Progress latest) {

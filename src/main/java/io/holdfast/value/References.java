@@ -13,11 +13,13 @@ public final class References {
 
   /** Passes every reference in the value to {@code found}; a reference that occurs twice may be passed twice. */
   public static void in(Value value, Consumer<RefValue> found) {
-    Deque<Value> left = new ArrayDeque<>();
-    left.push(value);
-    Consumer<Value> push = left::push;
-    while (!left.isEmpty()) {
-      Value next = left.pop();
+    Deque<Value> left = new ArrayDeque<>(0);
+    Consumer<Value> push = part -> {
+      if (!(part instanceof StringValue || part instanceof IntValue)) {
+        left.push(part);
+      }
+    };
+    for (Value next = value; next != null; next = left.poll()) {
       if (next instanceof RefValue reference) {
         found.accept(reference);
       } else {

@@ -25,6 +25,7 @@ import io.holdfast.value.Value;
 import io.holdfast.value.Weight;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +62,9 @@ public final class Effects {
   private EntryEffects entries; // null unless the operation may use some
   private List<ActorFact> ofEntries; // null until they are needed
   private final List<Outgoing> messages = new ArrayList<>(0);
-  private final Map<String, Boolean> endedTasks = new LinkedHashMap<>(0); // by name; false if only replaced
-  private final Map<String, ReminderSet> reminders = new LinkedHashMap<>(4); // null for one that ends
+  // Most operations need neither of these maps, so the first entry makes them.
+  private Map<String, Boolean> endedTasks = Collections.emptyMap(); // by name; false if only replaced
+  private Map<String, ReminderSet> reminders = Collections.emptyMap(); // null for one that ends
 
   public Effects(ActorSite home) {
     this.home = home;
@@ -87,14 +89,14 @@ public final class Effects {
 
   /** The operation has this result. Completes with it, on any thread, when the {@link #facts} can be made. */
   public <T> Future<T> settle(T result) {
-    Future<T> settled = entries == null ? Future.succeededFuture(result) : entries.settle().map(known -> result);
+    Future<T> settled = entries == null ? Future.succeededFuture(result) : entries.settle().map(result);
     // The messages of a large outbox must not come faster than the disk takes them. If it fails, no actor may grow.
     return !data.hasStubs() ? settled : settled.compose(known -> home.entries().room().otherwiseEmpty().map(result));
   }
 
   public void delete() {
     isDeleted = true;
-    reminders.clear();
+    reminders = Collections.emptyMap();
     messages.forEach(Outgoing::drop);
     if (entries != null) {
       entries.delete();
@@ -148,6 +150,7 @@ public final class Effects {
     if (endedTasks.containsKey(name)) { // each that has a name was noted there
       messages.removeIf(outgoing -> outgoing.name().equals(name));
     }
+    endedTasks = endedTasks.isEmpty() ? new LinkedHashMap<>() : endedTasks;
     endedTasks.merge(name, isCancelled, Boolean::logicalOr);
   }
 
@@ -182,8 +185,13 @@ public final class Effects {
     } else if (atMs > LATEST_MS) {
       throw new BadArguments("the reminder '" + name + "' would come after the year 2286; check the unit of its time");
     }
-    reminders.put(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), argsOf(call)), call,
+    setReminder(name, storable(new ReminderSet(name, Math.max(0, atMs), everyMs, call.op(), argsOf(call)), call,
         MOST_CALL_BYTES));
+  }
+
+  private void setReminder(String name, ReminderSet next) {
+    reminders = reminders.isEmpty() ? new LinkedHashMap<>(4) : reminders;
+    reminders.put(name, next);
   }
 
   /** Null if there is none. */
@@ -196,12 +204,12 @@ public final class Effects {
   }
 
   public void cancelReminder(String name) {
-    reminders.put(name, null);
+    setReminder(name, null);
   }
 
   /** The reminder has come. The operation that it calls may set it anew. */
   public void came(ReminderSet due, long nowMs) {
-    reminders.put(due.name(), next(due, nowMs));
+    setReminder(due.name(), next(due, nowMs));
   }
 
   /** The reminder after it has come; null if it comes once. */
@@ -245,11 +253,12 @@ public final class Effects {
 
   /** The messages among them have no numbers yet. Throws if there would be too many reminders or entries. */
   public List<ActorFact> facts() {
-    List<ActorFact> facts = new ArrayList<>(1 + messages.size() + reminders.size());
+    boolean needsState = needsStateForEntries();
+    List<ActorFact> facts = new ArrayList<>(1 + ofEntries.size() + messages.size() + reminders.size());
     if (isDeleted && (data.state() != null || !data.reminders().isEmpty() || data.outcomes().areAwaited())) {
       facts.add(new Deleted());
     }
-    if (needsStateForEntries() && toStore == null) {
+    if (needsState && toStore == null) {
       throw new BadArguments("changed entries need a stored state of the same version; correct the worker");
     } else if (toStore != null) {
       facts.add(toStore);
@@ -273,15 +282,18 @@ public final class Effects {
           + "together, not " + count + " of " + bytes + "; cancel some, or keep the times in the state and set one "
           + "reminder for the earliest");
     }
-    endedTasks.forEach((name, isCancelled) -> {
-      for (OutcomeExpected stored : data.outcomes().named(name)) {
+    for (Map.Entry<String, Boolean> ended : endedTasks.entrySet()) {
+      boolean isCancelled = ended.getValue();
+      for (OutcomeExpected stored : data.outcomes().named(ended.getKey())) {
         if (isCancelled || !stored.dropped()) { // a task that has not ended; else its outcome, or its failure
           facts.add(stored.task().isPresent() && data.message(stored.number()) != null
               ? new MessageDelivered(stored.number(), Optional.of("its actor has cancelled it")) : stored.cancel());
         }
       }
-    });
-    messages.forEach(outgoing -> outgoing.addTo(facts));
+    }
+    for (Outgoing outgoing : messages) {
+      outgoing.addTo(facts);
+    }
     return facts;
   }
 

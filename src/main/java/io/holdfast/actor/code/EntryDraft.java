@@ -12,11 +12,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus;
@@ -69,7 +67,7 @@ public final class EntryDraft {
   private Boolean hasTextKeys; // null until the first key
   private final NavigableMap<byte[], Slot> slots = new TreeMap<>(EntryBytes.ORDER);
   private final NavigableMap<byte[], Slot> changed = new TreeMap<>(EntryBytes.ORDER);
-  private final Set<Slot> unknown = new LinkedHashSet<>(); // changed without a look at the store
+  private final List<Slot> unknown = new ArrayList<>(1); // changed before a look at the store; some may have had it
   private long moreEntries; // as if the store had none of those
   private long changedBytes;
 
@@ -111,7 +109,6 @@ public final class EntryDraft {
     moreEntries -= slot.moreEntries();
     slot.storedBytes = storedBytes;
     moreEntries += slot.moreEntries();
-    unknown.remove(slot);
   }
 
   /** @param value null to remove the entry */
@@ -121,8 +118,7 @@ public final class EntryDraft {
     slot.written = written;
     slot.value = value;
     moreEntries += slot.moreEntries();
-    changed.put(slot.key, slot);
-    if (slot.storedBytes == UNKNOWN && stored != null) {
+    if (changed.put(slot.key, slot) == null && slot.storedBytes == UNKNOWN && stored != null) {
       unknown.add(slot);
     }
   }
@@ -141,6 +137,7 @@ public final class EntryDraft {
   }
 
   List<Slot> unknown() {
+    unknown.removeIf(slot -> slot.storedBytes != UNKNOWN);
     return List.copyOf(unknown);
   }
 
@@ -165,7 +162,7 @@ public final class EntryDraft {
   /** No slot may be {@link #unknown}. */
   void addFacts(List<ActorFact> facts, long version, LongSupplier newSpace, boolean notesVersions) {
     List<Value> removed = new ArrayList<>();
-    List<List<Value>> put = new ArrayList<>();
+    List<List<Value>> put = new ArrayList<>(changed.size());
     long bytes = stored == null ? 0 : stored.bytes();
     for (Slot slot : changed.values()) {
       bytes += EntryBytes.weigh(slot.key, slot.written) - Math.max(0, slot.storedBytes);

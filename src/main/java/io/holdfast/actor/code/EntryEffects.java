@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -50,7 +49,7 @@ public final class EntryEffects {
   static final int MOST_WATCHED_BYTES = 16 << 20;
   private static final int AROUND_WATCHED = 32;
   private static final Object REMOVAL = new Object();
-  private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{Nd}_-]{1,100}");
+  private static final int LONGEST_NAME = 100;
 
   private final ActorSite home;
   private final EntryStore store;
@@ -82,7 +81,13 @@ public final class EntryEffects {
   }
 
   static boolean isName(String name) {
-    return NAME.matcher(name).matches();
+    for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
+      int next = name.codePointAt(i);
+      if (!Character.isLetterOrDigit(next) && next != '_' && next != '-') {
+        return false;
+      }
+    }
+    return !name.isEmpty() && name.codePointCount(0, name.length()) <= LONGEST_NAME;
   }
 
   static String badName(String name) {
@@ -93,10 +98,16 @@ public final class EntryEffects {
   private EntryDraft draft(String name) {
     if (isSettled) {
       throw home.late();
-    } else if (!drafts.containsKey(name) && stored(name) == null && !isName(name)) {
-      throw new BadArguments(badName(name));
     }
-    return drafts.computeIfAbsent(name, first -> new EntryDraft(name, stored(name), false));
+    EntryDraft draft = drafts.get(name);
+    if (draft == null) {
+      draft = new EntryDraft(name, stored(name), false);
+      if (draft.stored == null && !isName(name)) {
+        throw new BadArguments(badName(name));
+      }
+      drafts.put(name, draft);
+    }
+    return draft;
   }
 
   private EntriesCounted stored(String name) {
@@ -256,7 +267,9 @@ public final class EntryEffects {
       return Future.succeededFuture(0L);
     }
     List<byte[]> keys = new ArrayList<>(unknown.size());
-    unknown.forEach(slot -> keys.add(slot.key));
+    for (int i = 0; i < unknown.size(); i++) {
+      keys.add(unknown.get(i).key);
+    }
     return store.find(space(draft), keys, EntryBytes::weigh).map(sizes -> {
       long found = 0;
       synchronized (this) {
@@ -351,10 +364,14 @@ public final class EntryEffects {
       }
       if (draft.changes() > 0) {
         Future<Long> found = lookUp(draft);
-        known = known.compose(earlier -> found);
+        known = known.succeeded() ? found : known.compose(earlier -> found);
       }
     }
-    return known.compose(all -> takesRoom() ? store.room() : Future.succeededFuture(), this::unreadable);
+    return known.succeeded() ? room() : known.compose(all -> room(), this::unreadable);
+  }
+
+  private Future<Void> room() {
+    return takesRoom() ? store.room() : Future.succeededFuture();
   }
 
   private synchronized boolean takesRoom() {
@@ -393,7 +410,7 @@ public final class EntryEffects {
     if (drafts.isEmpty()) {
       return List.of();
     }
-    List<ActorFact> facts = new ArrayList<>();
+    List<ActorFact> facts = new ArrayList<>(2 * drafts.size());
     int names = isDeleted ? 0 : home.data().entries().size();
     for (EntryDraft draft : drafts.values()) {
       draft.addFacts(facts, storedVersion, home::newToken,

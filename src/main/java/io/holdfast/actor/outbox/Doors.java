@@ -33,7 +33,8 @@ final class Doors<T> {
   }
 
   Door of(String operation) {
-    return byOperation.computeIfAbsent(operation, Door::new);
+    Door door = byOperation.get(operation);
+    return door != null ? door : byOperation.computeIfAbsent(operation, Door::new);
   }
 
   /** Takes the earliest that may leave; null if there is none. */

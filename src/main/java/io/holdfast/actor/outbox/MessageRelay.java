@@ -285,7 +285,8 @@ public final class MessageRelay {
 
   /** Null if there is none. */
   private Lane laneOf(OutboxOwner sender, String target) {
-    return targets.containsKey(target) ? targets.get(target).lanes.get(sender) : null;
+    Target known = targets.get(target);
+    return known == null ? null : known.lanes.get(sender);
   }
 
   /** Removes messages of a lane, and then what has none left. */

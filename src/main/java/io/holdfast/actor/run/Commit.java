@@ -167,8 +167,8 @@ final class Commit {
   /** Comes before the facts, so that no snapshot has a change whose time is later than its own end. */
   private void stamp(List<ActorFact> facts) {
     boolean changesData = false;
-    for (ActorFact fact : facts) {
-      changesData |= isOfData(fact);
+    for (int i = 0; i < facts.size() && !changesData; i++) {
+      changesData = isOfData(facts.get(i));
     }
     if (operation != null && !operation.equals(Refusal.NOTICE)) {
       home.object().stampTurn(home.stamp(changesData ? operation : TurnStamp.NO_DATA + operation, call.author()));

@@ -67,7 +67,11 @@ final class ErasedKeys {
 
   /** Call this in a turn of the actor. Completes on any thread, and at once if its type has no tombstone. */
   Future<Optional<FirstAnswer>> find(LoadedActor actor, String id, long wallMs) {
-    Future<Boolean> mayHave = actor.lacksTombstone ? Future.succeededFuture(false) : hasAny(actor.cell.counts.type);
+    Future<Boolean> mayHave = actor.lacksTombstone ? null : hasAny(actor.cell.counts.type);
+    if (mayHave == null || Boolean.FALSE.equals(mayHave.result())) {
+      actor.lacksTombstone = true;
+      return Future.succeededFuture(Optional.empty());
+    }
     return mayHave.compose(may -> !may ? Future.<Optional<FirstAnswer>>succeededFuture()
         : withTombstone(actor.name(), false, tombstone -> tombstone.data().answers().find(
             CallFingerprint.idAtTombstone(actor.name(), id), wallMs, tombstone.incarnation(), tombstone.entries())))

@@ -59,8 +59,11 @@ public final class ParameterNames {
   public static Value attach(Value args, List<String> names) {
     List<Value> items = itemsOf(args);
     if (items != null && !names.isEmpty()) {
-      List<Value> all = new ArrayList<>(items);
-      all.add(new DictValue(Map.of(KEY, new ListValue(names.stream().map(Value::of).toList()))));
+      List<Value> texts = new ArrayList<>(names.size());
+      names.forEach(name -> texts.add(Value.of(name)));
+      List<Value> all = new ArrayList<>(items.size() + 1);
+      all.addAll(items);
+      all.add(new DictValue(Map.of(KEY, new ListValue(texts))));
       return withItems(args, all);
     } else if (strip(args) != args) {
       throw new BadArguments("the last argument is a dict whose only key is " + KEY + ", which Holdfast reserves; "
