@@ -12,10 +12,9 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
- * The first minute of three new hosts: their start, one change at a time against etcd, and a host that comes back.
+ * The first minute of three new hosts: their start, one change at a time, and a host that comes back.
  *
  * <pre>java … io.holdfast.bench.NewCluster ROUNDS MILLIS_A_ROUND DIRECTORY</pre>
  */
@@ -29,15 +28,8 @@ public final class NewCluster {
     long millis = Long.parseLong(arguments[1]);
     Path directory = Path.of(arguments[2]);
     Vertx vertx = Vertx.vertx();
-    Optional<Etcd> etcd = Etcd.start(vertx, directory);
     try {
       warmClient(vertx, directory, millis);
-      if (etcd.isPresent()) {
-        ThreeHosts.rate(etcd.get()::put, 16, millis);
-      } else {
-        System.out.println("etcd: not measured, it is not installed");
-      }
-      puts(etcd, millis);
       for (Build build : Build.all()) {
         try (ClusterOfHosts cluster = ThreeHosts.of(build, ThreeHosts.HEAP_MB, directory)) {
           start(build.name() + ", three new hosts", cluster, cluster.hosts());
@@ -48,10 +40,8 @@ public final class NewCluster {
           follower.stop();
           start(build.name() + ", a host that comes back", cluster, List.of(follower));
         }
-        puts(etcd, millis);
       }
     } finally {
-      etcd.ifPresent(Etcd::close);
       await(vertx.close(), "the end of Vert.x");
     }
   }
@@ -74,14 +64,6 @@ public final class NewCluster {
     cluster.startAll();
     System.out.printf(Locale.ROOT, "%s: READY after %.1f s, with %.1f s of processor time each%n", what,
         (System.nanoTime() - began) / 1e9, ThreeHosts.used(starting).toMillis() / 1e3 / starting.size());
-  }
-
-  /** Before and after the hosts run: their compilers would slow etcd down. */
-  private static void puts(Optional<Etcd> etcd, long millis) throws InterruptedException {
-    if (etcd.isPresent()) {
-      System.out.printf(Locale.ROOT, "etcd, one change at a time: %.2f ms%n",
-          1e3 / ThreeHosts.rate(etcd.get()::put, 1, millis));
-    }
   }
 
   private static void changes(SharedCounter counter, int rounds, long millis) throws InterruptedException {

@@ -35,7 +35,7 @@ final class Callers {
     Callers callers = new Callers(keeper, count);
     keeper.run(() -> {
       for (int i = 0; i < count; i++) {
-        callers.call(i % Keeper.TARGETS);
+        callers.call();
       }
     });
     boolean never = callers.under.await(Math.max(1, millis / 4), TimeUnit.MILLISECONDS);
@@ -56,9 +56,9 @@ final class Callers {
     return new Result(measured * 1e9 / nanos, callers.latencies, callers.answers.sum());
   }
 
-  private void call(int target) {
+  private void call() {
     long asked = System.nanoTime();
-    keeper.keep(target, () -> {
+    keeper.keep(() -> {
       answers.increment();
       if (measuring) {
         latencies.recordValue(System.nanoTime() - asked);
@@ -66,7 +66,7 @@ final class Callers {
       if (stopping) {
         under.countDown();
       } else {
-        call(target);
+        call();
       }
     });
   }

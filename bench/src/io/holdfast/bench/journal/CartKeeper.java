@@ -86,7 +86,7 @@ public final class CartKeeper implements Keeper {
     }
   }
 
-  private final Vertx vertx = HostKeeper.vertx();
+  private final Vertx vertx = Embedded.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final Host host;
   private final List<Cart> carts;
@@ -94,9 +94,9 @@ public final class CartKeeper implements Keeper {
   private int calls;
 
   CartKeeper(Path directory) {
-    host = HostKeeper.durable(vertx, new JournalOptions(directory));
-    HostKeeper.join(vertx.deployVerticle(Actors.of(CartActor.class)));
-    SharedObjects objects = HostKeeper.join(SharedObjects.connect(vertx));
+    host = Embedded.durable(vertx, new JournalOptions(directory));
+    Embedded.join(vertx.deployVerticle(Actors.of(CartActor.class)));
+    SharedObjects objects = Embedded.join(SharedObjects.connect(vertx));
     carts = IntStream.range(0, CartWork.MOST_CARTS).mapToObj(key -> objects.actor(Cart.class, "" + key)).toList();
   }
 
@@ -111,7 +111,7 @@ public final class CartKeeper implements Keeper {
   }
 
   @Override
-  public void keep(int ignored, Runnable kept) {
+  public void keep(Runnable kept) {
     Cart cart = carts.get(++calls % work.carts());
     Future<Long> call = switch (work.kind()) {
       case NUMBER -> cart.count();
@@ -135,7 +135,7 @@ public final class CartKeeper implements Keeper {
 
   @Override
   public void close() {
-    HostKeeper.join(host.stop());
-    HostKeeper.join(vertx.close());
+    Embedded.join(host.stop());
+    Embedded.join(vertx.close());
   }
 }

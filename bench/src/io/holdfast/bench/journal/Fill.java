@@ -28,7 +28,7 @@ final class Fill {
         fill.next(context);
       }
     });
-    HostKeeper.join(fill.done.future());
+    Embedded.join(fill.done.future());
   }
 
   private void next(Context context) {

@@ -2,15 +2,12 @@ package io.holdfast.bench.journal;
 
 /** Something that keeps records on the disk for callers: what is measured, and what it is measured against. */
 interface Keeper {
-  /** What calls work on: so many objects, or logs that records are spread over as objects are. */
-  int TARGETS = 64;
-
   /**
-   * Keeps one more record of that target.
+   * Keeps one more record.
    *
    * @param kept runs when it is on the disk
    */
-  void keep(int target, Runnable kept);
+  void keep(Runnable kept);
 
   /** Sets up the work of the next rounds, if the keeper has several kinds. */
   default void prepare(String work) {

@@ -1,6 +1,5 @@
 package io.holdfast.bench.journal;
 
-import io.holdfast.journal.JournalOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -43,7 +42,7 @@ final class KeeperProcess implements AutoCloseable {
     return new KeeperProcess(name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
   }
 
-  static List<String> java(String classpath, String options) {
+  private static List<String> java(String classpath, String options) {
     List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"),
         "-Dio.netty.jfr.enabled=false"));
     command.addAll(List.of(options.trim().split(" +")));
@@ -94,8 +93,7 @@ final class KeeperProcess implements AutoCloseable {
   }
 
   /**
-   * Is told {@code host DIRECTORY}, {@code ratis DIRECTORY GROUPS BYTES RECORDS}, {@code file DIRECTORY BYTES},
-   * {@code actors|senders|counters DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
+   * Is told {@code actors|senders|counters DIRECTORY COUNT}, {@code pekko DIRECTORY COUNT FSYNC}, or
    * {@code carts|pekko-carts DIRECTORY}.
    */
   public static void main(String[] arguments) throws Exception {
@@ -106,15 +104,12 @@ final class KeeperProcess implements AutoCloseable {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
     Path directory = Files.createDirectories(Path.of(arguments[1]));
     Keeper keeper = switch (arguments[0]) {
-      case "host" -> HostKeeper.open(new JournalOptions(directory));
-      case "ratis" -> new RatisKeeper(directory, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]),
-          Integer.parseInt(arguments[4]));
       case "actors", "senders", "keys", "counters" ->
           new TallyKeeper(arguments[0], directory, Integer.parseInt(arguments[2]));
       case "pekko" -> new PekkoKeeper(directory, Integer.parseInt(arguments[2]), Boolean.parseBoolean(arguments[3]));
       case "carts" -> new CartKeeper(directory);
       case "pekko-carts" -> new PekkoCartKeeper(directory);
-      default -> new FileKeeper(directory.resolve("log"), Integer.parseInt(arguments[2]));
+      default -> throw new IllegalArgumentException("no keeper is called " + arguments[0]);
     };
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
     for (String line = in.readLine(); line != null; line = in.readLine()) {

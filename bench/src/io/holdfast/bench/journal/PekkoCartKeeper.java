@@ -26,7 +26,7 @@ final class PekkoCartKeeper implements Keeper {
   }
 
   @Override
-  public void keep(int ignored, Runnable kept) {
+  public void keep(Runnable kept) {
     int cart = calls.getAndIncrement() % work.carts();
     Supplier<byte[]> change = () -> {
       CartState before = states[cart];

@@ -23,7 +23,7 @@ final class PekkoKeeper implements Keeper {
   }
 
   @Override
-  public void keep(int ignored, Runnable kept) {
+  public void keep(Runnable kept) {
     tallies.accept(kept, calls.getAndIncrement() % count);
   }
 

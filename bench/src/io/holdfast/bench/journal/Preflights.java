@@ -35,9 +35,9 @@ public final class Preflights {
   public static void main(String[] arguments) throws Exception {
     int count = Integer.parseInt(arguments[0]);
     Path data = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[1])), "preflight");
-    Vertx vertx = HostKeeper.vertx();
+    Vertx vertx = Embedded.vertx();
     try {
-      Host host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
+      Host host = Embedded.durable(vertx, new JournalOptions(data.resolve("journal")));
       String key = UUID.randomUUID().toString();
       Bridge bridge = Bridge.start(host,
           new BridgeOptions(key.getBytes(StandardCharsets.UTF_8)).setAddress("127.0.0.1", 0)).await();

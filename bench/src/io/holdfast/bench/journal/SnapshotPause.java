@@ -54,7 +54,7 @@ public final class SnapshotPause {
     public void run() {
       while (!stopping) {
         long asked = System.nanoTime();
-        HostKeeper.join(call.get());
+        Embedded.join(call.get());
         synchronized (this) {
           waits.recordValue(System.nanoTime() - asked);
         }
@@ -73,20 +73,20 @@ public final class SnapshotPause {
   public static void main(String[] arguments) throws Exception {
     int dicts = (int) (Long.parseLong(arguments[0]) * 1_000_000 / ENTRIES / VALUE);
     Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[1])), "pause");
-    Vertx vertx = HostKeeper.vertx();
-    Host host = HostKeeper.durable(vertx, new JournalOptions(directory.resolve("journal"))
+    Vertx vertx = Embedded.vertx();
+    Host host = Embedded.durable(vertx, new JournalOptions(directory.resolve("journal"))
         .setSnapshotBytes(1L << 40).setSnapshotRecords(2L * dicts + ROOM));
     try {
       measure(vertx, dicts, directory);
     } finally {
-      HostKeeper.join(host.stop());
-      HostKeeper.join(vertx.close());
+      Embedded.join(host.stop());
+      Embedded.join(vertx.close());
       LogDirectory.delete(directory);
     }
   }
 
   private static void measure(Vertx vertx, int dicts, Path directory) throws Exception {
-    SharedObjects objects = HostKeeper.join(SharedObjects.connect(vertx));
+    SharedObjects objects = Embedded.join(SharedObjects.connect(vertx));
     String text = "x".repeat(VALUE - 10);
     Fill.run(vertx, dicts, LOADERS, number -> {
       SharedDict<String, String> dict = objects.dict("dict-" + number, String.class, String.class);

@@ -92,9 +92,9 @@ public final class StateMigrations {
 
   private static void measure(Path directory, int actors, int entries) throws IOException {
     Path data = Files.createTempDirectory(directory, "migrations");
-    Vertx vertx = HostKeeper.vertx();
+    Vertx vertx = Embedded.vertx();
     try {
-      Host host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
+      Host host = Embedded.durable(vertx, new JournalOptions(data.resolve("journal")));
       String key = UUID.randomUUID().toString();
       Bridge bridge = Bridge.start(host,
           new BridgeOptions(key.getBytes(StandardCharsets.UTF_8)).setAddress("127.0.0.1", 0)).await();
@@ -124,7 +124,7 @@ public final class StateMigrations {
           (cpuNanos() - cpuBefore) / 1e3 / (actors + entries));
       objects.close().eventually(bridge::stop).eventually(host::stop).await();
     } finally {
-      HostKeeper.join(vertx.close());
+      Embedded.join(vertx.close());
       LogDirectory.delete(data);
     }
   }

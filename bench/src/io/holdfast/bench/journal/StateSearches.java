@@ -35,7 +35,7 @@ public final class StateSearches {
   private static final int CALLS_OF_ROUND = 60_000;
   private static final long SCATTER = 0x9E3779B97F4A7C15L;
 
-  private final Vertx vertx = HostKeeper.vertx();
+  private final Vertx vertx = Embedded.vertx();
   private final Host host;
   private final SharedObjects objects;
 
@@ -64,9 +64,9 @@ public final class StateSearches {
   }
 
   private StateSearches(Path data) {
-    host = HostKeeper.durable(vertx, new JournalOptions(data.resolve("journal")));
-    HostKeeper.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
-    objects = HostKeeper.join(SharedObjects.connect(vertx));
+    host = Embedded.durable(vertx, new JournalOptions(data.resolve("journal")));
+    Embedded.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
+    objects = Embedded.join(SharedObjects.connect(vertx));
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -85,9 +85,9 @@ public final class StateSearches {
       bench.fill(count / 10, key -> "r" + Long.toHexString(key * SCATTER));
       bench.search("random keys", "tally/r", count / 10);
       bench.compareWithUpgrades(count, Integer.parseInt(arguments[1]));
-      HostKeeper.join(bench.host.stop());
+      Embedded.join(bench.host.stop());
     } finally {
-      HostKeeper.join(bench.vertx.close());
+      Embedded.join(bench.vertx.close());
       LogDirectory.delete(data);
     }
   }
@@ -124,7 +124,7 @@ public final class StateSearches {
 
   /** The same states, for a reader of the version that has stored them and for one of the next, in turn. */
   private void compareWithUpgrades(int count, int rounds) {
-    HostKeeper.join(vertx.deployVerticle(Actors.of(InTenths.class)));
+    Embedded.join(vertx.deployVerticle(Actors.of(InTenths.class)));
     Map.of("total<0", 0L, "total>0", (long) count).forEach((condition, matches) -> {
       double[] stored = new double[rounds];
       double[] upgraded = new double[rounds];

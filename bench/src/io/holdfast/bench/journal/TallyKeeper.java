@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 final class TallyKeeper implements Keeper {
   private static final int MADE_AT_ONCE = 256;
 
-  private final Vertx vertx = HostKeeper.vertx();
+  private final Vertx vertx = Embedded.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final Host host;
   private final List<Supplier<Future<?>>> adds;
@@ -29,9 +29,9 @@ final class TallyKeeper implements Keeper {
 
   /** @param kind {@code actors}, {@code senders}, {@code keys} or {@code counters} */
   TallyKeeper(String kind, Path directory, int count) {
-    host = HostKeeper.durable(vertx, new JournalOptions(directory));
-    HostKeeper.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
-    SharedObjects objects = HostKeeper.join(SharedObjects.connect(vertx));
+    host = Embedded.durable(vertx, new JournalOptions(directory));
+    Embedded.join(vertx.deployVerticle(Actors.of(TallyActor.class)));
+    SharedObjects objects = Embedded.join(SharedObjects.connect(vertx));
     adds = IntStream.range(0, count).mapToObj(key -> add(objects, kind, key, count)).toList();
     Fill.run(vertx, count, MADE_AT_ONCE, key -> adds.get(key).get());
   }
@@ -60,7 +60,7 @@ final class TallyKeeper implements Keeper {
   }
 
   @Override
-  public void keep(int ignored, Runnable kept) {
+  public void keep(Runnable kept) {
     next = (next + 1) % adds.size();
     adds.get(next).get().onComplete(answer -> {
       if (answer.failed()) {
@@ -87,7 +87,7 @@ final class TallyKeeper implements Keeper {
 
   @Override
   public void close() {
-    HostKeeper.join(host.stop());
-    HostKeeper.join(vertx.close());
+    Embedded.join(host.stop());
+    Embedded.join(vertx.close());
   }
 }

@@ -1,2 +1,2 @@
-/** What durability costs: hosts with a journal beside what is under them, and beside hosts without. */
+/** Hosts with a journal that run in the JVM of their callers: actors, their states, and snapshots. */
 package io.holdfast.bench.journal;

@@ -1,110 +1,80 @@
 package io.holdfast.bench.peers;
 
 import io.holdfast.wire.AuthProof;
+import io.holdfast.wire.FrameDecoder;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 
-/** The frames of the Vert.x bridge: to Holdfast, or to the library's own bridge with an echo behind it. */
-final class BridgeTalk extends FrameTalk {
-  private static final String MESSAGE = "{\"type\":\"message\",\"address\":\"";
-  private static final String END = "},\"send\":true}";
+/** {@code add} of Holdfast's counters, over the bridge. The reply address of a request is its slot. */
+final class BridgeTalk implements Talk {
+  private static final int LONGEST = 1 << 20;
+  private static final byte[] SUCCESS = "{\"type\":\"message\",\"address\":\"".getBytes(StandardCharsets.US_ASCII);
 
-  private final byte[] key; // null for the library's bridge, which asks for none
-  private final Work work;
-  private final byte[][] first;
-  private final byte[][] second;
-  private final boolean[] acquiring;
+  private final FrameDecoder decoder = new FrameDecoder(LONGEST, this::read);
+  private final byte[] key;
+  private final byte[][] requests;
+  private Promise<JsonObject> greeting;
+  private Sink sink;
 
-  BridgeTalk(byte[] key, Work work, int connection, int inFlight) {
+  BridgeTalk(byte[] key, List<String> counters) {
     this.key = key;
-    this.work = work;
-    first = new byte[inFlight][];
-    second = new byte[inFlight][];
-    acquiring = new boolean[inFlight];
-    for (int slot = 0; slot < inFlight; slot++) {
-      String address = (key == null ? StockBridge.ECHO : "holdfast.object.") + work.target(connection, inFlight, slot);
-      String entry = Work.key(connection, inFlight, slot);
-      switch (work) {
-        case COUNTER -> {
-          first[slot] = call(address, slot, "add", 1);
-          second[slot] = first[slot];
-        }
-        case QUEUE -> {
-          first[slot] = call(address, slot, "put", Work.PAYLOAD);
-          second[slot] = call(address, slot, "get");
-        }
-        case DICT -> {
-          first[slot] = call(address, slot, "set", entry, Work.PAYLOAD);
-          second[slot] = call(address, slot, "get", entry);
-        }
-        case LOCK -> {
-          first[slot] = call(address, slot, "acquire");
-          second[slot] = call(address, slot, "release");
-        }
-        default -> throw new IllegalArgumentException(work.title);
-      }
-    }
+    requests = new byte[counters.size()][];
+    Arrays.setAll(requests, slot -> frame("holdfast.object." + counters.get(slot), Integer.toString(slot),
+        JsonObject.of("op", "add", "args", JsonArray.of(1))).getBytes());
   }
 
-  private static byte[] call(String address, int slot, String operation, Object... arguments) {
-    JsonObject body = new JsonObject().put("op", operation);
-    if (arguments.length > 0) {
-      body.put("args", JsonArray.of(arguments));
-    }
-    return framed(json(address, Integer.toString(slot), body));
-  }
-
-  private static byte[] json(String address, String replyAddress, JsonObject body) {
-    return new JsonObject().put("type", "send").put("address", address).put("replyAddress", replyAddress)
-        .put("body", body).toBuffer().getBytes();
+  private static Buffer frame(String address, String replyAddress, JsonObject body) {
+    Buffer json = JsonObject.of("type", "send", "address", address, "replyAddress", replyAddress, "body", body)
+        .toBuffer();
+    return Buffer.buffer().appendInt(json.length()).appendBuffer(json);
   }
 
   @Override
-  Future<Void> greet() {
-    if (key == null) {
-      return Future.succeededFuture();
-    }
+  public Future<Void> greet(NetSocket socket) {
     byte[] nonce = new byte[AuthProof.CHALLENGE_BYTES];
-    return ask(new JsonObject().put("op", "hello")).compose(challenge -> {
+    return ask(socket, new JsonObject().put("op", "hello")).compose(challenge -> {
       byte[] proof = AuthProof.client(key, Base64.getDecoder().decode(challenge.getString("challenge")), nonce);
-      return ask(new JsonObject().put("op", "prove").put("nonce", Base64.getEncoder().encodeToString(nonce))
+      return ask(socket, new JsonObject().put("op", "prove").put("nonce", Base64.getEncoder().encodeToString(nonce))
           .put("proof", Base64.getEncoder().encodeToString(proof)));
     }).mapEmpty();
   }
 
-  private Future<JsonObject> ask(JsonObject body) {
-    say(json("holdfast.auth", "greeting", body));
-    return hear().map(answer -> new JsonObject(new String(answer, StandardCharsets.UTF_8)).getJsonObject("body"));
+  private Future<JsonObject> ask(NetSocket socket, JsonObject body) {
+    greeting = Promise.promise();
+    socket.write(frame("holdfast.auth", "greeting", body));
+    return greeting.future();
   }
 
   @Override
-  public byte[] request(int slot, boolean wantsSecond) {
-    acquiring[slot] = !wantsSecond;
-    return wantsSecond ? second[slot] : first[slot];
+  public byte[] request(int slot) {
+    return requests[slot];
   }
 
   @Override
-  int answer(byte[] bytes, int offset, int length) {
-    int slot = key == null ? stockSlot(bytes, offset, length) : slot(bytes, offset + MESSAGE.length());
-    boolean granted = work != Work.LOCK || !acquiring[slot] || bytes[offset + length - END.length() - 2] == 'u';
-    if (slot < 0 || bytes[offset + "{\"type\":\"".length()] != 'm' && key != null || !granted) {
+  public void received(byte[] bytes, Sink answers) {
+    sink = answers;
+    decoder.feed(bytes, 0, bytes.length);
+  }
+
+  private boolean read(byte[] bytes, int offset, int length) {
+    if (!Arrays.equals(bytes, offset, offset + Math.min(length, SUCCESS.length), SUCCESS, 0, SUCCESS.length)) {
       throw new IllegalStateException("refused: " + new String(bytes, offset, length, StandardCharsets.UTF_8));
+    } else if (greeting == null) {
+      sink.answered(slot(bytes, offset + SUCCESS.length));
+    } else {
+      Promise<JsonObject> asked = greeting;
+      greeting = null;
+      asked.complete(new JsonObject(new String(bytes, offset, length, StandardCharsets.UTF_8)).getJsonObject("body"));
     }
-    return slot;
-  }
-
-  /** The library's bridge puts the fields into another order. */
-  private static int stockSlot(byte[] bytes, int offset, int length) {
-    byte[] wanted = "\"address\":\"".getBytes(StandardCharsets.US_ASCII);
-    for (int at = offset; at < offset + length - wanted.length; at++) {
-      if (java.util.Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
-        return slot(bytes, at + wanted.length);
-      }
-    }
-    return -1;
+    return true;
   }
 
   private static int slot(byte[] bytes, int from) {

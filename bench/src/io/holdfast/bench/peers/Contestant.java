@@ -7,62 +7,43 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** A server that is measured: a process of its own, which this ends. */
 final class Contestant implements AutoCloseable {
-  /** Makes the talk of one connection. */
+  /** Makes the talk of one connection, whose slots each have one of these counters. */
   interface Talks {
-    Talk open(Work work, int connection, int inFlight);
+    Talk open(List<String> counters);
   }
 
   private static final byte[] KEY = "bench key of no secrecy".getBytes(StandardCharsets.US_ASCII);
   private static final int START_SECONDS = 60;
+  private static final int COUNTERS = 16;
 
   private final String name;
-  private final Set<Work> works;
   private final int port;
   private final Process process;
   private final Talks talks;
 
-  private Contestant(String name, Set<Work> works, int port, Process process, Talks talks) {
+  private Contestant(String name, int port, Process process, Talks talks) {
     this.name = name;
-    this.works = works;
     this.port = port;
     this.process = process;
     this.talks = talks;
   }
 
-  /** {@code holdfast serve --in-memory}, with an object for everything that is worked on. */
+  /** {@code holdfast serve} with its journal. */
   static Contestant holdfast(Build build, Path directory) throws Exception {
-    return holdfast(build, directory, List.of("--in-memory"));
-  }
-
-  /** The same with a journal. */
-  static Contestant durable(Build build, Path directory) throws Exception {
-    return holdfast(build, directory, List.of());
-  }
-
-  private static Contestant holdfast(Build build, Path directory, List<String> more) throws Exception {
     List<String> command = new ArrayList<>(List.of(build.launcher().toString(), "serve", "--bridge", "127.0.0.1:0",
         "--python", "off", "--http", "off", "--data", directory.resolve(build.name()).toString()));
-    command.addAll(more);
-    for (int i = 0; i < Work.TARGETS; i++) {
-      for (String declared : List.of("c" + i + "=counter", "q" + i + "=queue", "d" + i + "=dict")) {
-        command.addAll(List.of("--declare", declared));
-      }
-    }
-    for (int i = 0; i < Work.MOST_SLOTS; i++) {
-      command.addAll(List.of("--declare", "l" + i + "=lock"));
+    for (int i = 0; i < COUNTERS; i++) {
+      command.addAll(List.of("--declare", "c" + i + "=counter"));
     }
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("HOLDFAST_AUTHKEY", new String(KEY, StandardCharsets.US_ASCII));
@@ -71,66 +52,16 @@ final class Contestant implements AutoCloseable {
     String ready = lineWith(process, "READY ");
     String bridge = new JsonObject(ready.substring("READY ".length())).getString("bridge");
     int port = Integer.parseInt(bridge.substring(bridge.lastIndexOf(':') + 1));
-    return new Contestant(build.name(), EnumSet.allOf(Work.class), port, process,
-        (work, connection, inFlight) -> new BridgeTalk(KEY, work, connection, inFlight));
+    return new Contestant(build.name(), port, process, counters -> new BridgeTalk(KEY, counters));
   }
 
-  /** The library's bridge with an echo behind it. */
-  static Contestant stock() throws Exception {
-    int port = freePort();
-    List<String> command = List.of(ProcessHandle.current().info().command().orElse("java"), "-Xmx1g",
-        "-Dio.netty.jfr.enabled=false", "-cp", System.getProperty("java.class.path"), StockBridge.class.getName(),
-        Integer.toString(port));
-    Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    lineWith(process, "READY");
-    return new Contestant("stock bridge, echo", EnumSet.of(Work.COUNTER), port, process,
-        (work, connection, inFlight) -> new BridgeTalk(null, work, connection, inFlight));
-  }
-
-  /** CPython's own manager server. Null when there is no python3. */
-  static Contestant python(Path script) throws Exception {
-    Process process = started(new ProcessBuilder("python3", script.toString(),
-        new String(KEY, StandardCharsets.US_ASCII), Integer.toString(Work.TARGETS), Integer.toString(Work.MOST_SLOTS))
-        .redirectError(ProcessBuilder.Redirect.DISCARD)); // it writes a trace for every connection that ends
-    if (process == null) {
-      return null;
-    }
-    JsonObject ready = new JsonObject(lineWith(process, "{"));
-    return new Contestant("CPython manager " + ready.getString("version"), EnumSet.allOf(Work.class),
-        ready.getInteger("port"), process, (work, connection, inFlight) ->
-            new PythonTalk(KEY, ready.getJsonObject("objects"), work, connection, inFlight));
-  }
-
-  /** A Redis that keeps nothing on disk. Null when it is not installed. */
+  /** A Redis that answers a write when it is on the disk. */
   static Contestant redis(Path directory) throws Exception {
-    return redis("Redis", directory, "--appendonly", "no");
-  }
-
-  /** A Redis that answers a write when it is on the disk. Null when it is not installed. */
-  static Contestant durableRedis(Path directory) throws Exception {
-    return redis("Redis, fsync always", Files.createDirectories(directory), "--appendonly", "yes", "--appendfsync",
-        "always");
-  }
-
-  private static Contestant redis(String name, Path directory, String... keeping) throws Exception {
     int port = freePort();
-    List<String> command = new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--bind",
-        "127.0.0.1", "--save", "", "--dir", directory.toString()));
-    command.addAll(List.of(keeping));
-    Process process = started(new ProcessBuilder(command));
-    if (process == null) {
-      return null;
-    }
-    String ready = lineWith(process, "Ready to accept connections");
-    return new Contestant(name, EnumSet.allOf(Work.class), port, process, RedisTalk::new);
-  }
-
-  private static Process started(ProcessBuilder builder) {
-    try {
-      return builder.start();
-    } catch (IOException notInstalled) {
-      return null;
-    }
+    Process process = new ProcessBuilder("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1",
+        "--save", "", "--dir", directory.toString(), "--appendonly", "yes", "--appendfsync", "always").start();
+    lineWith(process, "Ready to accept connections");
+    return new Contestant("Redis with fsync", port, process, RedisTalk::new);
   }
 
   private static int freePort() throws IOException {
@@ -169,25 +100,13 @@ final class Contestant implements AutoCloseable {
     return name;
   }
 
-  boolean does(Work work) {
-    return works.contains(work);
-  }
-
   int port() {
     return port;
   }
 
-  long pid() {
-    return process.pid();
-  }
-
-  /** The key of the bridge, in base64. */
-  static String key() {
-    return Base64.getEncoder().encodeToString(KEY);
-  }
-
-  Talk talk(Work work, int connection, int inFlight) {
-    return talks.open(work, connection, inFlight);
+  Talk talk(int connection, int inFlight) {
+    return talks.open(IntStream.range(0, inFlight).mapToObj(slot -> "c" + (connection * inFlight + slot) % COUNTERS)
+        .toList());
   }
 
   /** Processor time that the server has used. */

@@ -18,7 +18,6 @@ final class Pump {
   private final Histogram latencies;
   private final Consumer<Throwable> failed;
   private final long[] sentNanos;
-  private final boolean[] wantsSecond;
   private final int[] free; // slots that the read being looked at has answered
   private int freeCount;
   private long nowNanos;
@@ -32,7 +31,6 @@ final class Pump {
     this.latencies = latencies;
     this.failed = failed;
     sentNanos = new long[inFlight];
-    wantsSecond = new boolean[inFlight];
     free = new int[inFlight];
   }
 
@@ -80,8 +78,7 @@ final class Pump {
   private void answered(int slot) {
     answers++;
     latencies.recordValue(nowNanos - sentNanos[slot]);
-    wantsSecond[slot] = !wantsSecond[slot];
-    if (drained != null && !wantsSecond[slot]) {
+    if (drained != null) {
       idle++;
     } else {
       free[freeCount++] = slot;
@@ -92,8 +89,7 @@ final class Pump {
     Buffer requests = Buffer.buffer(freeCount * 128);
     for (int i = 0; i < freeCount; i++) {
       int slot = free[i];
-      requests.appendBytes(talk.request(slot, wantsSecond[slot]));
-      talk.sending(slot);
+      requests.appendBytes(talk.request(slot));
       sentNanos[slot] = nowNanos;
     }
     freeCount = 0;
@@ -106,7 +102,7 @@ final class Pump {
     }
   }
 
-  /** Ends every slot's work, so that no lock stays held and no item stays behind, and then the connection. */
+  /** Waits for the last answers, and then ends the connection. */
   Future<Void> drain() {
     drained = Promise.promise();
     return drained.future().compose(done -> socket.close());

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.HdrHistogram.Histogram;
 
-/** One measurement: a contestant, a work, so many connections with so many requests in flight each. */
+/** One measurement: a contestant, so many connections with so many requests in flight each. */
 final class Round {
   private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int PATIENCE_SECONDS = 30;
@@ -25,16 +25,14 @@ final class Round {
   }
 
   private final Contestant contestant;
-  private final Work work;
   private final int connections;
   private final int inFlight;
   private final Histogram latencies = new Histogram(LONGEST_NANOS, 3);
   private final Promise<Result> result = Promise.promise(); // or whatever went wrong first
   private NetClient client; // Vert.x closes the connections of a client that is garbage
 
-  Round(Contestant contestant, Work work, int connections, int inFlight) {
+  Round(Contestant contestant, int connections, int inFlight) {
     this.contestant = contestant;
-    this.work = work;
     this.connections = connections;
     this.inFlight = inFlight;
   }
@@ -46,7 +44,7 @@ final class Round {
       vertx.runOnContext(onTheLoop -> open(vertx, millis));
       return await(result.future(), millis);
     } catch (TimeoutException e) {
-      throw new IllegalStateException(contestant.name() + ", " + work.title + " " + connections + " x " + inFlight
+      throw new IllegalStateException(contestant.name() + ", " + connections + " x " + inFlight
           + ": not every connection was answered its last request within " + PATIENCE_SECONDS + " s", e);
     } finally {
       await(vertx.close(), 0);
@@ -57,8 +55,8 @@ final class Round {
     client = vertx.createNetClient();
     List<Pump> pumps = new ArrayList<>();
     Future<?> opened = Future.succeededFuture();
-    for (int i = 0; i < connections; i++) { // one after another: CPython's server lets few wait at its door
-      Talk talk = contestant.talk(work, i, inFlight);
+    for (int i = 0; i < connections; i++) {
+      Talk talk = contestant.talk(i, inFlight);
       opened = opened.compose(before -> Pump.open(client, contestant.port(), talk, inFlight, latencies,
           result::tryFail)).onSuccess(pumps::add);
     }

@@ -14,11 +14,8 @@ interface Talk {
   /** Says who the client is. To be called once, before anything has arrived. */
   Future<Void> greet(NetSocket socket);
 
-  /** The bytes of a slot's request: the first or the second of its work. */
-  byte[] request(int slot, boolean second);
-
-  /** A request of that slot is being sent. */
-  void sending(int slot);
+  /** The bytes of a slot's request, which adds 1 to its counter. */
+  byte[] request(int slot);
 
   /**
    * Takes bytes that have arrived and tells which answers they complete.

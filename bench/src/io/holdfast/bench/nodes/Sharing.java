@@ -1,0 +1,27 @@
+package io.holdfast.bench.nodes;
+
+import io.vertx.core.Future;
+import java.util.List;
+
+/** One side of the comparison. One node calls {@link #offer}, and a verticle of the other calls all the rest. */
+interface Sharing {
+  /** The most callers at a time. Each has a number, and its own player, key and lock. */
+  int CALLERS = 64;
+
+  Future<?> offer();
+
+  /** Finds what the other node offers. The keys, one for each caller, are such that Hazelcast stores them there. */
+  Future<?> connect(List<String> keys);
+
+  /** Calls {@link Scores#add}. */
+  Future<Long> score(String player, long points);
+
+  Future<Void> set(String key, String value);
+
+  Future<String> get(String key);
+
+  /** Returns the counter's new value. */
+  Future<Long> increment();
+
+  Future<Void> lockAndUnlock(int caller);
+}

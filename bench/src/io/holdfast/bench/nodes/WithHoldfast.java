@@ -1,0 +1,73 @@
+package io.holdfast.bench.nodes;
+
+import io.holdfast.client.SharedObjects;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.types.SharedCounter;
+import io.holdfast.types.SharedDict;
+import io.holdfast.types.SharedLock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A cluster without a log, in which each object lives in the memory of the node that has used it first. */
+public final class WithHoldfast implements Sharing {
+  public interface ScoresView {
+    Future<Long> add(String player, long points);
+  }
+
+  private final Vertx vertx;
+  private ScoresView scores;
+  private SharedDict<String, String> dict;
+  private SharedCounter counter;
+  private List<SharedLock> locks;
+
+  WithHoldfast(Vertx vertx) {
+    this.vertx = vertx;
+  }
+
+  @Override
+  public Future<?> offer() {
+    return vertx.deployVerticle(SharedVerticle.ofPlain("scores", new Scores()))
+        .compose(id -> connect(List.of()))
+        .compose(connected -> Future.all(dict.get(""), counter.get()))
+        .compose(made -> Future.all(locks.stream().map(SharedLock::locked).toList()));
+  }
+
+  @Override
+  public Future<?> connect(List<String> keys) {
+    return SharedObjects.connect(vertx).map(objects -> {
+      scores = objects.existing(ScoresView.class, "scores");
+      dict = objects.dict("dict", String.class, String.class);
+      counter = objects.counter("counter");
+      locks = IntStream.range(0, CALLERS).mapToObj(caller -> objects.lock("lock-" + caller)).toList();
+      return null;
+    });
+  }
+
+  @Override
+  public Future<Long> score(String player, long points) {
+    return scores.add(player, points);
+  }
+
+  @Override
+  public Future<Void> set(String key, String value) {
+    return dict.set(key, value);
+  }
+
+  @Override
+  public Future<String> get(String key) {
+    return dict.get(key);
+  }
+
+  @Override
+  public Future<Long> increment() {
+    return counter.add(1);
+  }
+
+  @Override
+  public Future<Void> lockAndUnlock(int caller) {
+    SharedLock lock = locks.get(caller);
+    return lock.acquire().compose(held -> lock.release()); // which fails unless the lock is held
+  }
+}
