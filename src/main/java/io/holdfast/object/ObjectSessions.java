@@ -213,9 +213,9 @@ final class ObjectSessions {
 
   /** The object with these facts, and what is kept for its sessions. */
   Captured capture(long factNumber, Object[] facts) {
-    List<Progress> progress = new ArrayList<>();
-    List<Long> latest = new ArrayList<>();
-    List<Answer> answers = new ArrayList<>();
+    List<Progress> progress = new ArrayList<>(1);
+    List<Long> latest = new ArrayList<>(1);
+    List<Answer> answers = new ArrayList<>(1);
     for (Map<String, ObjectSession> some : Arrays.asList(sessions, ending)) {
       if (some == null) {
         continue;

@@ -53,12 +53,12 @@ final class ObjectState {
    * FactsOnDisk}.
    */
   Stream<Object> snapshot() {
-    return snapshot(times -> facts(times.name(), times.dates()));
+    return snapshot(times -> facts(times.name(), times.dates())).map(Object.class::cast);
   }
 
-  private Stream<Object> snapshot(Function<KeptTimes, Stream<?>> dates) {
-    Stream<Object> state = Stream.concat(live.options.isUnchanged() && live.common.isEmpty() ? Stream.empty()
-        : Stream.concat(live.options.snapshot(), live.common.snapshot()), live.snapshot());
+  private Stream<?> snapshot(Function<KeptTimes, Stream<?>> dates) {
+    Stream<?> state = live.options.isUnchanged() && live.common.isEmpty() ? live.snapshot()
+        : Stream.concat(Stream.concat(live.options.snapshot(), live.common.snapshot()), live.snapshot());
     for (KeptTimes times : live.object.keptTimes) {
       state = Stream.concat(state, dates.apply(times));
     }

@@ -23,8 +23,9 @@ public final class ActorCell {
   public final long incarnation;
   public final ActorCounts counts;
   final ActorShard shard;
-  /** Null while it is loaded, and if the journal does not have it. */
-  volatile Captured idle;
+  final IdleForm form;
+  /** How often it has been loaded. */
+  int loads;
   /** Null unless it is. */
   public LoadedActor loaded;
   /** Whether the journal has the record of its creation. It gets that with the first change. */
@@ -42,7 +43,6 @@ public final class ActorCell {
   /** Its fingerprint in the file, from its arrival until it is idle again; else null. */
   byte[] asRead;
   private OutboxOwner sender; // null until it is needed
-  private volatile Summary summary;
   private List<Share> shares; // guarded by this; those that count it; null until it is in its table
 
   /** @param summary as the totals of the table have it */
@@ -51,22 +51,27 @@ public final class ActorCell {
     this.incarnation = incarnation;
     counts = shard.table.totals.of(name);
     this.shard = shard;
-    this.summary = summary;
+    form = new IdleForm(summary);
   }
 
   /** Callable from any thread. */
   Summary summary() {
-    return summary;
+    return form.summary();
+  }
+
+  /** Its packed facts: null while it is loaded, and if the journal does not have it. Callable from any thread. */
+  Captured idle() {
+    return form.packed(name, incarnation);
   }
 
   /** Whether it has a state, a reminder or a message. Otherwise it is not listed and not counted. On any thread. */
   boolean exists() {
-    return summary.bytes() > 0;
+    return summary().bytes() > 0;
   }
 
   /** Whether it does not even keep an answer, so that the host may remove it. On any thread. */
   boolean isEmpty() {
-    return summary.allBytes() == 0;
+    return summary().allBytes() == 0;
   }
 
   /** The actor as its outbox knows it. */
@@ -91,8 +96,8 @@ public final class ActorCell {
 
   /** Counts the actor as it is now, for its type and its quotas. */
   synchronized void count(Summary now) {
-    shard.table.totals.add(name, counts, shares, summary, now);
-    summary = now;
+    shard.table.totals.add(name, counts, shares, summary(), now);
+    form.setSummary(now);
   }
 
   /**
@@ -107,7 +112,7 @@ public final class ActorCell {
     }
     joined();
     shares.stream().filter(share -> !before.contains(share))
-        .forEach(share -> share.add(name, Summary.NOTHING, summary));
+        .forEach(share -> share.add(name, Summary.NOTHING, summary()));
     return true;
   }
 

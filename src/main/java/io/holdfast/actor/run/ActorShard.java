@@ -28,6 +28,7 @@ import io.holdfast.model.call.Sender;
 import io.holdfast.object.Clock;
 import io.holdfast.object.JointTurn;
 import io.holdfast.object.Loop;
+import io.holdfast.object.NeededAnswers;
 import io.holdfast.object.ObjectOperations;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.OperationContext;
@@ -135,8 +136,9 @@ public final class ActorShard {
 
   /** The durable facts of an idle actor; null if only the loop can tell its state. Any thread. */
   Captured restingFacts(ActorCell cell) {
-    Captured packed = cell.idle;
-    return reloading != cell && cell.idle == packed ? packed : null;
+    synchronized (cell.form) { // so a reload cannot begin in between
+      return reloading == cell ? null : cell.idle();
+    }
   }
 
   // ---------------------------------------------------------------- calls
@@ -304,6 +306,7 @@ public final class ActorShard {
     actor.usedMs = loop.nowMs();
     loaded.put(cell.name, actor);
     cell.loaded = actor;
+    cell.loads++;
     if (visits) {
       visitors.add(actor);
     }
@@ -349,7 +352,7 @@ public final class ActorShard {
   }
 
   private void unload(LoadedActor actor, Captured state, Unavailable why) {
-    actor.cell.idle = actor.cell.isStored ? state : null;
+    actor.cell.form.setPacked(actor.cell.isStored ? state : null);
     forget(actor.cell);
     actor.runtime.end(why);
   }
@@ -456,7 +459,7 @@ public final class ActorShard {
     Captured state = StoredActor.withSessions(packed, (session, latest) ->
         Sender.of(session) instanceof Sender.OwnOutbox ? table.outboxes.messages.hasMessagesFor(cell.name)
             : sessions.mayRepeat(session, latest));
-    unload(actor, state, UNLOADED);
+    unload(actor, NeededAnswers.of(state, sessions::isNeedless), UNLOADED);
     if (!cell.isStored) {
       remove(cell, lastRemoval);
     } else if (state.facts().length == 0 && StoredActor.isConfirmed(state, sessions)) {
@@ -473,11 +476,11 @@ public final class ActorShard {
     if (mayLeave(cell)) {
       spill.offer(cell);
     }
+    cell.form.compact();
   }
 
   boolean mayLeave(ActorCell cell) {
-    Captured idle = cell.idle;
-    return table.file.disk().exists() && idle != null && idle.facts() != null && !cell.isEmpty()
+    return table.file.disk().exists() && cell.form.hasFacts() && !cell.isEmpty()
         && !reminded.has(cell) && returnsInTime(cell) && table.isInHeap(cell);
   }
 
@@ -527,7 +530,7 @@ public final class ActorShard {
     if (cell.isRemoved || !cell.isStored) {
       return Optional.empty();
     }
-    return Optional.of(cell.idle != null ? cell.idle : cell.loaded.capture());
+    return Optional.of(cell.loaded == null ? cell.idle() : cell.loaded.capture());
   }
 
   /** Adds the names of the objects that loaded actors refer to. */
@@ -566,7 +569,7 @@ public final class ActorShard {
       ActorCell cell = cells.next();
       if (table.isOpen() && table.isInHeap(cell)) {
         plan(cell, cell.isEmpty() ? loop.wallMs() : cell.summary().dueMs(loop.wallMs()));
-        if (StoredActor.mayReferToAnonymous(cell.idle)) {
+        if (StoredActor.mayReferToAnonymous(cell.idle())) {
           load(cell);
         }
         settle(cell);

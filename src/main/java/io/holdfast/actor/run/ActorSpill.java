@@ -7,7 +7,6 @@ import io.holdfast.actor.store.IdleActor;
 import io.holdfast.actor.store.StoredActor;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unavailable;
-import io.holdfast.journal.Replica.Captured;
 import io.holdfast.model.Call;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.NeededAnswers;
@@ -57,7 +56,7 @@ final class ActorSpill {
   private long spareUntilMs = Long.MIN_VALUE; // spare heap pays only while idle actors are used again
   private boolean isWatchingSpare;
   private int waitingCalls;
-  private Map<ActorCell, Captured> writing; // null if no write is under way
+  private Map<ActorCell, Integer> writing; // with their loads until then; null if no write is under way
 
   ActorSpill(ActorShard shard) {
     this.shard = shard;
@@ -74,11 +73,11 @@ final class ActorSpill {
     }
     byte[] read = cell.asRead;
     cell.asRead = null;
-    if (read != null && Arrays.equals(read, new IdleActor(cell.idle, cell.summary()).fingerprint())) {
+    if (read != null && Arrays.equals(read, new IdleActor(cell.idle(), cell.summary()).fingerprint())) {
       shard.leave(cell);
     } else {
       // While there is a backlog, the relays need their part of the heap, too.
-      long bytes = IdleActor.weigh(cell.idle) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1)
+      long bytes = IdleActor.weigh(cell.idle()) * (cell.summary().hasMessages() ? SENDER_WEIGHT : 1)
           + table.indexes.bytesOf(cell);
       cell.restingBytes = bytes;
       cell.hasRested = cell.hasRested || resting.add(cell);
@@ -147,9 +146,9 @@ final class ActorSpill {
       }
       restingBytes -= cell.restingBytes;
       cell.restingBytes = 0;
-      file.put(new IdleActor(NeededAnswers.of(cell.idle, table.sessions()::isNeedless), cell.summary()));
+      file.put(new IdleActor(NeededAnswers.of(cell.idle(), table.sessions()::isNeedless), cell.summary()));
       cell.onDisk = true;
-      writing.put(cell, cell.idle);
+      writing.put(cell, cell.loads);
     }
     flush();
   }
@@ -167,8 +166,8 @@ final class ActorSpill {
     if (!table.isOpen()) {
       return;
     } else if (succeeded) {
-      writing.forEach((cell, written) -> {
-        if (cell.idle == written && shard.mayLeave(cell)) { // else it was used meanwhile, or is about to be
+      writing.forEach((cell, loads) -> {
+        if (cell.loads == loads && shard.mayLeave(cell)) { // else it was used meanwhile, or is about to be
           shard.leave(cell);
         }
       });

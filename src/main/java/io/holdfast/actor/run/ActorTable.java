@@ -322,7 +322,7 @@ public final class ActorTable {
   ActorCell add(Captured state, Summary summary, boolean onDisk) {
     String name = state.made().object();
     ActorCell cell = new ActorCell(name, state.made().incarnation(), shardOf(name), summary);
-    cell.idle = state;
+    cell.form.setPacked(state);
     cell.isStored = true;
     cell.onDisk = onDisk;
     unreadable = null;

@@ -38,7 +38,7 @@ final class HeapCapture {
   Future<Optional<Captured>> next() {
     while (packed.isEmpty() && !unseen.isEmpty()) {
       ActorCell cell = unseen.remove();
-      Captured idle = cell.idle;
+      Captured idle = cell.idle();
       if (idle != null) {
         packed.add(idle);
       } else if (cell.isStored) {

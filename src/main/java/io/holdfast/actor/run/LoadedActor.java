@@ -83,10 +83,11 @@ public final class LoadedActor implements ActorSite {
     runtime = new ObjectRuntime(cell.name, cell.incarnation,
         actorClass == null ? FactObject.STORED : table.classes.typeOf(actorClass),
         FactObject.NO_OPTIONS, object, this);
-    if (cell.idle != null) {
-      StoredActor.unpack(cell.idle, runtime);
+    Captured packed = cell.idle();
+    if (packed != null) {
+      StoredActor.unpack(packed, runtime);
     }
-    cell.idle = null;
+    cell.form.setPacked(null);
     runtime.after(earlier);
     runtime.begin();
   }

@@ -187,7 +187,7 @@ public final class StateReads {
    * @return completes when that state is durable. The supplier decodes it, on any thread
    */
   static Future<Supplier<NumberedState>> look(ActorCell cell) {
-    Captured packed = cell.isRemoved ? null : cell.idle;
+    Captured packed = cell.isRemoved ? null : cell.idle();
     if (cell.loaded == null) {
       return Future.succeededFuture(() -> packed == null ? NumberedState.NONE : StateNumbers.read(packed));
     }

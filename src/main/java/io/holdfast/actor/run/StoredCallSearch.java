@@ -114,8 +114,8 @@ public final class StoredCallSearch {
         if (cell.loaded != null) {
           collect(cell.name, cell.incarnation, cell.loaded.data());
           durable.add(cell.loaded.runtime.lastKept());
-        } else if (cell.idle != null && !cell.isRemoved) {
-          packed.put(cell.name, cell.idle);
+        } else if (cell.idle() != null && !cell.isRemoved) {
+          packed.put(cell.name, cell.idle());
         }
       }
       return Future.all(durable);

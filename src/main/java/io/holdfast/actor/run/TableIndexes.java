@@ -144,7 +144,7 @@ final class TableIndexes {
   private Sighting look(String name) {
     ActorCell cell = table.cell(name);
     if (cell == null || cell.loaded == null) {
-      return new Sighting(name, cell == null ? null : IndexRows.stateOf(cell.idle), Future.succeededFuture());
+      return new Sighting(name, cell == null ? null : IndexRows.stateOf(cell.idle()), Future.succeededFuture());
     }
     HoldfastException broken = cell.loaded.runtime.whyEnded();
     StateSet state = broken != null ? null : cell.loaded.data().state();

@@ -56,6 +56,8 @@ public final class ActorData {
   private final Outcomes outcomes = new Outcomes(failed::containsKey);
   private final KeptAnswers answers = new KeptAnswers();
   private long stateBytes;
+  private long entryBytes;
+  private long entriesVersion; // as in the summary, but without the mixed ones
   private long reminderBytes;
   private long outboxBytes;
   private long failedBytes;
@@ -155,7 +157,7 @@ public final class ActorData {
       if (hasMixedEntries(counted.name()) && entries.get(counted.name()).space() != counted.space()) {
         setMixed(counted.name(), false);
       }
-      entries = entriesWith(counted);
+      setEntries(entriesWith(counted));
       numbered = null;
     } else if (fact instanceof MessageSent sent) {
       outbox.put(sent.number(), sent);
@@ -198,7 +200,7 @@ public final class ActorData {
         stateBytes = 0;
       };
       case ENTRIES -> () -> {
-        entries = Map.of(); // EntryFacts has freed their values
+        setEntries(Map.of()); // EntryFacts has freed their values
         mixedEntries = Set.of();
       };
       case REMINDERS -> () -> {
@@ -244,7 +246,10 @@ public final class ActorData {
   public Stream<ActorFact> snapshot() {
     List<ActorFact> facts = new ArrayList<>();
     for (ActorPart part : PARTS) {
-      factsOf(part).forEach(facts::add);
+      Collection<? extends ActorFact> own = factsOf(part);
+      if (!own.isEmpty()) {
+        facts.addAll(own);
+      }
       if (part == ActorPart.ENTRIES && numbered != null) {
         facts.add(numbered); // behind all that ends it
       }
@@ -294,7 +299,7 @@ public final class ActorData {
       bytes += visibleBytes(part);
     }
     return new Summary(bytes + otherBytes, state == null ? 0 : state.version(), reminderMs, earliestMs, failed.size(),
-        entriesVersion(), outbox.size(), answers.bytes(), answers.expiryMs());
+        mixedEntries.isEmpty() ? entriesVersion : Summary.MIXED, outbox.size(), answers.bytes(), answers.expiryMs());
   }
 
   /** @param runs whether an attempt of a task is running */
@@ -353,20 +358,20 @@ public final class ActorData {
     }
   }
 
-  private long entriesVersion() {
-    long version = mixedEntries.isEmpty() ? 0 : Summary.MIXED;
-    for (EntriesCounted counted : entries.values()) {
+  private void setEntries(Map<String, EntriesCounted> now) {
+    long bytes = 0;
+    long version = 0;
+    for (EntriesCounted counted : now.values()) {
+      bytes += counted.bytes();
       version = version == 0 || version == counted.version() ? counted.version() : Summary.MIXED;
     }
-    return version;
+    entryBytes = bytes;
+    entriesVersion = version;
+    entries = now;
   }
 
   public long entryBytes() {
-    long bytes = 0;
-    for (EntriesCounted counted : entries.values()) {
-      bytes += counted.bytes();
-    }
-    return bytes;
+    return entryBytes;
   }
 
   public long reminderBytes() {

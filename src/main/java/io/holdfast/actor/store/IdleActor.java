@@ -27,10 +27,10 @@ import org.jetbrains.annotations.ApiStatus;
 /** An actor as an {@link ActorFile} has it. A change of these bytes needs a new {@code CheckpointIndex.FORMAT}. */
 @ApiStatus.Internal
 public record IdleActor(Captured state, Summary summary) {
+  public static final int SUMMARY_BYTES = 9 * Long.BYTES;
   /** About what the heap needs for an idle actor, and for each of its sessions, answers and facts. */
   private static final int AROUND_ACTOR = 450;
   private static final int AROUND_PART = 64;
-  private static final int SUMMARY_BYTES = 9 * Long.BYTES;
   /**
    * More facts are compressed. Those of a full outbox are nearly alike and take megabytes, and MVStore needs several
    * times the size of a value to write it.
@@ -84,10 +84,7 @@ public record IdleActor(Captured state, Summary summary) {
     for (Object fact : parts) {
       length += Integer.BYTES + ((byte[]) fact).length;
     }
-    ByteBuffer out = ByteBuffer.allocate(length).putLong(summary.bytes()).putLong(summary.version())
-        .putLong(summary.reminderMs()).putLong(summary.earliestMs()).putLong(summary.failed())
-        .putLong(summary.entriesVersion()).putLong(summary.waiting()).putLong(summary.answerBytes())
-        .putLong(summary.expiryMs()).putInt(kept.length).put(kept)
+    ByteBuffer out = putSummary(ByteBuffer.allocate(length), summary).putInt(kept.length).put(kept)
         .putLong(state.factNumber()).putInt(state.facts().length);
     for (Object fact : parts) {
       out.putInt(((byte[]) fact).length).put((byte[]) fact);
@@ -105,7 +102,13 @@ public record IdleActor(Captured state, Summary summary) {
         summary);
   }
 
-  static Summary summary(ByteBuffer in) {
+  public static ByteBuffer putSummary(ByteBuffer out, Summary summary) {
+    return out.putLong(summary.bytes()).putLong(summary.version()).putLong(summary.reminderMs())
+        .putLong(summary.earliestMs()).putLong(summary.failed()).putLong(summary.entriesVersion())
+        .putLong(summary.waiting()).putLong(summary.answerBytes()).putLong(summary.expiryMs());
+  }
+
+  public static Summary summary(ByteBuffer in) {
     return new Summary(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(),
         in.getLong(), in.getLong(), in.getLong());
   }

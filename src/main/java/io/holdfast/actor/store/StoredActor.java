@@ -13,7 +13,6 @@ import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.overview.ActorPart;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -227,7 +226,12 @@ public final class StoredActor {
   }
 
   static boolean mayReferToAnonymous(byte[] fact) {
-    return new String(fact, StandardCharsets.ISO_8859_1).contains("\"~");
+    for (int i = 1; i < fact.length; i++) {
+      if (fact[i] == '~' && fact[i - 1] == '"') {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The same with the progress and the answers of these sessions only. Nobody tells a packed actor of their ends. */

@@ -76,11 +76,15 @@ public final class ActorNames {
 
   /** @throws BadArguments if {@link #of} gives this name for no key: else one key could have two actors */
   public static String key(String name) {
-    if (type(name) == null) {
+    if (name.indexOf('/') < 0) {
       throw new BadArguments("'" + name + "' is not the name of an actor; that is TYPE/KEY");
     }
     String written = name.substring(name.indexOf('/') + 1);
-    String key = isPlain(written) ? written : ESCAPES.matcher(written).replaceAll(found ->
+    if (isPlain(written)) {
+      Names.requireValid(name);
+      return written;
+    }
+    String key = ESCAPES.matcher(written).replaceAll(found ->
         Matcher.quoteReplacement(new String(BYTES.parseHex(found.group()), StandardCharsets.UTF_8)));
     String right = of(type(name), key);
     if (!right.equals(name)) {
