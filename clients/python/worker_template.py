@@ -15,6 +15,7 @@ It runs the actors of the module, too: the classes that extend holdfast.Actor. W
     python3 worker.py shop --at db-1:7870,db-2:7870 --trust ca.pem --user shop --authkey-file shop.key
 
 it runs only these and their tasks, over the bridge, which has TLS and users.
+@FILE stands for the options in that file.
 
 This one file needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it
 asks the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
@@ -192,13 +193,25 @@ def bridge_of(options: argparse.Namespace, parser: argparse.ArgumentParser):
     return {**debugged, **given, "at": at} if given or options.bridge or "," in at else None
 
 
+def processes_for(options: argparse.Namespace, authkey: bytes, path: list, bridge) -> list:
+    """What started() gets in each process."""
+    at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
+    about = (options.code, options.name or options.code, at, authkey, path, bridge)
+    # what a manager class returns may be one object for all clients, so one process has it
+    count = os.cpu_count() if options.processes is None else options.processes
+    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
+    kinds = ["dev"] if options.dev else kinds
+    latches = latches_for(kinds)
+    return [(kind,) + about + (number == 0, latches) for number, kind in enumerate(kinds)]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("code", metavar="MODULE[:MANAGER]", help="what to offer")
-    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871). With "
-                        "--bridge, its bridge (default: 127.0.0.1:7870), or several, separated by commas")
+    parser.add_argument("--at", metavar="HOST:PORT", help="the host's Python listener (default: 127.0.0.1:7871), or "
+                        "its bridge (with --bridge, default: 127.0.0.1:7870), or several bridges, separated by commas")
     parser.add_argument("--bridge", action="store_true", help="connect to the bridge, and run only the actors and "
-                        "their tasks. Implied by --user, --trust, --idle, and several hosts in --at")
+                        "their tasks. Implied by --user, --trust, --idle, and the address of a bridge in --at")
     parser.add_argument("--user", metavar="NAME", help="connect as this user; the key must be the user's")
     parser.add_argument("--trust", metavar="FILE", help="use TLS and trust the certificates in this PEM file")
     parser.add_argument("--certificate", metavar="FILE", help="the client certificate chain, a PEM file")
@@ -215,7 +228,10 @@ def main():
     parser.add_argument("--dev", action="store_true", help="run everything in one process that has the terminal for "
                         "breakpoint(), shows logs, and reloads when a source file changes")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
-    options = parser.parse_args()
+    try:
+        options = parser.parse_args(with_option_files(sys.argv[1:]))
+    except (OSError, ValueError) as error:
+        parser.error("cannot read a file of options: %s; check the name after the @" % error)
     if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end
         parser.exit(UNUSABLE, "holdfast worker: this is Python %d.%d; use 3.8 or later\n" % sys.version_info[:2])
     if options.dev and (options.processes is not None or os.name != "posix"):
@@ -231,16 +247,13 @@ def main():
     if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
         parser.exit(UNUSABLE, "holdfast worker: there is no module '%s' in this directory or on the PYTHONPATH\n"
                     % module)
-    bridge = bridge_of(options, parser)
-    at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
-    about = (options.code, options.name or options.code, at, authkey, path, bridge)
-    # what a manager class returns may be one object for all clients, so one process has it
-    count = os.cpu_count() if options.processes is None else options.processes
-    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
-    kinds = ["dev"] if options.dev else kinds
-    latches = latches_for(kinds)
-    supervise([(kind,) + about + (number == 0, latches) for number, kind in enumerate(kinds)],
-              Stop(options.grace, options.end_with_input))
+    bridge, stop = bridge_of(options, parser), Stop(options.grace, options.end_with_input)
+    at_bridge = watch_for_bridge(options.at) if options.at and not bridge else None
+    supervise(processes_for(options, authkey, path, bridge), stop, at_bridge)
+    if stop.deadline is None:
+        say("holdfast worker: %s is a bridge, so this worker runs only actors and their tasks" % options.at)
+        options.bridge = True
+        supervise(processes_for(options, authkey, path, bridge_of(options, parser)), stop)
 
 
 if __name__ == "__main__":

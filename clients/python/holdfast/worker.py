@@ -16,6 +16,7 @@ It runs the actors of the module, too: the classes that extend holdfast.Actor. W
     python3 worker.py shop --at db-1:7870,db-2:7870 --trust ca.pem --user shop --authkey-file shop.key
 
 it runs only these and their tasks, over the bridge, which has TLS and users.
+@FILE stands for the options in that file.
 
 This one file needs Python 3.8 or later and nothing else. A worker is an ordinary client of the host: it
 asks the host's object "workers" for calls, in a loop. The methods are called by CPython's own manager server.
@@ -37,7 +38,7 @@ import traceback
 # The modules of the folder workers: the line of this file at which each begins, and its source.
 _MODULES = {}
 
-_MODULES["holdfast_worker"] = 40, r'''
+_MODULES["holdfast_worker"] = 41, r'''
 """The parts of worker.py. They need Python 3.8 or later, and import only backoff.py of this package, because
 worker.py carries them for a Python that lacks the client or has another version of it. After a change, run
 generate.py."""
@@ -54,6 +55,7 @@ from .lending import *
 from .links import *
 from .objects import *
 from .offers import *
+from .option_files import *
 from .pickles import *
 from .pools import *
 from .readiness import *
@@ -64,7 +66,7 @@ from .tasks import *
 sys.modules.setdefault("holdfast_worker", sys.modules[__name__])
 '''
 
-_MODULES["holdfast_worker.base"] = 67, r'''
+_MODULES["holdfast_worker.base"] = 69, r'''
 """What all workers do: they attach, attach again, and leave."""
 # mypy: ignore-errors
 import os
@@ -200,7 +202,7 @@ class Worker:
         raise NotImplementedError
 '''
 
-_MODULES["holdfast_worker.calls"] = 203, r'''
+_MODULES["holdfast_worker.calls"] = 205, r'''
 """Takes calls from the host, and hands in their answers."""
 # mypy: ignore-errors
 import collections
@@ -276,7 +278,7 @@ class Taker:
         self.done.append(dict(outcome, id=task["id"]))
 '''
 
-_MODULES["holdfast_worker.dev"] = 279, r'''
+_MODULES["holdfast_worker.dev"] = 281, r'''
 """`holdfast worker --dev`: one process runs everything, has the terminal, and ends when a source file changes."""
 import inspect
 import logging
@@ -414,7 +416,7 @@ def end_with_parent() -> None:
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.forks"] = 417, r'''
+_MODULES["holdfast_worker.forks"] = 419, r'''
 """Keeps what belongs to a worker from the processes that its tasks start."""
 import os
 import signal
@@ -468,7 +470,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 471, r'''
+_MODULES["holdfast_worker.functions"] = 473, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -591,7 +593,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 594, r'''
+_MODULES["holdfast_worker.keys"] = 596, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -621,7 +623,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 624, r'''
+_MODULES["holdfast_worker.lending"] = 626, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -692,13 +694,16 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 695, r'''
+_MODULES["holdfast_worker.links"] = 697, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
 import pickle
 import socket
+import threading
+import time
 from multiprocessing import connection, managers, process
 
+from .backoff import backoff_pause
 from . import forks
 from .pickles import dumps, passed_on
 
@@ -707,6 +712,8 @@ GREETING_S = 10  # how long the host may take for its first words
 # after 10 s of silence the system asks 3 times, every 5 s. macOS has the second name for the first option
 PROBES = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
 LONG = b"\xff" * 4  # in place of the length of a message: it follows in 8 bytes
+SILENT_S = 2  # the Python listener greets at once, whereas the bridge waits for its client
+PING = b'\0\0\0\x0f{"type":"ping"}'
 
 
 class Host:
@@ -739,6 +746,40 @@ def watched_client(address, family=None, authkey=None) -> connection.Connection:
     return made
 
 
+def is_of_bridge(start: bytes) -> bool:
+    """Both listeners send a length first. Only the bridge continues with JSON."""
+    return start[4:5] == b"{"
+
+
+def watch_for_bridge(at: str) -> threading.Event:
+    """Returns an event that is set if the listener at this address turns out to be a bridge. It may start later."""
+    name, _, port = at.rpartition(":")
+    found = threading.Event()
+
+    def first_words() -> bytes:
+        try:
+            with socket.create_connection((name.strip("[]"), port), SILENT_S) as probe:
+                try:
+                    return probe.recv(1024)
+                except socket.timeout:
+                    probe.sendall(PING)
+                    probe.settimeout(GREETING_S)
+                    return probe.recv(1024)
+        except OSError:
+            return b""  # the workers report it
+
+    def watch() -> None:
+        pauses = 0
+        start = first_words()
+        while len(start) < 5:
+            time.sleep(backoff_pause(0.1, SILENT_S, pauses))
+            start, pauses = first_words(), pauses + 1
+        if is_of_bridge(start):
+            found.set()
+    threading.Thread(target=watch, daemon=True).start()
+    return found
+
+
 class Link:
     """A connection to the host's pool. It takes one request at a time.
 
@@ -752,10 +793,11 @@ class Link:
             self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             watch_peer(self.socket)
             try:
-                self.input.peek(1)
+                if is_of_bridge(self.input.peek(1)):
+                    raise OSError("this is the address of the host's bridge, not of its Python listener")
             except socket.timeout:
-                raise OSError("it does not answer; is this the address of the host's python entrance? To run actors "
-                              "over the bridge, add --bridge") from None
+                raise OSError("it does not answer; is this the address of the host's Python listener? For a bridge "
+                              "with TLS, add --trust") from None
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)
@@ -811,7 +853,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 814, r'''
+_MODULES["holdfast_worker.objects"] = 856, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -1017,7 +1059,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1020, r'''
+_MODULES["holdfast_worker.offers"] = 1062, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1099,7 +1141,63 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1102, r'''
+_MODULES["holdfast_worker.option_files"] = 1144, r'''
+"""Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
+import codecs
+import os
+import re
+from typing import Iterator, List, Set, Tuple
+
+_MOST_BYTES = 16 << 20
+_PATHS = ("--trust", "--certificate", "--certificate-key", "--authkey-file")
+_NAMES = ("--name", "--user")  # their values may begin with @
+_TOKEN = r"""(?s)#[^\r\n]*|(["'])((?:\\.|(?!\1)[^\\\r\n])*)(\1?)|([^\0- #"']+)"""
+_ESCAPE = r"(?s)\\(?:([0-3][0-7]{2}|[0-7]{1,2})|(.))"
+_CONTROLS = dict(zip("abfnrtv", "\a\b\f\n\r\t\v"))
+
+
+def with_option_files(arguments: List[str]) -> List[str]:
+    """@raises OSError, ValueError: if a file of options cannot be read"""
+    words: List[str] = []
+    expanded: Set[Tuple[str, str]] = set()  # a file may name itself
+    rest = [(each, each) for each in reversed(arguments)]
+    while rest:
+        word, as_path = rest.pop()
+        before = words[-1] if words else ""
+        is_path = before in _PATHS or before not in _NAMES and (word[:1] == "@" or word.split("=")[0] in _PATHS)
+        if is_path and not os.path.exists(re.sub("^(@|--[a-z-]+=)", "", word)):
+            word = as_path
+        use = (word, before if before in _PATHS else "")
+        if not re.match("@[^@]", word) or before in _NAMES or before in _PATHS and not os.path.exists(word[1:]):
+            words.append(word)
+        elif use not in expanded:
+            expanded.add(use)
+            rest += reversed(list(_split(_read(word[1:]))))
+    return words
+
+
+def _read(file: str) -> str:
+    with open(file, "rb") as opened:
+        content = opened.read(_MOST_BYTES + 1)
+    if len(content) > _MOST_BYTES:
+        raise ValueError("%r has more than %d bytes" % (file, _MOST_BYTES))
+    return content.decode("utf-16" if content[:2] in (codecs.BOM_LE, codecs.BOM_BE) else "utf-8-sig", "replace")
+
+
+def _split(content: str) -> Iterator[Tuple[str, str]]:
+    """Yields each word with its escapes replaced, and as a path, in which Windows' backslashes stay."""
+    for quote, written, closing, bare in re.findall(_TOKEN, content):
+        if bare:
+            yield bare, bare
+        elif quote:
+            text = re.sub(_ESCAPE, lambda it: chr(int(it[1], 8)) if it[1] else _CONTROLS.get(it[2], it[2]), written)
+            if written.startswith("/") or not re.search(r"(?<!\\)\\[\w.]", written):
+                yield text, text
+            else:  # the last backslash of a directory hides the closing quote
+                yield text, written if closing else re.sub(quote + r"\s*$", "", written)
+'''
+
+_MODULES["holdfast_worker.pickles"] = 1200, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1268,7 +1366,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1271, r'''
+_MODULES["holdfast_worker.pools"] = 1369, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1400,7 +1498,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1403, r'''
+_MODULES["holdfast_worker.readiness"] = 1501, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import os
 import select
@@ -1431,7 +1529,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1434, r'''
+_MODULES["holdfast_worker.stops"] = 1532, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1470,7 +1568,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1473, r'''
+_MODULES["holdfast_worker.supervisor"] = 1571, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import os
@@ -1537,10 +1635,17 @@ def start(about):
     return started
 
 
-def supervise(processes, stop=None):
-    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one."""
+def supervise(processes, stop=None, withdrawn=None):
+    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one.
+
+    @param withdrawn: an event that ends them at once, because they will never get a call"""
     running = {}
     while stop is None or stop.deadline is None:
+        if withdrawn is not None and withdrawn.is_set():
+            for each in running.values():
+                each.kill()
+                each.communicate()
+            return
         for number, about in enumerate(processes):
             ended = running.get(number)
             if ended is None or ended.poll() is not None:
@@ -1571,7 +1676,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1574, r'''
+_MODULES["holdfast_worker.tasks"] = 1679, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1748,7 +1853,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1751, r'''
+_MODULES["holdfast_worker.backoff"] = 1856, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 
@@ -1917,13 +2022,25 @@ def bridge_of(options: argparse.Namespace, parser: argparse.ArgumentParser):
     return {**debugged, **given, "at": at} if given or options.bridge or "," in at else None
 
 
+def processes_for(options: argparse.Namespace, authkey: bytes, path: list, bridge) -> list:
+    """What started() gets in each process."""
+    at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
+    about = (options.code, options.name or options.code, at, authkey, path, bridge)
+    # what a manager class returns may be one object for all clients, so one process has it
+    count = os.cpu_count() if options.processes is None else options.processes
+    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
+    kinds = ["dev"] if options.dev else kinds
+    latches = latches_for(kinds)
+    return [(kind,) + about + (number == 0, latches) for number, kind in enumerate(kinds)]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("code", metavar="MODULE[:MANAGER]", help="what to offer")
-    parser.add_argument("--at", metavar="HOST:PORT", help="the host's python entrance (default: 127.0.0.1:7871). With "
-                        "--bridge, its bridge (default: 127.0.0.1:7870), or several, separated by commas")
+    parser.add_argument("--at", metavar="HOST:PORT", help="the host's Python listener (default: 127.0.0.1:7871), or "
+                        "its bridge (with --bridge, default: 127.0.0.1:7870), or several bridges, separated by commas")
     parser.add_argument("--bridge", action="store_true", help="connect to the bridge, and run only the actors and "
-                        "their tasks. Implied by --user, --trust, --idle, and several hosts in --at")
+                        "their tasks. Implied by --user, --trust, --idle, and the address of a bridge in --at")
     parser.add_argument("--user", metavar="NAME", help="connect as this user; the key must be the user's")
     parser.add_argument("--trust", metavar="FILE", help="use TLS and trust the certificates in this PEM file")
     parser.add_argument("--certificate", metavar="FILE", help="the client certificate chain, a PEM file")
@@ -1940,7 +2057,10 @@ def main():
     parser.add_argument("--dev", action="store_true", help="run everything in one process that has the terminal for "
                         "breakpoint(), shows logs, and reloads when a source file changes")
     parser.add_argument("--end-with-input", action="store_true", help=argparse.SUPPRESS)
-    options = parser.parse_args()
+    try:
+        options = parser.parse_args(with_option_files(sys.argv[1:]))
+    except (OSError, ValueError) as error:
+        parser.error("cannot read a file of options: %s; check the name after the @" % error)
     if sys.version_info < (3, 8):  # or its processes would fail, and be replaced, without end
         parser.exit(UNUSABLE, "holdfast worker: this is Python %d.%d; use 3.8 or later\n" % sys.version_info[:2])
     if options.dev and (options.processes is not None or os.name != "posix"):
@@ -1956,16 +2076,13 @@ def main():
     if not module or module not in sys.modules and importlib.machinery.PathFinder.find_spec(module, path) is None:
         parser.exit(UNUSABLE, "holdfast worker: there is no module '%s' in this directory or on the PYTHONPATH\n"
                     % module)
-    bridge = bridge_of(options, parser)
-    at = bridge["at"].split(",")[0] if bridge else options.at or "127.0.0.1:7871"
-    about = (options.code, options.name or options.code, at, authkey, path, bridge)
-    # what a manager class returns may be one object for all clients, so one process has it
-    count = os.cpu_count() if options.processes is None else options.processes
-    kinds = ["objects"] * (1 if ":" in options.code else count) + ["functions"] * (0 if bridge else count)
-    kinds = ["dev"] if options.dev else kinds
-    latches = latches_for(kinds)
-    supervise([(kind,) + about + (number == 0, latches) for number, kind in enumerate(kinds)],
-              Stop(options.grace, options.end_with_input))
+    bridge, stop = bridge_of(options, parser), Stop(options.grace, options.end_with_input)
+    at_bridge = watch_for_bridge(options.at) if options.at and not bridge else None
+    supervise(processes_for(options, authkey, path, bridge), stop, at_bridge)
+    if stop.deadline is None:
+        say("holdfast worker: %s is a bridge, so this worker runs only actors and their tasks" % options.at)
+        options.bridge = True
+        supervise(processes_for(options, authkey, path, bridge_of(options, parser)), stop)
 
 
 if __name__ == "__main__":

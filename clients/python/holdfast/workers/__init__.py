@@ -14,6 +14,7 @@ from .lending import *
 from .links import *
 from .objects import *
 from .offers import *
+from .option_files import *
 from .pickles import *
 from .pools import *
 from .readiness import *

@@ -2,8 +2,11 @@
 # mypy: ignore-errors
 import pickle
 import socket
+import threading
+import time
 from multiprocessing import connection, managers, process
 
+from ..backoff import backoff_pause
 from . import forks
 from .pickles import dumps, passed_on
 
@@ -12,6 +15,8 @@ GREETING_S = 10  # how long the host may take for its first words
 # after 10 s of silence the system asks 3 times, every 5 s. macOS has the second name for the first option
 PROBES = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
 LONG = b"\xff" * 4  # in place of the length of a message: it follows in 8 bytes
+SILENT_S = 2  # the Python listener greets at once, whereas the bridge waits for its client
+PING = b'\0\0\0\x0f{"type":"ping"}'
 
 
 class Host:
@@ -44,6 +49,40 @@ def watched_client(address, family=None, authkey=None) -> connection.Connection:
     return made
 
 
+def is_of_bridge(start: bytes) -> bool:
+    """Both listeners send a length first. Only the bridge continues with JSON."""
+    return start[4:5] == b"{"
+
+
+def watch_for_bridge(at: str) -> threading.Event:
+    """Returns an event that is set if the listener at this address turns out to be a bridge. It may start later."""
+    name, _, port = at.rpartition(":")
+    found = threading.Event()
+
+    def first_words() -> bytes:
+        try:
+            with socket.create_connection((name.strip("[]"), port), SILENT_S) as probe:
+                try:
+                    return probe.recv(1024)
+                except socket.timeout:
+                    probe.sendall(PING)
+                    probe.settimeout(GREETING_S)
+                    return probe.recv(1024)
+        except OSError:
+            return b""  # the workers report it
+
+    def watch() -> None:
+        pauses = 0
+        start = first_words()
+        while len(start) < 5:
+            time.sleep(backoff_pause(0.1, SILENT_S, pauses))
+            start, pauses = first_words(), pauses + 1
+        if is_of_bridge(start):
+            found.set()
+    threading.Thread(target=watch, daemon=True).start()
+    return found
+
+
 class Link:
     """A connection to the host's pool. It takes one request at a time.
 
@@ -57,10 +96,11 @@ class Link:
             self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             watch_peer(self.socket)
             try:
-                self.input.peek(1)
+                if is_of_bridge(self.input.peek(1)):
+                    raise OSError("this is the address of the host's bridge, not of its Python listener")
             except socket.timeout:
-                raise OSError("it does not answer; is this the address of the host's python entrance? To run actors "
-                              "over the bridge, add --bridge") from None
+                raise OSError("it does not answer; is this the address of the host's Python listener? For a bridge "
+                              "with TLS, add --trust") from None
             self.socket.settimeout(None)
             connection.answer_challenge(self, host.authkey)
             connection.deliver_challenge(self, host.authkey)

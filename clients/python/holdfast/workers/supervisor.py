@@ -64,10 +64,17 @@ def start(about):
     return started
 
 
-def supervise(processes, stop=None):
-    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one."""
+def supervise(processes, stop=None, withdrawn=None):
+    """Starts these processes, and another one for each that ends, until it is told to stop. They end with this one.
+
+    @param withdrawn: an event that ends them at once, because they will never get a call"""
     running = {}
     while stop is None or stop.deadline is None:
+        if withdrawn is not None and withdrawn.is_set():
+            for each in running.values():
+                each.kill()
+                each.communicate()
+            return
         for number, about in enumerate(processes):
             ended = running.get(number)
             if ended is None or ended.poll() is not None:

@@ -5,8 +5,6 @@ import io.holdfast.server.settings.Terminal;
 import io.holdfast.server.settings.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StreamTokenizer;
-import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,9 +30,10 @@ final class OptionFiles {
   /** The labels of the options whose values are settings. The value of any other option is a name or data. */
   private static final Set<String> SETTINGS = Set.of("FILE", "DIR", "HOST:PORT", "N", "SECONDS", "INDEX");
   private static final Set<String> OF_CLASSES = Set.of("--classpath", "--deploy", "--create");
+  private static final Set<String> PATHS = Set.of("FILE", "DIR", "LOCATION");
 
   private final Terminal terminal;
-  private final Deque<String> rest;
+  private final Deque<OptionWord> rest;
   private final Set<String> expanded = new HashSet<>(); // a file may name itself
   private CommandSpec command;
   private OptionSpec awaitsValue; // null unless the word before was an option that takes one
@@ -44,7 +43,7 @@ final class OptionFiles {
   private OptionFiles(Terminal terminal, CommandSpec command, String[] arguments) {
     this.terminal = terminal;
     this.command = command;
-    rest = new ArrayDeque<>(List.of(arguments));
+    rest = new ArrayDeque<>(Stream.of(arguments).map(OptionWord::new).toList());
   }
 
   /** The arguments, with the words of each file of options in its place. */
@@ -55,8 +54,8 @@ final class OptionFiles {
   private List<String> words() {
     List<String> words = new ArrayList<>();
     while (!rest.isEmpty()) {
-      String word = rest.pop();
-      Optional<List<String>> inFile = word.matches("@[^@].*") ? wordsFor(word.substring(1)) : Optional.empty();
+      String word = meaningOf(rest.pop());
+      Optional<List<OptionWord>> inFile = word.matches("@[^@].*") ? wordsFor(word.substring(1)) : Optional.empty();
       if (inFile.isEmpty()) {
         words.add(word.startsWith("@@") ? word.substring(1) : word);
         pass(word);
@@ -65,6 +64,30 @@ final class OptionFiles {
       }
     }
     return words;
+  }
+
+  /** A path keeps its backslashes. Earlier versions read them as escapes, and what they stored there is still found. */
+  private String meaningOf(OptionWord word) {
+    if (word.asPath().equals(word.text()) || !isPath(word.asPath())) {
+      return word.text();
+    }
+    String escaped = word.text().replaceFirst("^(@|--[a-z-]+=)", "");
+    if (!exists(escaped)) {
+      return word.asPath();
+    }
+    terminal.say("note: " + UsageException.shown(word.asPath()) + " is read as " + UsageException.shown(escaped)
+        + ", because that file exists; to keep the backslashes, double them");
+    return word.text();
+  }
+
+  private boolean isPath(String word) {
+    OptionSpec option = awaitsValue != null || optionsHaveEnded ? awaitsValue
+        : command.optionsMap().get(word.split("=", 2)[0]);
+    if (option != null) {
+      return PATHS.contains(option.paramLabel()) || option.longestName().equals("--classpath");
+    }
+    return word.startsWith("@") && exists(word.substring(1)) || command.positionalParameters().stream()
+        .anyMatch(one -> one.index().contains(positionals) && PATHS.contains(one.paramLabel()));
   }
 
   /** Notes what the next word will be. */
@@ -83,7 +106,7 @@ final class OptionFiles {
   }
 
   /** Empty if the word is data. */
-  private Optional<List<String>> wordsFor(String file) {
+  private Optional<List<OptionWord>> wordsFor(String file) {
     if (optionsHaveEnded) {
       return Optional.empty();
     } else if (awaitsValue != null) {
@@ -93,8 +116,8 @@ final class OptionFiles {
     int given = positionals + 1 + laterPositionals();
     boolean fits = command.positionalParameters().stream().anyMatch(one -> one.index().contains(given - 1))
         && given >= command.positionalParameters().stream().mapToInt(one -> one.arity().min()).sum();
-    Optional<List<String>> inFile = read(file);
-    Optional<List<String>> options = inFile.filter(words -> !fits || holdsOptions(words, given));
+    Optional<List<OptionWord>> inFile = read(file);
+    Optional<List<OptionWord>> options = inFile.filter(words -> !fits || holdsOptions(words, given));
     if (options.isEmpty()) { // no error, because a name or a value may begin with @
       String word = positionals == 0 ? UsageException.shown("@" + file) : "a word with @"; // a value may be a secret
       terminal.say("note: " + word + " is taken as an argument, because that file "
@@ -113,13 +136,14 @@ final class OptionFiles {
   }
 
   /** In place of the first argument, a file may have that argument before its options, or have no options for now. */
-  private boolean holdsOptions(List<String> words, int given) {
+  private boolean holdsOptions(List<OptionWord> words, int given) {
     return words.isEmpty() ? positionals == 0
-        : given == 1 ? words.stream().anyMatch(this::isOption) : isOption(words.get(0));
+        : given == 1 ? words.stream().map(OptionWord::text).anyMatch(this::isOption) : isOption(words.get(0).text());
   }
 
   private int laterPositionals() {
-    return rest.stream().mapToInt(word -> takesValue(word) ? -1 : isOption(word) || word.equals("--") ? 0 : 1).sum();
+    return rest.stream().map(OptionWord::text)
+        .mapToInt(word -> takesValue(word) ? -1 : isOption(word) || word.equals("--") ? 0 : 1).sum();
   }
 
   private boolean isOption(String word) {
@@ -131,10 +155,10 @@ final class OptionFiles {
   }
 
   /** Empty if there is no such file, or it cannot be one of options. */
-  private Optional<List<String>> read(String file) {
+  private Optional<List<OptionWord>> read(String file) {
     try (InputStream in = Files.newInputStream(terminal.directory().resolve(file))) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(split(text(bytes)));
+      return bytes.length > MOST_BYTES ? Optional.empty() : Optional.of(OptionWord.split(text(bytes)));
     } catch (IOException | InvalidPathException noFile) {
       return Optional.empty();
     }
@@ -145,20 +169,5 @@ final class OptionFiles {
     return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
         .map(charset -> new String(bytes, charset)).filter(text -> text.startsWith("\uFEFF")).findFirst()
         .map(text -> text.substring(1)).orElseGet(() -> new String(bytes, Charset.defaultCharset()));
-  }
-
-  /** By the rules of picocli: white space separates, quotes join, and # begins a comment. */
-  private static List<String> split(String text) throws IOException {
-    StreamTokenizer tokens = new StreamTokenizer(new StringReader(text));
-    tokens.resetSyntax();
-    tokens.whitespaceChars(0, ' ');
-    tokens.wordChars('!', 0xff);
-    tokens.commentChar('#');
-    "'\"".chars().forEach(tokens::quoteChar);
-    List<String> words = new ArrayList<>();
-    while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
-      words.add(tokens.sval);
-    }
-    return words;
   }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,5 +114,19 @@ class OptionFilesTest {
   void aWordWithOneMeaningGetsNoNote(String line) {
     expanded(line);
     assertThat(notes.toString()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvFileSource(resources = "/option-files.txt", delimiter = '|', quoteCharacter = '`')
+  void onlyAPathKeepsItsBackslashes(String content, String words) throws IOException {
+    Files.writeString(directory.resolve("paths"), content + "\r\n");
+    assertThat(expanded("worker shop @paths")).isEqualTo("worker shop " + words.replace("<tab>", "\t"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"users ls --file", "serve --data", "serve --classpath", "backup run", "journal import"})
+  void eachKindOfPathMayBeOneOfWindows(String command) throws IOException {
+    Files.writeString(directory.resolve("paths"), command + " 'C:\\new folder\\team'");
+    assertThat(expanded("@paths")).isEqualTo(command + " C:\\new folder\\team");
   }
 }

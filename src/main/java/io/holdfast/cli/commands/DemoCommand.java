@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(name = "demo", mixinStandardHelpOptions = true, versionProvider = VersionText.class, sortOptions = false,
     description = {
       "Run a complete job: factorise 999 large numbers with several workers.",
-      "The command starts its own host. Workers in Java and, if python3 is installed, in Python take jobs from a queue "
+      "The command starts its own host. Workers in Java and, if Python is installed, in Python take jobs from a queue "
           + "and put their answers into another. One worker is killed in the middle of a job, and another worker "
           + "finishes that job. Every answer is checked."
     },
@@ -32,9 +32,9 @@ public final class DemoCommand implements CliCommand {
 
   @Override
   public Future<Integer> run(Terminal terminal) {
-    Optional<String> python = noPython ? Optional.empty() : terminal.program("python3");
+    Optional<String> python = noPython ? Optional.empty() : terminal.python();
     if (python.isEmpty() && !noPython) {
-      terminal.say("python3 is not on the PATH; using workers in Java only");
+      terminal.say(Terminal.PYTHON + " is not on the PATH; using workers in Java only");
     }
     return Demo.run(terminal.out(), terminal.err(), terminal.interactive(), python)
         .map(allRight -> allRight ? ExitCode.OK : ExitCode.FAILED);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "The processes import MODULE from the current directory and offer its public classes and functions. With "
           + "MODULE:MANAGER they offer what this manager class has registered. They run until SIGTERM or Ctrl-C, and "
           + "their calls then have --grace seconds to finish. They attach again when the host was away. Needs Python "
-          + "3.8 or later as python3 on the PATH."
+          + "3.8 or later on the PATH: python3, or on Windows python or py."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -58,12 +58,12 @@ public final class WorkerCommand implements CliCommand {
   private String code;
 
   @Option(names = "--at", paramLabel = "HOST:PORT",
-      description = "The address of the host's Python listener (default 127.0.0.1:7871). With --bridge, that of its "
-          + "bridge (default 127.0.0.1:7870), or those of several hosts, separated by commas.")
+      description = "The address of the host's Python listener (default 127.0.0.1:7871), or of its bridge (with "
+          + "--bridge, default 127.0.0.1:7870). Separate the bridges of several hosts by commas.")
   private String at;
 
   @Option(names = "--bridge", description = "Connect to the bridge, and run only the module's actors and their tasks. "
-      + "Implied by --user, --trust, --idle, and several hosts in --at.")
+      + "Implied by --user, --trust, --idle, and the address of a bridge in --at.")
   private boolean bridge;
 
   @Option(names = "--authkey-file", paramLabel = "FILE",
@@ -112,8 +112,8 @@ public final class WorkerCommand implements CliCommand {
       throw UsageException.of("--grace", grace, "use a number of seconds from 0 to " + LONGEST_GRACE_S);
     }
     AuthKey key = AuthKey.ofClient(terminal, authkeyFile, user);
-    String python = terminal.program("python3").orElseThrow(() -> new UsageException("worker: python3 is not on the "
-        + "PATH; install Python 3." + OLDEST + " or later"));
+    String python = terminal.python().orElseThrow(() -> new UsageException("worker: " + Terminal.PYTHON
+        + " is not on the PATH; install Python 3." + OLDEST + " or later"));
     return Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> {
       requireVersion(python);
       try {
@@ -130,7 +130,7 @@ public final class WorkerCommand implements CliCommand {
   private static void requireVersion(String python) {
     String said;
     try {
-      Process process = new ProcessBuilder(python, "-c", "import sys; print('%d.%d' % sys.version_info[:2])")
+      Process process = new ProcessBuilder(python, "-c", "import sys; print('{0}.{1}'.format(*sys.version_info))")
           .redirectErrorStream(true).start();
       process.getOutputStream().close();
       said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -140,10 +140,10 @@ public final class WorkerCommand implements CliCommand {
     Matcher version = VERSION.matcher(said);
     if (!version.matches()) {
       throw UsageException.unusable("worker", python, "it is no Python 3 (" + UsageException.shown(said)
-          + "); put Python 3." + OLDEST + " or later on the PATH as python3");
+          + "); put Python 3." + OLDEST + " or later on the PATH as " + Terminal.PYTHON);
     } else if (Integer.parseInt(version.group(1)) < OLDEST) {
       throw UsageException.unusable("worker", python, "it is Python " + said + "; put Python 3." + OLDEST
-          + " or later on the PATH as python3");
+          + " or later on the PATH as " + Terminal.PYTHON);
     }
   }
 

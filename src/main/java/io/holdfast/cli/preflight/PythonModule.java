@@ -57,8 +57,8 @@ public final class PythonModule implements NewCode {
   public PythonModule(Terminal terminal, String module, byte[] sharedKey) {
     this.module = module;
     seal = sharedKey == null ? Seal.ofThisProcess() : Seal.of(sharedKey);
-    String python = terminal.program("python3").orElseThrow(() ->
-        new UsageException("preflight: python3 is not on the PATH; activate the environment of your workers"));
+    String python = terminal.python().orElseThrow(() -> new UsageException("preflight: " + Terminal.PYTHON
+        + " is not on the PATH; activate the environment of your workers"));
     ProcessBuilder command = new ProcessBuilder(python, "-m", "holdfast.actors.preflight", module, "trials")
         .directory(terminal.directory().toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
     command.environment().putAll(terminal.environment());
@@ -109,7 +109,7 @@ public final class PythonModule implements NewCode {
       process.onExit().completeOnTimeout(process, LAST_WORDS_S, TimeUnit.SECONDS).join();
       close();
       throw UsageException.unusable("preflight", module, "Python has ended with the error above; correct that, or "
-          + "run this where python3 can import the module, and this version of the package holdfast");
+          + "run this where " + Terminal.PYTHON + " can import the module, and this version of the package holdfast");
     }
   }
 

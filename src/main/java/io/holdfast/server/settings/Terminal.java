@@ -2,11 +2,9 @@ package io.holdfast.server.settings;
 
 import io.holdfast.overview.Ages;
 import java.io.Console;
-import java.io.File;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +25,8 @@ import org.jetbrains.annotations.ApiStatus;
 @ApiStatus.Internal
 public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
     Path directory, boolean interactive, boolean onScreen, Signals signals) {
+  /** The usual command for Python on this system, for messages. */
+  public static final String PYTHON = ProgramSearch.ON_WINDOWS ? "python" : "python3";
 
   /** A terminal whose results a program reads. */
   public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, Path directory,
@@ -72,17 +72,12 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, Map<Str
 
   /** The path of a program on the PATH. */
   public Optional<String> program(String name) {
-    for (String place : environment.getOrDefault("PATH", "").split(File.pathSeparator)) {
-      try {
-        Path candidate = Path.of(place).resolve(name);
-        if (!place.isEmpty() && Files.isRegularFile(candidate) && Files.isExecutable(candidate)) {
-          return Optional.of(candidate.toString());
-        }
-      } catch (InvalidPathException e) {
-        // such an entry of PATH names no directory
-      }
-    }
-    return Optional.empty();
+    return new ProgramSearch(environment).find(name);
+  }
+
+  /** The path of the Python 3 on the PATH. */
+  public Optional<String> python() {
+    return new ProgramSearch(environment).python();
   }
 
   public static String oneLine(String message) {
