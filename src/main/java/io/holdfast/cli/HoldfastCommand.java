@@ -40,7 +40,11 @@ import io.holdfast.server.settings.UsageException;
 import io.vertx.core.Future;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -50,7 +54,7 @@ import picocli.CommandLine.Command;
 @ApiStatus.Internal
 @Command(name = "holdfast", versionProvider = VersionText.class, mixinStandardHelpOptions = true, sortOptions = false,
     description = "Share queues, dicts, locks and objects of your own classes between processes, in any language.",
-    synopsisSubcommandLabel = "COMMAND",
+    synopsisSubcommandLabel = "COMMAND", commandListHeading = "",
     footerHeading = "%nExamples:%n",
     footer = {
       "  holdfast serve --declare jobs=queue   start a host with a queue (leave it running)",
@@ -66,17 +70,34 @@ import picocli.CommandLine.Command;
           + "connection to the host, or access denied."
     })
 public final class HoldfastCommand {
-  private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, CallCommand.class, LsCommand.class,
-      WatchCommand.class, TopCommand.class, WhoCommand.class, ClientsCommand.class, EndCommand.class,
-      StateCommand.class, HistoryCommand.class, RevertCommand.class, FreeKeysCommand.class, MigrateCommand.class,
-      EraseCommand.class, PauseCommand.class, ResumeCommand.class,
-      FailedCommand.class, AbortCommand.class, OptionsCommand.class, StatsCommand.class,
-      ReloadCommand.class, WorkerCommand.class, ClusterCommand.class, UsersCommand.class, JournalCommand.class,
-      BackupCommand.class, PreflightCommand.class, TypesCommand.class, DemoCommand.class, CompletionCommand.class);
+  /** The everyday commands come first. */
+  private static final List<CommandGroup> GROUPS = List.of(
+      new CommandGroup("Run hosts and workers", ServeCommand.class, WorkerCommand.class, DemoCommand.class),
+      new CommandGroup("Use objects and actors", LsCommand.class, CallCommand.class, StateCommand.class,
+          WatchCommand.class, OptionsCommand.class),
+      new CommandGroup("Find out what is wrong", TopCommand.class, WhoCommand.class, ClientsCommand.class,
+          FailedCommand.class, HistoryCommand.class, StatsCommand.class),
+      new CommandGroup("Deploy new code", PreflightCommand.class, MigrateCommand.class, TypesCommand.class),
+      new CommandGroup("Stop work and repair data", PauseCommand.class, ResumeCommand.class, AbortCommand.class,
+          EndCommand.class, RevertCommand.class, FreeKeysCommand.class),
+      new CommandGroup("Administer", UsersCommand.class, BackupCommand.class, ClusterCommand.class,
+          ReloadCommand.class, JournalCommand.class, EraseCommand.class, CompletionCommand.class));
+  private static final List<Class<?>> COMMANDS = GROUPS.stream().flatMap(group -> Stream.of(group.commands)).toList();
+
+  private record CommandGroup(String task, Class<?>... commands) {
+    String listIn(CommandLine.Help help) {
+      Map<String, CommandLine.Help> own = new LinkedHashMap<>(help.subcommands());
+      own.values().removeIf(each -> !List.of(commands).contains(each.commandSpec().userObject().getClass()));
+      return help.createHeading("%n%s:%n", task) + help.commandList(own);
+    }
+  }
 
   /** The command line with all commands. */
   static CommandLine line() {
-    return line(COMMANDS);
+    CommandLine line = line(COMMANDS);
+    line.getHelpSectionMap().put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+        help -> GROUPS.stream().map(group -> group.listIn(help)).collect(Collectors.joining()));
+    return line;
   }
 
   /** Reading the options of all commands would take a fifth of each start, so it has only the one that is named. */

@@ -25,6 +25,14 @@ class CommandsDocumentTest {
     }
   }
 
+  @Test
+  void theHelpGroupsTheCommandsAsThePageDoes() throws Exception {
+    String help = HoldfastCommand.line().getUsageMessage(CommandLine.Help.Ansi.OFF).replace("\r", "");
+    String table = help.substring(help.indexOf("\n\n") + 2, help.indexOf("\nExamples:")).replaceAll("\n   .*", "")
+        .replaceAll("\n  (\\S+).*", ", [$1](#$1)").replaceAll("(.*):, (.*)\n+", "| $1 | $2 |\n");
+    assertThat(Files.readString(Path.of("docs/commands.md"))).contains("|---|---|\n" + table + "\n");
+  }
+
   private static String section(String page, String heading) {
     assertThat(page).contains("\n## " + heading + "\n");
     return page.replaceAll("(?s).*\n## " + heading + "\n(.*?)(\n## .*|$)", "$1");

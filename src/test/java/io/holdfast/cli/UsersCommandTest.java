@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,23 @@ class UsersCommandTest {
     assertThat(misspelt.code()).isZero();
     assertThat(String.join("\n", misspelt.err())).contains("note: no built-in type is called 'quue'; write 'queue'")
         .contains("note: no built-in type has an operation 'putt'");
+  }
+
+  @Test
+  void aMethodInCamelCaseIsAllowedAndDeniedUnderBothItsNames() throws Exception {
+    done("add", "ana");
+    done("allow", "ana", "room/*", "checkIn", "putNowait:lateGuest");
+    assertThat(succeeded(CommandRun.run(directory, Map.of(), "serve", "--check", "--users", "conf/users.json")).err())
+        .isEmpty();
+    for (String operation : List.of("check_in", "checkIn", "put_nowait:lateGuest")) {
+      done("check", "ana", "room/1", operation, "--type", "room");
+    }
+    done("deny", "ana", "room/*", "checkIn", "putNowait:lateGuest");
+    done("allow", "ana", "room/*", "revertActor", "mendState", "Drop");
+    assertThat(done("ls")).endsWith("ana   revertActor, mendState, Drop on room/*");
+    String[] many = IntStream.range(0, 60).mapToObj(i -> "checkIn" + i).toArray(String[]::new);
+    assertThat(succeeded(CommandRun.run(directory, Map.of(), List.of("users", "allow", "ana", "desk"), many)).err())
+        .first().asString().contains("no room for second spellings");
   }
 
   @Test

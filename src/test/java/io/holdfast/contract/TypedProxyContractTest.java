@@ -205,7 +205,10 @@ class TypedProxyContractTest extends ContractHost {
     SharedLock other = objects.lock("holders-" + entrance);
     assertThat(await(mine.acquire())).isTrue();
     assertThat(await(other.acquire(Wait.none()))).isFalse();
-    assertThat(failureOf(other.release())).isInstanceOf(NotOwner.class);
+    assertThat(failureOf(other.release())).isInstanceOf(NotOwner.class).hasMessageContaining("use the same proxy");
+    assertThat(failureOf(connect(entrance).lock("holders-" + entrance).release())).hasMessageContaining("only its");
+    await(objects.rwlock("readers-" + entrance).acquireRead());
+    assertThat(failureOf(objects.rwlock("readers-" + entrance).releaseRead())).hasMessageContaining("the same proxy");
     await(objects.within(mine, Duration.ofSeconds(10)).release()); // the same holder
     assertThat(await(other.locked())).isFalse();
   }

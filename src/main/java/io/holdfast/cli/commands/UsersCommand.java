@@ -11,6 +11,7 @@ import io.holdfast.cli.terminal.CliCommand;
 import io.holdfast.cli.terminal.VersionText;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.routing.OwnOperations;
+import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.object.ObjectOperations;
@@ -91,6 +92,20 @@ public final class UsersCommand implements CliCommand {
     OperationModel ofHost = operation.equals("list") ? null : TypeModel.of(HostOperations.class).find(operation);
     return object.isEmpty() || operation.equals(Permission.READS) || !OwnOperations.include(operation)
         || ofHost != null && !ofHost.parameters().isEmpty() ? List.of(asked) : List.of(asked, Permission.OWN);
+  }
+
+  /**
+   * Adds {@code check_in} to {@code checkIn}. Java's methods are called in snake case and Python's as they are written,
+   * and this command does not know the class. A method's name never grants an operator's act, such as revert_actor.
+   */
+  private static List<String> withWireNames(String pattern, List<String> operations) {
+    return operations.stream().flatMap(asked -> {
+      String method = Permission.operationOf(asked);
+      String onWire = Names.snakeCase(method) + asked.substring(method.length());
+      boolean isMeant = method.matches("[a-z]\\w*")
+          && (pattern.isEmpty() || wordsFor(pattern, onWire).contains(Permission.OWN));
+      return isMeant ? Stream.of(onWire, asked) : Stream.of(asked);
+    }).distinct().toList();
   }
 
   /** Says what a star includes, if one of the permissions has one and may cover actors. */
@@ -345,15 +360,27 @@ public final class UsersCommand implements CliCommand {
         all.add(added);
       }
       all.replaceAll(each -> !same.test(each) ? each : new Permission(each.objects(), each.types(),
-          Stream.concat(each.operations().stream(), operations.stream()).distinct().toList()));
+          extended(terminal, each.operations())));
       write(terminal, users.with(user.withPermissions(all)));
       PermissionSpelling spelling = new PermissionSpelling(BuiltInTypes.all(), List.of());
       types.stream().filter(type -> !spelling.isType(type))
           .forEach(type -> note(terminal, "type is called", type, spelling.typeLike(type)));
-      operations.stream().map(Permission::operationOf).filter(name -> !spelling.isOperation(name))
+      operations.stream().map(Permission::operationOf).map(name -> withWireNames(pattern, List.of(name)).get(0))
+          .filter(name -> !spelling.isOperation(name))
           .forEach(name -> note(terminal, "type has an operation", name, spelling.operationLike(name, added)));
       explainAll(terminal, Stream.of(added));
       return ExitCode.OK;
+    }
+
+    private List<String> extended(Terminal terminal, List<String> present) {
+      List<String> both = Stream.concat(present.stream(), withWireNames(pattern, operations).stream()).distinct()
+          .toList();
+      List<String> asWritten = Stream.concat(present.stream(), operations.stream()).distinct().toList();
+      if (both.size() <= Permission.MOST_ITEMS || asWritten.size() > Permission.MOST_ITEMS) {
+        return both;
+      }
+      terminal.say("note: the permission has no room for second spellings; write Java's methods in snake case");
+      return asWritten;
     }
 
     /** Not an error: the name may belong to a class of the user's own, which this command does not know. */
@@ -379,6 +406,7 @@ public final class UsersCommand implements CliCommand {
     int change(Terminal terminal, UsersFile users, UserEntry user) throws IOException {
       NamePattern taken = new NamePattern(pattern);
       List<Permission> left = new ArrayList<>();
+      List<String> withdrawn = withWireNames(pattern, operations);
       boolean found = false;
       for (Permission permission : user.permissions()) {
         if (!permission.objects().contains(taken)) {
@@ -390,7 +418,7 @@ public final class UsersCommand implements CliCommand {
           left.add(new Permission(others, permission.types(), permission.operations()));
         }
         List<String> remaining = operations.contains(Permission.ALL) ? List.of()
-            : permission.operations().stream().filter(operation -> !operations.contains(operation)).toList();
+            : permission.operations().stream().filter(operation -> !withdrawn.contains(operation)).toList();
         found |= remaining.size() < permission.operations().size();
         if (!remaining.isEmpty()) {
           left.add(new Permission(List.of(taken), permission.types(), remaining));
@@ -403,7 +431,7 @@ public final class UsersCommand implements CliCommand {
       UserEntry fewer = user.withPermissions(left);
       write(terminal, users.with(fewer));
       if (!pattern.endsWith("*")) {
-        operations.stream().filter(operation -> !operation.equals(Permission.ALL))
+        withdrawn.stream().filter(operation -> !operation.equals(Permission.ALL))
             .filter(operation -> wordsFor(pattern, operation).stream()
                 .anyMatch(word -> fewer.decide(pattern, word) != Decision.DENIED))
             .forEach(operation -> terminal.say("'" + user.name() + "' may still " + operation + " on " + pattern

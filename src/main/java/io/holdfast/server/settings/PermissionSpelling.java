@@ -68,8 +68,9 @@ public final class PermissionSpelling {
       for (Permission permission : user.permissions()) {
         permission.types().stream().filter(type -> !isType(type) && seen.add("type " + type)).forEach(type ->
             typeLike(type).ifPresent(meant -> lines.add(place + warning("type", type, meant))));
-        permission.operations().stream().map(Permission::operationOf).filter(name -> !isOperation(name)).forEach(name ->
-            operationLike(name, permission).filter(meant -> seen.add("operation " + name))
+        List<String> named = permission.operations().stream().map(Permission::operationOf).toList();
+        named.stream().filter(name -> !isOperation(name)).forEach(name ->
+            operationLike(name, permission).filter(meant -> !named.contains(meant) && seen.add("operation " + name))
                 .ifPresent(meant -> lines.add(place + warning("operation", name, meant))));
         if (lines.size() >= MOST_WARNINGS) {
           return lines.subList(0, MOST_WARNINGS);

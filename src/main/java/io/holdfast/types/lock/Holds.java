@@ -38,6 +38,8 @@ final class Holds {
     }
   }
 
+  /** How the Java and Node clients begin the name of a holder. Only the wording of an error depends on it. */
+  private static final String PROXY = "proxy-";
   private static final Comparator<Holder> BY_SESSION =
       Comparator.comparing(Holder::session).thenComparing(Holder::name);
 
@@ -192,7 +194,18 @@ final class Holds {
     return new NotOwner(Holders.shown(holder) + " does not hold " + what + latest(one -> one.isOf(holder))
         .map(last -> ": it lost the hold with token " + last.token() + " ("
             + last.how().name().toLowerCase(Locale.ROOT).replace('_', ' ') + "); acquire it again")
-        .orElse("; acquire it first"));
+        .or(() -> adviceOnProxies(holder)).orElse("; acquire it first"));
+  }
+
+  /** The end of a refusal, if the caller is a proxy and another proxy of its client has a hold. */
+  Optional<String> adviceOnProxies(Holder caller) {
+    return ofSession(caller.session()).stream().map(Hold::holder)
+        .filter(other -> isProxy(caller) && isProxy(other) && !other.equals(caller)).findFirst()
+        .map(other -> "; each proxy is a separate holder, so use the same proxy that acquired it");
+  }
+
+  private static boolean isProxy(Holder holder) {
+    return holder.name().startsWith(PROXY);
   }
 
   private Optional<Lost> latest(Predicate<Lost> meant) {

@@ -121,7 +121,8 @@ abstract class MutexObject extends HeldObject<MutexFact> implements LockOperatio
     Hold hold = holds.first();
     if (hold != null && !hold.holder().equals(holder)) {
       throw new NotOwner("the lock is held by " + Holders.shown(hold.holder()) + ", not by " + Holders.shown(holder)
-          + "; only its holder can release it, until its lease or its session ends");
+          + holds.adviceOnProxies(holder)
+              .orElse("; only its holder can release it, until its lease or its session ends"));
     }
     return holds.require(holder, WHAT + (hold == null ? ", which is not locked" : ""));
   }
