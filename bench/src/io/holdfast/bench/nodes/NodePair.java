@@ -5,12 +5,16 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 
 /** A Vert.x cluster of two processes. The first has the data, and the second calls it. */
 final class NodePair implements AutoCloseable {
   /** Steps a second, and the processor time of both nodes for one step. */
   record Measured(double rate, double cpuMicros) {
   }
+
+  /** With the default for two processors, Hazelcast would start a thread for each answer. */
+  private static final int POOL_THREADS = Math.max(2, ForkJoinPool.getCommonPoolParallelism());
 
   private final List<Process> nodes = new ArrayList<>();
 
@@ -22,6 +26,7 @@ final class NodePair implements AutoCloseable {
     }
     for (String role : List.of("first", "second")) {
       Process node = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"), "-Xmx1g",
+          "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + POOL_THREADS,
           "-Dio.netty.jfr.enabled=false", "-Dhazelcast.logging.type=slf4j", "-cp",
           System.getProperty("java.class.path"), PairedNode.class.getName(), side, role, Integer.toString(port))
           .redirectError(ProcessBuilder.Redirect.INHERIT).start();

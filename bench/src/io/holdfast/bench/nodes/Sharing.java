@@ -23,5 +23,6 @@ interface Sharing {
   /** Returns the counter's new value. */
   Future<Long> increment();
 
+  /** Completes when the release has begun, because a lock of Vert.x does not tell when it is free. */
   Future<Void> lockAndUnlock(int caller);
 }

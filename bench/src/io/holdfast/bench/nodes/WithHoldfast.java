@@ -21,6 +21,7 @@ public final class WithHoldfast implements Sharing {
   private SharedDict<String, String> dict;
   private SharedCounter counter;
   private List<SharedLock> locks;
+  private Future<Void> releases = Future.succeededFuture(); // until one has failed
 
   WithHoldfast(Vertx vertx) {
     this.vertx = vertx;
@@ -68,6 +69,9 @@ public final class WithHoldfast implements Sharing {
   @Override
   public Future<Void> lockAndUnlock(int caller) {
     SharedLock lock = locks.get(caller);
-    return lock.acquire().compose(held -> lock.release()); // which fails unless the lock is held
+    return lock.acquire().compose(held -> {
+      lock.release().onFailure(why -> releases = Future.failedFuture(why));
+      return releases;
+    });
   }
 }
