@@ -67,6 +67,13 @@ class ActorState(Tuple[str, S]):
                             "changes_to names, and give each type a queue of its own" % names[:-1])
         return found_in(type, item, tuple)
 
+    @classmethod
+    def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any:
+        from .actors.pydantic_hooks import instance_schema, written_as
+        pair: Any = Tuple
+        state, = getattr(source, "__args__", (Any,))
+        return written_as(instance_schema(cls), tuple, handler.generate_schema(pair[str, state]))
+
 
 def found_in(kind: Any, item: Mapping[str, Any], schemas: OtherSchemas) -> "ActorState[Any]":
     try:

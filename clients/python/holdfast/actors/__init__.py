@@ -24,6 +24,7 @@ from .data.values import register_conversion as register_conversion
 from .entries import Entries as Entries
 from .names import Yielding, keywords_of
 from .paths import indexes_in
+from .pydantic_hooks import PydanticHook, schema_hook, serializer_hook
 from .refusals import Refusals, refusals_of
 from .sends import by_signature, call_of
 from .tasks import DoNotRetry as DoNotRetry, R, Task, TaskAttempt as TaskAttempt, W, task as task
@@ -209,6 +210,8 @@ class Actor:
     _holdfast_refusals: ClassVar[Optional[Refusals]] = None
     _holdfast_strict: ClassVar[bool] = False
     _effects: Optional[Effects] = None
+    __get_pydantic_core_schema__: ClassVar[Any] = PydanticHook(schema_hook)
+    __pydantic_serializer__: ClassVar[Any] = PydanticHook(serializer_hook)
 
     def __init_subclass__(cls, type: str = "", version: int = 1, time_limit: Optional[Span] = None,
                           changes_to: Optional[str] = None, strict: Optional[bool] = None,

@@ -240,6 +240,15 @@ class _Attribute:
                         % (self._name, type(actor).__name__))
 
 
+class _DataclassFields(Dict[str, Any]):
+    """The fields of a dataclass with entries. A copy of the state has no entries, so asdict() must not ask for them."""
+
+    def __get__(self, actor: Any, owner: type) -> Dict[str, Any]:
+        if actor is None or "_holdfast_entries" in vars(actor):
+            return self
+        return {name: field for name, field in self.items() if name not in declared(owner)}
+
+
 @cached
 def declared(kind: Any) -> Dict[str, EntryForm]:
     """The entries of a class of actors, by name. It gets their attributes only now, because annotations may name
@@ -254,6 +263,8 @@ def declared(kind: Any) -> Dict[str, EntryForm]:
                             "its own" % (name, kind.__name__))
     for name, form in forms.items():
         setattr(kind, name, _Attribute(name, form.upgrade, form.downgrade))
+    if forms.keys() & getattr(kind, "__dataclass_fields__", {}):
+        kind.__dataclass_fields__ = _DataclassFields(kind.__dataclass_fields__)
     return forms
 
 
