@@ -60,8 +60,8 @@ public final class ValueJson {
    * does not intern names or keep them in the table that Jackson shares between parsers, where the keys of a hostile
    * message would remain.
    */
-  public static final JsonFactory FACTORY = new StrictUtf8Factory(new JsonFactoryBuilder()
-      .streamReadConstraints(StreamReadConstraints.builder()
+  public static final JsonFactory FACTORY = JacksonVersions.onClassPath().explaining(() -> new StrictUtf8Factory(
+      new JsonFactoryBuilder().streamReadConstraints(StreamReadConstraints.builder()
           .maxNestingDepth(MAX_BRACKETS)
           .maxNumberLength(MAX_DIGITS)
           .maxStringLength(Integer.MAX_VALUE)
@@ -71,7 +71,7 @@ public final class ValueJson {
       .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
       .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
-      .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)); // also characters beyond U+FFFF
+      .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8))); // also characters beyond U+FFFF
 
   private ValueJson() {
   }

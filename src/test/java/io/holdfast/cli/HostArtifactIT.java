@@ -74,7 +74,7 @@ class HostArtifactIT {
     Files.writeString(directory.resolve("pom.xml"), """
         <project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId><artifactId>shop</artifactId>
         <version>1</version><properties><maven.compiler.source>17</maven.compiler.source>
-        <maven.compiler.target>17</maven.compiler.target></properties><dependencies>%s</dependencies></project>
+        <maven.compiler.target>17</maven.compiler.target></properties>%s</project>
         """.formatted(documented("xml")));
     build("mvn -B -q compile dependency:copy-dependencies -DoutputDirectory=lib");
     requireDurableHost("target/classes");

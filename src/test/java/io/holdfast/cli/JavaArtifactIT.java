@@ -68,15 +68,21 @@ class JavaArtifactIT {
   /** In an empty project, with the dependencies that Maven finds. */
   @Test
   void theProgramsOfTheGuideAndOfAnExampleRun() throws Exception {
-    runPrograms("");
+    runPrograms(snippet());
+  }
+
+  @Test
+  void theSnippetWorksBesideLibrariesWithAnOlderNettyAndJackson() throws Exception {
+    Ended client = runFirstProgram(snippet().replace("\n<dependencies>", "<dependencies>"
+        + dependency("io.lettuce", "lettuce-core", "6.6.0.RELEASE")
+        + dependency("com.fasterxml.jackson.core", "jackson-databind", "2.15.2")));
+    assertThat(client.err()).anyMatch(line -> line.contains("the class path has jackson-databind 2.15.2"));
   }
 
   @Test
   void theyRunOnTheOldestSupportedVertxToo() throws Exception {
     assertThat(Files.readString(Path.of("docs/java.md"))).contains("Vert.x " + OLDEST_VERTX);
-    runPrograms("<dependencyManagement><dependencies><dependency><groupId>io.vertx</groupId>"
-        + "<artifactId>vertx-stack-depchain</artifactId><version>" + OLDEST_VERTX + "</version><type>pom</type>"
-        + "<scope>import</scope></dependency></dependencies></dependencyManagement>");
+    runPrograms(snippet().replace(version("vertx"), OLDEST_VERTX));
     assertThat(directory.resolve("target/dependency/vertx-core-" + OLDEST_VERTX + ".jar")).exists();
     assertThat(OlderVertx.missingMethods(Path.of("target/holdfast.jar"), directory.resolve("target/dependency")))
         .isEmpty();
@@ -84,28 +90,42 @@ class JavaArtifactIT {
 
   @Test
   void anApplicationWithItsOwnVertxKeepsTheRulesOfEnforcer() throws Exception {
-    writeProject("", "<dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>"
-        + version("vertx") + "</version></dependency><dependency><groupId>io.holdfast</groupId>"
-        + "<artifactId>holdfast</artifactId><version>" + MavenRepository.ownVersion() + "</version></dependency>",
-        RULES);
+    writeProject("<dependencies>" + dependency("io.vertx", "vertx-core", version("vertx"))
+        + dependency("io.holdfast", "holdfast", MavenRepository.ownVersion()) + "</dependencies>" + RULES);
     Ended checked = shell(MavenRepository.in(directory), "mvn -B enforcer:enforce").ended(CommandRun.BUILD_S);
     assertThat(checked.code()).as("%s", checked).isZero();
     assertThat(String.join("\n", checked.out())).contains("DependencyConvergence passed",
         "RequireUpperBoundDeps passed");
   }
 
-  private void writeProject(String managed, String dependencies, String build) throws IOException {
+  private void writeProject(String content) throws IOException {
     Files.writeString(directory.resolve("pom.xml"), "<project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId>"
-        + "<artifactId>shop</artifactId><version>1</version>" + managed + "<dependencies>" + dependencies
-        + "</dependencies>" + build + "</project>");
+        + "<artifactId>shop</artifactId><version>1</version>" + content + "</project>");
   }
 
-  private void runPrograms(String managed) throws Exception {
+  private static String dependency(String group, String artifact, String version) {
+    return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+        .formatted(group, artifact, version);
+  }
+
+  private static String snippet() throws IOException {
+    String snippet = ReadmeIT.blocks("xml", Files.readString(Path.of("docs/java.md"))).get(0);
+    assertThat(snippet).contains(version("vertx"));
+    return snippet.replace("holdfast-host", "holdfast");
+  }
+
+  private void runPrograms(String project) throws Exception {
+    runFirstProgram(project);
+    requireThatAProgramCanBeAHost();
+    requireFewAndFittingJars();
+  }
+
+  private Ended runFirstProgram(String project) throws Exception {
     String guide = Files.readString(Path.of("docs/java.md"));
     String section = guide.replaceAll("(?s).*\n## First program\n(.*?)\n## .*", "$1");
     Files.writeString(directory.resolve("Jobs.java"), ReadmeIT.blocks("java", section).get(0));
     List<String> commands = ReadmeIT.blocks("sh", section).get(0).lines().toList();
-    writeProject(managed, ReadmeIT.blocks("xml", guide).get(0).replace("holdfast-host", "holdfast"), "");
+    writeProject(project);
     assertThat(commands).hasSize(2);
 
     Map<String, String> own = MavenRepository.in(directory);
@@ -113,9 +133,8 @@ class JavaArtifactIT {
     try (TestHost host = TestHost.serve(directory, "--python", "off")) {
       Ended client = shell(own, commands.get(1).replace("127.0.0.1:7870", host.at("bridge"))).ended();
       assertThat(client.out()).as("%s", client).containsExactly(commands.get(1).replaceAll(".* # ", ""));
+      return client;
     }
-    requireThatAProgramCanBeAHost();
-    requireFewAndFittingJars();
   }
 
   private void requireThatAProgramCanBeAHost() throws Exception {
