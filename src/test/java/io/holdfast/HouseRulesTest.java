@@ -3,6 +3,7 @@ package io.holdfast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.Directories;
+import io.holdfast.kit.Portable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +63,10 @@ class HouseRulesTest {
   private static List<String> linesThat(String paths, Predicate<String> breakTheRule) {
     List<String> found = new ArrayList<>();
     for (Path file : sources()) {
-      List<String> lines = file.toString().matches(paths) ? LINES.get(file) : List.of();
+      List<String> lines = Portable.withSlashes(file).matches(paths) ? LINES.get(file) : List.of();
       for (int i = 0; i < lines.size(); i++) {
         if (breakTheRule.test(lines.get(i))) {
-          found.add(file + ":" + (i + 1));
+          found.add(Portable.withSlashes(file) + ":" + (i + 1));
         }
       }
     }
@@ -141,7 +142,7 @@ class HouseRulesTest {
       declared.addAll(matches("(?:class|interface|enum|record) ([A-Z]\\w*)", Files.readString(file)));
     }
     String className = "\\b((?:[A-Z][a-z]+){2,})\\b";
-    String packages = sources().stream().filter(file -> file.toString().matches("src/main/.*/package-info\\.java"))
+    String packages = sources().stream().filter(file -> file.startsWith("src/main") && file.endsWith("package-info.java"))
         .flatMap(file -> LINES.get(file).stream()).collect(Collectors.joining("\n"));
     for (String text : List.of(Files.readString(Path.of("docs/architecture.md")), packages,
         Files.readString(Path.of("CONTRIBUTING.md")).split("## Internals of libraries")[1])) {

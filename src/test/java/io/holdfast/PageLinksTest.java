@@ -3,6 +3,7 @@ package io.holdfast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.Directories;
+import io.holdfast.kit.Portable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ class PageLinksTest {
 
   @Test
   void theReadmeLeadsToTheIndexWhichLeadsToEveryPageOfTheManual() throws IOException {
-    assertThat(links(README)).contains(INDEX.toString());
+    assertThat(links(README)).contains(Portable.withSlashes(INDEX));
     assertThat(links(INDEX).stream().map(link -> MANUAL.resolve(link.replaceAll("#.*", "")).normalize()))
         .containsAll(pages().stream().filter(page -> page.startsWith(MANUAL) && !page.equals(INDEX)
             && !page.startsWith(MANUAL.resolve("adr"))).toList());

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.kit.Directories;
+import io.holdfast.kit.Portable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ class UsersFileTest {
     UsersFile users = UsersFile.EMPTY.with(ana).with(user("bob", KEY + "0"));
     users.write(file());
     assertThat(UsersFile.read(file(), "users.json")).isEqualTo(users);
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo("rw-------");
+    Portable.assertMode(file(), "rw-------");
     users.without("ana").write(file());
     assertThat(UsersFile.read(file(), "users.json").users()).containsOnlyKeys("bob");
     assertThat(Directories.list(directory)).containsExactly(file());
@@ -59,17 +59,19 @@ class UsersFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"rw-rw----", "rw----r--", "rw--w----", "rwx--x---"})
   void aFileThatOthersHaveAccessToIsRefused(String mode) throws IOException {
+    Portable.assumeModes();
     UsersFile.EMPTY.with(user("ana", KEY)).write(file());
-    Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString(mode));
+    Portable.setMode(file(), mode);
     assertThatThrownBy(() -> UsersFile.read(file(), "conf/users.json")).isInstanceOf(BadUsersFile.class)
         .hasMessageContaining(mode).hasMessageContaining("chmod 600 conf/users.json");
   }
 
   private void give(int owner, int group, String mode) throws IOException {
+    Portable.assumeModes();
     assumeMachine(System.getProperty("user.name").equals("root"), "only root can give files away");
     Files.setAttribute(file(), "unix:uid", owner);
     Files.setAttribute(file(), "unix:gid", group);
-    Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString(mode));
+    Portable.setMode(file(), mode);
   }
 
   /** The first is a secret of Kubernetes in a pod with an fsGroup. */
@@ -90,7 +92,7 @@ class UsersFileTest {
     UsersFile.EMPTY.with(user("ana", KEY)).write(file());
     assertThat(Files.getAttribute(file(), "unix:uid")).isEqualTo(owner);
     assertThat(Files.getAttribute(file(), owner == 0 ? "unix:gid" : "unix:uid")).isEqualTo(1000);
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file()))).isEqualTo(after);
+    Portable.assertMode(file(), after);
   }
 
   @Test

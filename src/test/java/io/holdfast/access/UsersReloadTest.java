@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.LogLines;
+import io.holdfast.kit.Portable;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,16 +109,18 @@ class UsersReloadTest {
     Files.writeString(file, "{\"users\": {");
     until("the log saying where it breaks off", () -> lines.messages().stream()
         .anyMatch(line -> line.contains("users are as before") && line.contains("line 1")));
+    assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.ALLOWED);
+    Portable.assumeModes();
     UsersFile later = UsersFile.EMPTY.with(ana).with(bob);
     Path open = directory.resolve("open.json");
     later.write(open);
-    Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
+    Portable.setMode(open, "rw-r--r--");
     Files.move(open, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     until("the log saying what is wrong", () -> lines.messages().stream()
         .anyMatch(line -> line.contains("users are as before") && line.contains("rw-r--r--")));
     assertThat(users.size()).isEqualTo(1);
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.ALLOWED);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")); // now it is as it should be
+    Portable.setMode(file, "rw-------"); // now it is as it should be
     until("the file that has been mended", () -> users.size() == 2);
     assertThat(principal.decide("jobs", "get")).isEqualTo(Decision.DENIED);
     assertThat(anaRevoked).hasValue(0);

@@ -2,6 +2,7 @@ package io.holdfast.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.kit.Portable;
 import io.holdfast.kit.Skips;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ class DirectoryStoreTest {
 
   @BeforeEach
   void requireRoot() {
+    Portable.assumeModes();
     Skips.assumeMachine(System.getProperty("user.name").equals("root"), "only root can give files to another user");
   }
 

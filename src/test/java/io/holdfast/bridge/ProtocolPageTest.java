@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.host.Host;
 import io.holdfast.object.ObjectLimits;
+import io.holdfast.server.settings.Terminal;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -61,14 +62,14 @@ class ProtocolPageTest extends BridgeHost {
     Path key = Files.write(directory.resolve("authkey"), KEY);
     Process python;
     try {
-      python = new ProcessBuilder("python3", program.toString(), Integer.toString(bridge().port()), key.toString())
-          .redirectErrorStream(true).start();
+      python = new ProcessBuilder(Terminal.PYTHON, program.toString(), Integer.toString(bridge().port()),
+          key.toString()).redirectErrorStream(true).start();
     } catch (IOException e) {
       Assumptions.abort("there is no python3: " + e.getMessage());
       return;
     }
     try {
-      assertThat(new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("1\n");
+      assertThat(python.inputReader().lines()).containsExactly("1");
     } finally {
       python.destroyForcibly();
     }

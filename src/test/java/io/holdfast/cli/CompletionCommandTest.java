@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Skips;
 import io.holdfast.server.settings.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script completes commands and options in real shells. */
@@ -41,6 +43,7 @@ class CompletionCommandTest {
 
   @Test
   void bashCompletesCommandsAndOptions() throws Exception {
+    Skips.assumeMachine(!OS.WINDOWS.isCurrentOs(), "Windows has no bash");
     Ended ended = ask("bash", "compopt() { :; }\n" // works only while the shell completes
         + "source ./script\n" + ASK);
     assertThat(ended.err()).isEmpty();

@@ -7,6 +7,7 @@ import io.holdfast.bridge.Certificates;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
 import io.holdfast.kit.Directories;
+import io.holdfast.kit.Portable;
 import io.holdfast.server.settings.ArgumentText;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Declaration;
@@ -18,7 +19,6 @@ import io.vertx.core.json.JsonArray;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.Base64;
@@ -92,18 +92,19 @@ class HandwrittenInputTest {
     Files.writeString(home.resolve("h.json"), "{\"data\": \"~/holdfast\"}");
     String[] check = {"serve", "--check", "--config=~/h.json", "--authkey-file=~/key"};
     Map<String, String> environment = Map.of("HOME", home.toString());
-    assertThat(CommandRun.run(directory, environment, check).onlyError()).contains("home/holdfast' is not a directory");
+    assertThat(Portable.withSlashes(CommandRun.run(directory, environment, check).onlyError()))
+        .contains("home/holdfast' is not a directory");
 
     Files.createDirectories(directory.resolve("~/holdfast"));
     Ended ended = CommandRun.run(directory, environment, check);
     assertThat(ended.code()).as("%s", ended).isZero();
-    assertThat(ended.onlyError()).contains("/~/holdfast'", "move the data");
+    assertThat(Portable.withSlashes(ended.onlyError())).contains("/~/holdfast'", "move the data");
   }
 
   private Ended checkPermissions(String permissions) throws Exception {
     Path users = Files.writeString(directory.resolve("users.json"),
         "{\"users\": {\"ana\": {\"key\": \"0123456789abcdef\", \"permissions\": [" + permissions + "]}}}");
-    Files.setPosixFilePermissions(users, PosixFilePermissions.fromString("rw-------"));
+    Portable.setMode(users, "rw-------");
     return check("{\"access\": {\"users\": \"users.json\"}}");
   }
 

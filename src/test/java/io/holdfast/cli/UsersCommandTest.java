@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.access.UsersFile;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Portable;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -43,8 +43,7 @@ class UsersCommandTest {
     done("add", "bob");
     assertThat(key("ana")).hasSize(64).isNotEqualTo(key("bob"));
     assertThat(Files.readString(directory.resolve("ana.key"))).isEqualTo(key("ana") + "\n");
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("ana.key"))))
-        .isEqualTo("rw-------");
+    Portable.assertMode(directory.resolve("ana.key"), "rw-------");
     assertThat(added.toString()).doesNotContain(key("ana")).contains("--authkey-file ana.key");
     assertThat(String.join("\n", done("ls"))).doesNotContain(key("ana"));
     assertThat(String.join("\n", done("ls", "--json"))).doesNotContain(key("ana"));
@@ -150,7 +149,13 @@ class UsersCommandTest {
     Files.writeString(directory.resolve("taken"), "");
     assertThat(failed(2, "add", "bob", "--key-file", "taken")).contains("--key-file").contains("the file exists");
     assertThat(done("ls")).doesNotContain("bob");
-    Files.setPosixFilePermissions(directory.resolve("conf/users.json"), PosixFilePermissions.fromString("rw-r--r--"));
+  }
+
+  @Test
+  void aFileThatOthersCanReadIsRefused() throws Exception {
+    Portable.assumeModes();
+    done("add", "ana");
+    Portable.setMode(directory.resolve("conf/users.json"), "rw-r--r--");
     assertThat(failed(2, "ls")).contains("chmod 600 conf/users.json");
   }
 

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.commands.WorkerCommand;
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.Portable;
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -23,9 +25,9 @@ class WorkerCommandTest {
   /** What the command says when this shell script is the python3 of the PATH. */
   private String withPython(String script, String... more) throws Exception {
     if (script != null) {
-      Path python = directory.resolve("python3");
-      Files.writeString(python, "#!/bin/sh\n" + script + "\n");
-      Files.setPosixFilePermissions(python, PosixFilePermissions.fromString("rwx------"));
+      Path python = directory.resolve(OS.WINDOWS.isCurrentOs() ? "python.cmd" : "python3");
+      Files.writeString(python, (OS.WINDOWS.isCurrentOs() ? "@echo off\n" : "#!/bin/sh\n") + script + "\n");
+      Portable.setMode(python, "rwx------");
     }
     String[] arguments = new String[2 + more.length];
     arguments[0] = "worker";
@@ -38,10 +40,12 @@ class WorkerCommandTest {
 
   @Test
   void aPythonThatCannotRunWorkersIsNamed() throws Exception {
-    assertThat(withPython(null)).isEqualTo("holdfast: worker: python3 is not on the PATH; install Python 3.8 or later");
-    assertThat(withPython("echo 3.7")).contains(directory + "/python3").contains("it is Python 3.7; put Python 3.8");
+    assertThat(withPython(null))
+        .isEqualTo("holdfast: worker: " + Terminal.PYTHON + " is not on the PATH; install Python 3.8 or later");
+    assertThat(withPython("echo 3.7")).contains(directory.resolve(Terminal.PYTHON).toString(),
+        "it is Python 3.7; put Python 3.8");
     assertThat(withPython("echo 2.7")).contains("it is no Python 3 ('2.7')");
-    assertThat(withPython("echo pyenv: no version; exit 1")).contains("'pyenv: no version'");
+    assertThat(withPython("echo pyenv: no version\nexit 1")).contains("'pyenv: no version'");
   }
 
   @Test

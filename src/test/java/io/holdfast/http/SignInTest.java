@@ -13,6 +13,7 @@ import io.holdfast.access.Users;
 import io.holdfast.access.UsersFile;
 import io.holdfast.http.Program.Answer;
 import io.holdfast.kit.FakeClock;
+import io.holdfast.server.settings.Terminal;
 import io.holdfast.wire.AuthProof;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,15 +68,15 @@ class SignInTest extends HttpHost {
 
   @Test
   void theProgramOfTheGuideSignsIn(@TempDir Path directory) throws Exception {
-    assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(path -> Files.isExecutable(
-        Path.of(path, "python3"))), "python3 is not installed");
+    assumeTrue(Terminal.ofProcess().program(Terminal.PYTHON).isPresent(), "Python is not installed");
     Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
         .matcher(Files.readString(Path.of("docs/http.md")));
     assertThat(program.find()).isTrue();
     Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("authkey"), KEY + "\n");
-    Process python = new ProcessBuilder("python3", "-c", program.group(1).replace("127.0.0.1:7872",
-        "127.0.0.1:" + http().port())).directory(directory.toFile()).redirectErrorStream(true).start();
-    assertThat(new String(python.getInputStream().readAllBytes())).isEqualTo("1\n");
+    Files.writeString(directory.resolve("guide.py"), program.group(1).replace(":7872", ":" + http().port()));
+    Process python = new ProcessBuilder(Terminal.PYTHON, "guide.py").directory(directory.toFile())
+        .redirectErrorStream(true).start();
+    assertThat(python.inputReader().lines()).containsExactly("1");
   }
 
   @Test

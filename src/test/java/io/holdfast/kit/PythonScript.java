@@ -23,13 +23,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * A script that a CPython of this machine runs: that of the environment variable {@code HOLDFAST_PYTHON} when it is
  * set, else those on the PATH and among the versions of pyenv.
  */
 public final class PythonScript {
-  private static final Pattern NAME = Pattern.compile("python3(\\.(\\d+))?");
+  private static final Pattern NAME = Pattern.compile(OS.WINDOWS.isCurrentOs() ? "python(3\\.(\\d+))?\\.exe"
+      : "python3(\\.(\\d+))?");
   private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)(\\..*)?");
   private static final int OLDEST = 8;
   private static final int SECONDS = 180;

@@ -4,6 +4,7 @@ import static io.holdfast.value.Samples.dict;
 import static io.holdfast.value.Samples.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.server.settings.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -163,7 +164,7 @@ class ReprTest {
   private static List<String> python(List<String> lines) throws Exception {
     Process python;
     try {
-      python = new ProcessBuilder("python3", "-c", PYTHON).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+      python = new ProcessBuilder(Terminal.PYTHON, "-c", PYTHON).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     } catch (IOException e) {
       Assumptions.abort("python3 is not installed");
       return List.of();
