@@ -142,7 +142,8 @@ class HouseRulesTest {
       declared.addAll(matches("(?:class|interface|enum|record) ([A-Z]\\w*)", Files.readString(file)));
     }
     String className = "\\b((?:[A-Z][a-z]+){2,})\\b";
-    String packages = sources().stream().filter(file -> file.startsWith("src/main") && file.endsWith("package-info.java"))
+    String packages = sources().stream()
+        .filter(file -> file.startsWith("src/main") && file.endsWith("package-info.java"))
         .flatMap(file -> LINES.get(file).stream()).collect(Collectors.joining("\n"));
     for (String text : List.of(Files.readString(Path.of("docs/architecture.md")), packages,
         Files.readString(Path.of("CONTRIBUTING.md")).split("## Internals of libraries")[1])) {
