@@ -13,8 +13,8 @@ import java.util.stream.LongStream;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * Keeps stored answers out of files when nobody can ask for them again. An answer may have data that its call has
- * removed, and neither an idle actor nor the object of a follower hears that the caller has received it.
+ * Keeps stored answers out of files and idle actors when nobody can ask for them again. An answer may have data that
+ * its call has removed, and neither an idle actor nor the object of a follower hears that the caller has received it.
  */
 @ApiStatus.Internal
 public final class NeededAnswers {
@@ -27,7 +27,7 @@ public final class NeededAnswers {
       return object;
     }
     List<Answer> needed = new ArrayList<>();
-    Map<String, Long> floors = new HashMap<>();
+    Map<String, Long> floors = new HashMap<>(2);
     for (Answer answer : object.answers()) {
       if (!isNeedless.test(answer)) {
         needed.add(answer);
@@ -42,9 +42,12 @@ public final class NeededAnswers {
     // A late copy of such a call must be refused. But a replay would forget a needed answer below the floor.
     needed.forEach(answer -> floors.computeIfPresent(answer.session(),
         (session, floor) -> Math.min(floor, answer.callId())));
-    return new Captured(object.made(), object.factNumber(),
-        object.sessions().stream().map(one -> raised(one, floors.getOrDefault(one.session(), 0L))).toList(),
-        object.latest(), needed, object.facts(), object.codec());
+    Progress[] sessions = object.sessions().toArray(Progress[]::new);
+    for (int i = 0; i < sessions.length; i++) {
+      sessions[i] = raised(sessions[i], floors.getOrDefault(sessions[i].session(), 0L));
+    }
+    return new Captured(object.made(), object.factNumber(), List.of(sessions), object.latest(), needed,
+        object.facts(), object.codec());
   }
 
   private static Progress raised(Progress progress, long floor) {

@@ -265,10 +265,10 @@ public final class ActorData {
       case STATE -> state == null ? List.of() : List.of(sorted != null ? sorted : state);
       case ENTRIES -> mixedEntries.isEmpty() ? entries.values() : Stream.<ActorFact>concat(entries.values().stream(),
           mixedEntries.stream().map(name -> new EntriesMixed(name, true))).toList();
-      case REMINDERS -> reminders.values();
+      case REMINDERS -> reminders.isEmpty() ? List.of() : reminders.values();
       case MESSAGES -> outbox.values();
       case TASKS -> List.of(); // they are in the outbox, in one order with the messages
-      case FAILED_MESSAGES -> failed.values();
+      case FAILED_MESSAGES -> failed.isEmpty() ? List.of() : failed.values();
       case ANSWERS -> answers.generations();
     };
   }
@@ -290,9 +290,11 @@ public final class ActorData {
   Summary summary(long otherBytes) {
     long reminderMs = NEVER;
     long earliestMs = Long.MIN_VALUE;
-    for (ReminderSet reminder : reminders.values()) {
-      reminderMs = Math.min(reminderMs, reminder.atMs());
-      earliestMs = Math.max(earliestMs, reminder.earliestMs());
+    if (!reminders.isEmpty()) {
+      for (ReminderSet reminder : reminders.values()) {
+        reminderMs = Math.min(reminderMs, reminder.atMs());
+        earliestMs = Math.max(earliestMs, reminder.earliestMs());
+      }
     }
     long bytes = traces.bytes();
     for (ActorPart part : PARTS) {
