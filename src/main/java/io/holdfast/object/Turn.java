@@ -42,6 +42,8 @@ import java.util.stream.Stream;
  * <p>One instance serves all turns of an object.
  */
 final class Turn {
+  private static final int USUAL_FACTS = 6;
+
   private final LiveObject live;
   private final TurnQueue turns;
   private final ObjectSessions sessions;
@@ -66,7 +68,7 @@ final class Turn {
 
   // the turn's outcome
   private long factNumber; // of the object's latest fact
-  private List<Object> facts = new ArrayList<>(1);
+  private List<Object> facts = List.of();
   private Map<Object, Object> shownAs; // see showAs; null for none
   private TurnStamp stamp; // null for none
   private final TurnAnswers answers;
@@ -255,6 +257,7 @@ final class Turn {
 
   private void add(Object fact) {
     factNumber++;
+    facts = facts.isEmpty() ? new ArrayList<>(USUAL_FACTS) : facts;
     facts.add(fact);
     Call maker = maker();
     if (maker != null) {
@@ -532,7 +535,7 @@ final class Turn {
   }
 
   private void forgetFacts() {
-    facts = new ArrayList<>(1);
+    facts = List.of();
     stamp = null;
     notes.clear();
   }

@@ -50,14 +50,14 @@ final class TurnAnswers {
 
   /** Sends all answers when that is kept. @param wrote whether the turn made a record */
   void leave(Future<Void> kept, boolean wrote) {
-    List<AnsweredCall> leaving = answers;
+    List<AnsweredCall> leaving = answers.isEmpty() ? List.of() : answers;
     if (kept.succeeded() && leaving.size() == 1) {
       AnsweredCall only = leaving.get(0);
       leaving.clear();
       only.deliver();
       return;
     }
-    answers = new ArrayList<>(1);
+    answers = leaving.isEmpty() ? answers : new ArrayList<>(1);
     if (kept.succeeded()) {
       leaving.forEach(AnsweredCall::deliver);
       return;

@@ -34,6 +34,11 @@ public final class References {
       list.items().forEach(each);
     } else if (value instanceof TupleValue tuple) {
       tuple.items().forEach(each);
+    } else if (value instanceof DictValue dict && dict.entries() instanceof RecordEntries record) {
+      for (int i = 0; i < record.names.length; i++) {
+        each.accept(record.names[i]);
+        each.accept(record.parts[i]);
+      }
     } else if (value instanceof DictValue dict) {
       dict.entries().forEach((key, item) -> {
         each.accept(key);

@@ -50,11 +50,14 @@ public final class Weight {
         ? AROUND_VALUE + own(value) : new Scale(Integer.MAX_VALUE, AROUND_VALUE).add(value);
   }
 
-  /** Adds up values without recursion, because they may be nested deeper than the stack allows. */
+  /** Adds up values with little recursion, because they may be nested deeper than the stack allows. */
   private static final class Scale implements Consumer<Value> {
+    private static final int MOST_RECURSION = 8;
+
     private final long enough;
     private final long aroundEach;
-    private Deque<Value> unopened; // null until a part may have parts of its own
+    private Deque<Value> unopened; // null until a part is too deep for recursion
+    private int depth;
     private long weight;
 
     Scale(long enough, long aroundEach) {
@@ -65,15 +68,21 @@ public final class Weight {
     /** Returns the weight so far, but at most enough. */
     long add(Value value) {
       for (Value next = value; next != null && weight < enough; next = unopened == null ? null : unopened.poll()) {
-        long kept = aroundEach == 0 ? kept(next) : UNKNOWN;
-        if (kept != UNKNOWN) {
-          weight += kept;
-        } else {
-          weight += aroundEach + own(next);
-          References.parts(next, this);
-        }
+        open(next);
       }
       return Math.min(weight, enough);
+    }
+
+    private void open(Value value) {
+      long kept = aroundEach == 0 ? kept(value) : UNKNOWN;
+      if (kept != UNKNOWN) {
+        weight += kept;
+      } else if (weight < enough) {
+        weight += aroundEach + own(value);
+        depth++;
+        References.parts(value, this);
+        depth--;
+      }
     }
 
     /** Takes a part of the value that is being opened. */
@@ -81,6 +90,8 @@ public final class Weight {
     public void accept(Value part) {
       if (part instanceof StringValue || part instanceof IntValue) {
         weight += aroundEach + own(part);
+      } else if (depth < MOST_RECURSION) {
+        open(part);
       } else {
         unopened = unopened == null ? new ArrayDeque<>(4) : unopened;
         unopened.push(part);

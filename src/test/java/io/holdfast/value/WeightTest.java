@@ -17,6 +17,15 @@ class WeightTest {
   }
 
   @Test
+  void aValueMayBeNestedDeeperThanTheStackAllows() {
+    Value deep = Value.of(1);
+    for (int depth = 0; depth < 100_000; depth++) {
+      deep = Value.list(deep, Value.none());
+    }
+    assertThat(Weight.of(deep, Long.MAX_VALUE)).isEqualTo(8 + 100_000 * 16);
+  }
+
+  @Test
   void sharedPartsCountAsOftenAsTheyAreReachedAndCountingStops() {
     Value shared = Value.of("x".repeat(100));
     for (int depth = 0; depth < 60; depth++) { // 2^60 as a tree

@@ -115,7 +115,8 @@ public final class Effects {
 
   private Outgoing add(ObjectCall call, boolean toActor) {
     Arguments.of(call.args());
-    ObjectCall stored = new ObjectCall(call.object(), call.op(), argsOf(call));
+    Value args = argsOf(call);
+    ObjectCall stored = args == call.args() ? call : new ObjectCall(call.object(), call.op(), args);
     Outgoing outgoing = new Outgoing(message(stored, toActor, MOST_CALL_BYTES), home.journal().protocol());
     messages.add(outgoing);
     return outgoing;
@@ -263,7 +264,7 @@ public final class Effects {
     } else if (toStore != null) {
       facts.add(toStore);
     }
-    facts.addAll(ofEntries);
+    ofEntries.forEach(facts::add);
     int count = isDeleted ? 0 : data.reminders().size();
     long bytes = isDeleted ? 0 : data.reminderBytes();
     for (Map.Entry<String, ReminderSet> changed : reminders.entrySet()) {

@@ -39,7 +39,7 @@ final class LateAssignments {
   private final Field[] assignable;
   private final Field[] futures;
   private final Predicate<Object> isBoundToInstance;
-  private final Map<Object, EarlierCopy> watched = new LinkedHashMap<>(); // by the reason to watch it, oldest first
+  private final Map<Object, EarlierCopy> watched; // by the reason to watch it, oldest first
   private final Object[] heard; // for each of the futures: the one that this listens to
   private Actor<?> latest;
   private Object latestReason;
@@ -59,10 +59,11 @@ final class LateAssignments {
     assignable = shape.assignable;
     futures = shape.futures;
     this.isBoundToInstance = isBoundToInstance;
+    watched = assignable.length == 0 ? Map.of() : new LinkedHashMap<>();
     heard = new Object[futures.length];
     latest = made;
     latestReason = made.getClass();
-    inherited = valuesOf(made);
+    inherited = assignable.length == 0 ? null : valuesOf(made);
   }
 
   /** Call this before the operation runs in a new copy of the latest instance. */

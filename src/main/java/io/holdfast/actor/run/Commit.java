@@ -72,7 +72,8 @@ final class Commit {
     if (keyed == null) {
       ofCode(facts);
     } else {
-      List<ActorFact> all = new ArrayList<>(facts);
+      List<ActorFact> all = new ArrayList<>(facts.size() + 1);
+      facts.forEach(all::add);
       all.add(keyed.succeeded(answer));
       ofCode(all);
     }

@@ -56,7 +56,11 @@ public final class Canonical extends Walk {
   }
 
   private static String ofText(String text) {
-    return "'" + text.length() + ":" + text;
+    return ofText(text, "");
+  }
+
+  private static String ofText(String text, String following) {
+    return "'" + text.length() + ":" + text + following;
   }
 
   /** As conditions compare: a missing field is null, and a time is a moment, in UTC unless it says otherwise. */
@@ -135,7 +139,9 @@ public final class Canonical extends Walk {
       Field field = fields.findEver(name);
       Value text = visit(part, typeOfPart(fields, name), at);
       if (field == null || !text.equals(ofAbsent(field))) {
-        all.add(exact(field == null ? name : field.name(), Type.ANYTHING) + ValueParts.text(text));
+        Value key = field == null ? name : field.name();
+        all.add(key instanceof StringValue its ? ofText(its.value(), ValueParts.text(text))
+            : exact(key, Type.ANYTHING) + ValueParts.text(text));
       }
     });
     all.sort(null);
