@@ -32,6 +32,7 @@ final class CallFingerprint {
   /** It is only compared with that of one earlier call by the same user. */
   private static final int FINGERPRINT_BYTES = 9;
   private static final int PART = FINGERPRINT_BYTES * 4 / 3; // in base64
+  private static final int FEW_ARGUMENTS = 16;
   private static final int USUAL_LENGTH = 64;
   private static final ThreadLocal<TextDigest> SHA_256 = ThreadLocal.withInitial(TextDigest::new);
 
@@ -121,7 +122,8 @@ final class CallFingerprint {
     List<Field> all = parameters.all();
     Value[] names = new Value[arguments.size()];
     Value[] values = new Value[names.length];
-    boolean isRecord = arguments.positionalCount() == names.length; // otherwise a name may come twice
+    // A record is searched from its start, and has no name twice.
+    boolean isRecord = names.length <= FEW_ARGUMENTS && arguments.positionalCount() == names.length;
     for (int i = 0; i < names.length; i++) {
       names[i] = arguments.name(i) != null ? Value.of(arguments.name(i))
           : i < all.size() && !all.get(i).isKeywordOnly() ? all.get(i).name() : Value.of(i);
