@@ -12,6 +12,7 @@ import io.holdfast.actor.store.ActorFact.ReminderSet;
 import io.holdfast.actor.store.FactObject;
 import io.holdfast.actor.store.MessageBodies;
 import io.holdfast.actor.store.StoredActor;
+import io.holdfast.actor.store.Visitors;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.Denied;
@@ -62,13 +63,6 @@ public final class ActorShard {
   public static final long SPARE_IDLE_MS = 120_000;
   /** Of a host. More would cost the collector as much as it costs to load them, unless they are called often. */
   private static final int RESIDENTS = 12_288;
-  /** A visitor stays until so many more have come. By then, its messages are usually delivered. */
-  private static final int MOST_VISITORS = 512;
-  private static final int FEWEST_VISITORS = 64;
-  /** One of so many newcomers is no visitor, so that the loaded actors follow a change of the workload. */
-  private static final int STAYING_ONE_OF = 32;
-  /** A larger actor takes too long to load again. */
-  private static final int LARGEST_VISITOR_BYTES = 4_096;
   /** With more, those that were used longest ago are unloaded sooner. */
   private static final int MOST_LOADED = 16_384;
   private static final int LEAST_LOADED = 256;
@@ -90,11 +84,7 @@ public final class ActorShard {
   final Loop loop;
   private final ActorSpill spill;
   private final Map<String, LoadedActor> loaded = new LinkedHashMap<>(16, 0.75f, true); // the latest used is the last
-  /**
-   * Loaded into a crowded shard, and not called again. They are unloaded first (bimodal insertion). Otherwise calls
-   * of more actors than fit would push out each before its next call, and the collector would copy all of them in vain.
-   */
-  private final Set<LoadedActor> visitors = new LinkedHashSet<>();
+  private final Visitors<LoadedActor> visitors = new Visitors<>(); // loaded into a crowded shard, and not called again
   private final Set<LoadedActor> empty = new LinkedHashSet<>(); // the loaded ones that have nothing to keep
   private final TreeSet<ActorCell> due = new TreeSet<>(Comparator.comparingLong((ActorCell cell) -> cell.dueMs)
       .thenComparingLong(cell -> cell.incarnation));
@@ -109,7 +99,6 @@ public final class ActorShard {
   private Clock.Timer timer; // null if none is set
   private long timerMs;
   private int calls;
-  private int newcomers;
   private long loadedBytes;
 
   ActorShard(ActorTable table, Loop loop) {
@@ -293,9 +282,8 @@ public final class ActorShard {
 
   private LoadedActor load(ActorCell cell, Future<Void> earlier) {
     spill.withdraw(cell);
-    int mostVisitors = (int) Math.min(MOST_VISITORS, residents() / 4);
-    boolean visits = mostVisitors >= FEWEST_VISITORS && isCrowded() && ++newcomers % STAYING_ONE_OF != 0;
-    if (visits && visitors.size() >= mostVisitors) {
+    boolean visits = isCrowded() && visitors.takesNext(residents());
+    if (visits) {
       unloadVisitor();
     }
     if (loaded.size() >= mostLoaded()) {
@@ -330,9 +318,8 @@ public final class ActorShard {
   }
 
   private void unloadVisitor() {
-    LoadedActor first = visitors.iterator().next();
-    visitors.remove(first);
-    if (first.bytes <= LARGEST_VISITOR_BYTES) {
+    LoadedActor first = visitors.makeWay(residents());
+    if (first != null && first.bytes <= Visitors.LARGEST_BYTES) {
       unloadIfIdle(first);
     }
   }

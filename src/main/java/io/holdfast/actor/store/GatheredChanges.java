@@ -16,6 +16,8 @@ import java.util.TreeMap;
 final class GatheredChanges {
   /** Of one space: about a page of the file. To gather more would save few writes. */
   private static final int MOST_BYTES = 2_048;
+  /** What a space counts for in a slice. Each may cost a page of the file, however small its changes are. */
+  private static final int LEAST_FOR_SPACE = 200;
   private static final Space LOWEST = new Space(Long.MIN_VALUE, Long.MIN_VALUE);
 
   private final NavigableMap<Space, GatheredPage> pages = new TreeMap<>(); // by the lowest space that each may have
@@ -90,15 +92,17 @@ final class GatheredChanges {
 
   /** Moves about so many bytes to the map, and returns how many they were. */
   long takeSlice(long wantedBytes, Map<Space, SpaceChanges> into) {
-    long before = bytes;
-    while (before - bytes < wantedBytes && !pages.isEmpty()) {
+    long taken = 0;
+    while (taken < wantedBytes && !pages.isEmpty()) {
       GatheredPage page = pages.remove(Objects.requireNonNullElseGet(pages.higherKey(latest), pages::firstKey));
       bytes -= page.heapBytes();
-      for (Map.Entry<Space, FewChanges> each : page.all()) {
+      List<Map.Entry<Space, FewChanges>> spaces = page.all();
+      taken += Math.max(page.heapBytes(), (long) LEAST_FOR_SPACE * spaces.size());
+      for (Map.Entry<Space, FewChanges> each : spaces) {
         latest = each.getKey();
         into.put(latest, each.getValue());
       }
     }
-    return before - bytes;
+    return taken;
   }
 }

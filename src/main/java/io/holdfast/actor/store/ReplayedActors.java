@@ -67,6 +67,7 @@ public final class ReplayedActors {
   private final Supplier<PartitionLayout> layout;
   private final Map<Long, StoredActor> inHeap = new LinkedHashMap<>(); // by incarnation
   private final Set<StoredActor> unpacked = new LinkedHashSet<>(); // the eldest first
+  private final Visitors<StoredActor> visitors = new Visitors<>(); // among the unpacked
   private final Set<StoredActor> resting = new LinkedHashSet<>(); // packed, and not given to the file yet
   private final Set<StoredActor> unwritten = new LinkedHashSet<>(); // given to it; empty unless it has failed
   private final PostponedTurns postponed = new PostponedTurns();
@@ -149,9 +150,8 @@ public final class ReplayedActors {
     if (actor == null) {
       return;
     } else if (!unpacked.contains(actor)) {
-      // a snapshot has all of one actor before the next
-      packAllBut(record instanceof Kept ? 0
-          : Math.min(MOST_UNPACKED, file.disk().mostLoaded() / 4) / layout.get().count(), StoredActor::asksToStay);
+      makeRoomFor(actor, record instanceof Kept ? 0 // a snapshot has all of one actor before the next
+          : Math.min(MOST_UNPACKED, file.disk().mostLoaded() / 4) / layout.get().count());
       withdraw(actor);
       unpacked.add(actor);
     }
@@ -192,6 +192,7 @@ public final class ReplayedActors {
     if (actor != null) {
       withdraw(actor);
       unpacked.remove(actor);
+      visitors.remove(actor);
       unpackedBytes -= actor.unpackedBytes();
       inHeap.remove(incarnation);
       totals.add(actor.name(), actor.summary(), Summary.NOTHING);
@@ -226,6 +227,19 @@ public final class ReplayedActors {
     }
   }
 
+  /** Packs others, so that about so many keep their runtimes. */
+  private void makeRoomFor(StoredActor newcomer, int others) {
+    if (unpacked.size() > others && visitors.takesNext(others)) {
+      StoredActor first = visitors.makeWay(others);
+      if (first != null && first.unpackedBytes() <= Visitors.LARGEST_BYTES && !first.asksToStay()) {
+        unpacked.remove(first);
+        pack(first);
+      }
+      visitors.add(newcomer);
+    }
+    packAllBut(others, StoredActor::asksToStay);
+  }
+
   private void packAll() {
     catchUp();
     packAllBut(0);
@@ -238,18 +252,22 @@ public final class ReplayedActors {
   private void packAllBut(int latest, Predicate<StoredActor> stays) {
     for (Iterator<StoredActor> eldest = unpacked.iterator(); unpacked.size() > latest && eldest.hasNext();) {
       StoredActor actor = eldest.next();
-      if (stays.test(actor)) {
-        continue;
+      if (!stays.test(actor)) {
+        eldest.remove();
+        pack(actor);
       }
-      eldest.remove();
-      Summary before = actor.summary();
-      unpackedBytes -= actor.unpackedBytes();
-      actor.pack(lives);
-      totals.add(actor.name(), before, actor.summary());
-      if (file.disk().exists() && (isOnlyForFile ? actor.packed().facts() != null : actor.mayLeave())) {
-        resting.add(actor);
-        restingBytes += IdleActor.weigh(actor.packed());
-      }
+    }
+  }
+
+  private void pack(StoredActor actor) {
+    visitors.remove(actor);
+    Summary before = actor.summary();
+    unpackedBytes -= actor.unpackedBytes();
+    actor.pack(lives);
+    totals.add(actor.name(), before, actor.summary());
+    if (file.disk().exists() && (isOnlyForFile ? actor.packed().facts() != null : actor.mayLeave())) {
+      resting.add(actor);
+      restingBytes += IdleActor.weigh(actor.packed());
     }
   }
 

@@ -195,7 +195,7 @@ public final class FactCodec {
     if (writePlain(out, fact)) {
       return out.giveBack();
     }
-    out.cut(0).giveBack();
+    out.discard();
     return ValueJson.toBytes(form(fact));
   }
 

@@ -37,7 +37,7 @@ public final class PlainJson {
     if (write(out, value)) {
       return out.giveBack();
     }
-    out.cut(0).giveBack();
+    out.discard();
     return ValueJson.toBytes(value);
   }
 

@@ -83,7 +83,8 @@ public final class RecordInput {
     int length = count();
     at += length;
     try {
-      return ValueJson.fromBytes(bytes, at - length, length);
+      return length <= PlainReader.LONGEST ? PlainJson.fromBytes(Arrays.copyOfRange(bytes, at - length, at), 0)
+          : ValueJson.fromBytes(bytes, at - length, length);
     } catch (MalformedValue e) {
       throw new MalformedRecord("cannot read a value: " + e.getMessage(), e);
     }

@@ -46,6 +46,11 @@ public final class RecordOutput {
     return Arrays.copyOf(bytes, length);
   }
 
+  /** The same for a buffer whose bytes nobody needs. */
+  void discard() {
+    isBorrowed = false;
+  }
+
   /** Makes room for so many more bytes. */
   public RecordOutput reserve(int more) {
     if (bytes.length - length < more) {
@@ -63,7 +68,7 @@ public final class RecordOutput {
   }
 
   /** Keeps only the first bytes of those that were written. */
-  public RecordOutput cut(int count) {
+  RecordOutput cut(int count) {
     length = count;
     return this;
   }
