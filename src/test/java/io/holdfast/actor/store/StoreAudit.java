@@ -97,6 +97,7 @@ public final class StoreAudit {
     EntryStore.Unwritten unwritten = file.entries().unwritten();
     stored.addAll(unwritten.fresh().keySet());
     unwritten.gathered().forEach(page -> page.all().forEach(changes -> stored.add(changes.getKey())));
+    unwritten.gathered().forEach(GatheredPage::release);
     for (byte[] key : this.<byte[], byte[]>read("entries").keySet()) {
       byte[] rest = Arrays.copyOfRange(key, EntryBytes.lengthOfNumber(key), key.length);
       stored.add(new Space(EntryBytes.numberIn(key), EntryBytes.numberIn(rest)));
