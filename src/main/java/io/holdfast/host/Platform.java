@@ -39,7 +39,8 @@ public record Platform(Scheduler clock, Random random, LongSupplier usedHeap, Op
     VertxInternal internal = (VertxInternal) vertx;
     // Without a cluster, Hazelcast may be missing: it is optional.
     boolean hasLinks = vertx.isClustered() && Cluster.hasLinks(vertx);
-    Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(internal.createEventLoopContext());
+    Scheduler clock = hasLinks ? CoreThread.of(vertx) : new ContextClock(
+        vertx.isClustered() ? BusTransport.readingContext(internal) : internal.createEventLoopContext());
     return real(clock, hasLinks ? Optional.of(withLinks(internal, journal))
         : vertx.isClustered() ? onEventBus(internal) : Optional.empty());
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
+import io.holdfast.host.link.BusTransport;
+import io.holdfast.journal.MemoryJournal;
 import io.holdfast.kit.StartsCluster;
 import io.holdfast.model.Wait;
 import io.holdfast.server.HostVerticle;
@@ -14,6 +16,8 @@ import io.holdfast.types.SharedQueue;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +99,16 @@ class ConnectFirstTest {
     Host host = Host.of(here).orElseThrow();
     assertThat(host.has("hits")).isTrue();
     assertThat(host.isDurable()).isEqualTo(how == Start.DURABLE_HOST_VERTICLE);
+  }
+
+  /** Several times, because new contexts take the event loops in turn. */
+  @Test
+  void theCoreRunsOnTheEventLoopOfTheEventBus() {
+    ContextInternal bus = BusTransport.readingContext((VertxInternal) here);
+    for (int i = 0; i < 2; i++) {
+      assertThat(await(Platform.of(here, new MemoryJournal()).clock()
+          .ask(() -> Future.succeededFuture(bus.inThread())), "the core")).isTrue();
+    }
   }
 
   @Test

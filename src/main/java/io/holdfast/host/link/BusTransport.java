@@ -7,6 +7,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import java.lang.reflect.Field;
 import java.net.ConnectException;
 import java.util.function.BiConsumer;
 import org.jetbrains.annotations.ApiStatus;
@@ -29,6 +32,22 @@ public final class BusTransport implements Transport {
     bus = vertx.eventBus();
     this.nodeId = nodeId;
     fromHere = new DeliveryOptions().addHeader(FROM_HEADER, nodeId);
+  }
+
+  /**
+   * Makes a context on the event loop that reads the sockets of a clustered event bus. Every message passes that loop
+   * anyway, and waking a second one costs more than most calls do. If the loop cannot be found, any other will work.
+   */
+  public static ContextInternal readingContext(VertxInternal vertx) {
+    ContextInternal any = vertx.createEventLoopContext();
+    try {
+      Field field = vertx.eventBus().getClass().getDeclaredField("context");
+      field.setAccessible(true);
+      return any.toBuilder().withEventLoop(((ContextInternal) field.get(vertx.eventBus())).nettyEventLoop()).build();
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      log.debug("the event loop of the event bus was not found, so calls between nodes are slower", e);
+      return any;
+    }
   }
 
   /** The former consumer stays until the new one is registered, so that nothing is missed. */

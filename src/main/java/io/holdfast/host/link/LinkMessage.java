@@ -252,6 +252,9 @@ final class LinkMessage {
 
   /** Gives values their positions back that {@link CallFields#write} had to write by name. */
   private static Arguments ordered(Arguments read) {
+    if (read.positionalCount() == read.size()) {
+      return read;
+    }
     List<Value> values = new ArrayList<>();
     List<String> names = new ArrayList<>();
     for (int i = 0; i < read.size(); i++) {
