@@ -137,8 +137,8 @@ class CommandsIT {
       call("watched", "add", "1");
       assertThat(watching.awaitLine("2 ")).isEqualTo("2 became value=6");
       assertThat(json.awaitLine("{")).isEqualTo("{\"number\":2,\"fact\":\"became\",\"parts\":{\"value\":6}}");
-      Ended ended = watching.terminate().ended();
-      assertThat(ended.code()).as("%s", ended).isZero();
+      Ended ended = watching.terminate().ended(); // on Windows, that is a kill
+      assertThat(ended.code()).as("%s", ended).isEqualTo(watching.process().supportsNormalTermination() ? 0 : 1);
       assertThat(ended.err()).isEmpty();
       call("watched", "drop");
       ended = json.ended();
@@ -224,6 +224,6 @@ class CommandsIT {
     Path elsewhere = Files.createDirectories(directory.resolve("elsewhere"));
     Ended ended = CommandRun.run(elsewhere, Map.of(), "ls", "--at", bridge);
     assertThat(ended.code()).isEqualTo(2);
-    assertThat(ended.onlyError()).contains("--authkey-file").contains("HOLDFAST_AUTHKEY").contains("data/authkey");
+    assertThat(ended.onlyError()).contains("--authkey-file", "HOLDFAST_AUTHKEY", Path.of("data/authkey").toString());
   }
 }

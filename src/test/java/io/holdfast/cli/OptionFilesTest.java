@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.kit.CommandRun;
+import io.holdfast.kit.Portable;
 import io.holdfast.server.settings.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -77,7 +78,7 @@ class OptionFilesTest {
 
   @Test
   void theCommandGetsTheData() throws Exception {
-    String pattern = "@" + directory.resolve("ann");
+    String pattern = "@" + Portable.withSlashes(directory.resolve("ann"));
     CommandRun.run(directory, Map.of(), "users", "add", "bob");
     CommandRun.run(directory, Map.of(), "users", "allow", "bob", pattern, "put");
     assertThat(Files.readString(directory.resolve("conf/users.json"))).contains(pattern).doesNotContain("letter");

@@ -6,6 +6,7 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.Skips;
 import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Terminal;
@@ -40,8 +41,8 @@ final class PreflightHost implements AutoCloseable {
 
   /** Skips the test unless the command would find a Python. */
   static String python() {
-    Optional<String> found = Terminal.ofProcess().program("python3");
-    Assumptions.assumeTrue(found.isPresent(), "python3 is not on the PATH");
+    Optional<String> found = Terminal.ofProcess().python();
+    Assumptions.assumeTrue(found.isPresent(), "Python is not on the PATH");
     return found.get();
   }
 

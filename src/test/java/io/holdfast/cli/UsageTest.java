@@ -212,6 +212,6 @@ class UsageTest {
   @Test
   void aDataDirectoryThatCannotBeMadeIsNamed() throws Exception {
     Files.writeString(directory.resolve("file"), "");
-    assertThat(refused("serve", "--data", "file/below")).contains("--data").contains("file/below");
+    assertThat(refused("serve", "--data", "file/below")).contains("--data", Path.of("file/below").toString());
   }
 }

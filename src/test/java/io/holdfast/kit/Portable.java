@@ -37,6 +37,15 @@ public final class Portable {
     }
   }
 
+  /**
+   * A directory for simulated hosts that die without closing their files. Windows may refuse to delete those, so there
+   * the directory is in {@code target}, and stays.
+   */
+  public static Path forAbandonedFiles(Path temporary) {
+    return OS.WINDOWS.isCurrentOs() ? Path.of("target", "abandoned").toAbsolutePath()
+        .resolve(temporary.getRoot().relativize(temporary)) : temporary;
+  }
+
   /** Skips a test whose subject is modes or owners. */
   public static void assumeModes() {
     Skips.assumeMachine(HAS_MODES, "Windows has no POSIX modes and owners");

@@ -1,6 +1,7 @@
 package io.holdfast.simulation;
 
 import io.holdfast.actor.store.ActorDisk;
+import io.holdfast.kit.Portable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ final class SimulatedDisk implements ActorDisk.Space {
   private int files;
 
   SimulatedDisk(Path directory, long heapBytes) {
-    this.directory = directory;
+    this.directory = Portable.forAbandonedFiles(directory);
     this.heapBytes = heapBytes;
   }
 

@@ -10,6 +10,7 @@ import io.holdfast.host.Host;
 import io.holdfast.host.HostOptions;
 import io.holdfast.http.HttpEntrance;
 import io.holdfast.http.HttpOptions;
+import io.holdfast.kit.Skips;
 import io.holdfast.python.PythonEntrance;
 import io.holdfast.python.PythonOptions;
 import io.netty.channel.Channel;
@@ -54,10 +55,12 @@ class VanishedPeersTest {
       server.listen(0).compose(listening -> vertx.createNetClient().connect(server.actualPort(), "127.0.0.1"));
       Map<String, Object> options = accepted.future().toCompletionStage().toCompletableFuture()
           .get(10, TimeUnit.SECONDS);
+      assertThat(options).containsEntry("SO_KEEPALIVE", true);
+      Skips.assumeMachine(!OS.WINDOWS.isCurrentOs() || options.containsKey("TCP_KEEPIDLE"),
+          "this Java cannot set the times of keep-alive probes on Windows");
       int idle = (int) options.get("TCP_KEEPIDLE");
       int interval = (int) options.getOrDefault("TCP_KEEPINTERVAL", options.get("TCP_KEEPINTVL"));
       int probes = (int) options.getOrDefault("TCP_KEEPCOUNT", options.get("TCP_KEEPCNT"));
-      assertThat(options).containsEntry("SO_KEEPALIVE", true);
       assertThat(idle + interval * probes).as("seconds until an idle connection is closed").isBetween(10, 30);
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);

@@ -26,6 +26,7 @@ import io.holdfast.journal.format.StoredRecord.Kept;
 import io.holdfast.journal.format.StoredRecord.KeptFacts;
 import io.holdfast.journal.format.StoredRecord.KeptUntil;
 import io.holdfast.journal.format.TurnStamp;
+import io.holdfast.kit.Portable;
 import io.holdfast.model.Wait;
 import io.holdfast.model.call.Author;
 import io.holdfast.overview.ActorChange;
@@ -38,6 +39,7 @@ import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +108,8 @@ class HistoryReaderTest {
   }
 
   @Test
-  void anyPagesOfRandomChangesAddUpToWhatTheActorsWere(@TempDir Path directory) throws Exception {
+  void anyPagesOfRandomChangesAddUpToWhatTheActorsWere(@TempDir Path temporary) throws Exception {
+    Path directory = Files.createDirectories(Portable.forAbandonedFiles(temporary));
     Vertx vertx = Vertx.vertx();
     try {
       DiskJournal journal = DiskJournal.open(new JournalOptions(directory),

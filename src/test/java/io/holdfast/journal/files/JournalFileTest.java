@@ -29,7 +29,7 @@ class JournalFileTest {
     JournalFile read = JournalFile.read(directory);
     assertThat(read).isEqualTo(new JournalFile("ahqr1eg07sm6g", true, "", ""));
     read.write(directory);
-    assertThat(Files.readString(file())).isEqualTo(ALONE);
+    assertThat(Files.readString(file())).isEqualToNormalizingNewlines(ALONE);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.journal.BadJournal;
 import io.holdfast.journal.format.Entry;
+import io.holdfast.kit.Skips;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that is gone on with is what Ratis would have written. */
@@ -181,6 +183,7 @@ class SegmentWriterTest {
 
   @Test
   void whoHasTheSegmentOpenCannotCutOffWhatIsAppended() throws IOException {
+    Skips.assumeMachine(!OS.WINDOWS.isCurrentOs(), "on Windows, no writer starts while the segment is open");
     Path segment = current.resolve(SegmentFile.openName(0));
     long end = Files.size(segment);
     try (FileChannel before = FileChannel.open(segment, StandardOpenOption.WRITE);

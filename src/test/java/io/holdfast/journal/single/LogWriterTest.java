@@ -146,7 +146,7 @@ class LogWriterTest {
   @Test
   void whenTheDiskRefusesNobodyWaitsForEver() throws Exception {
     await(append(10));
-    deleteDirectory();
+    blockFurtherSegments();
     List<Future<Void>> large = new ArrayList<>();
     for (int i = 0; i < 9; i++) { // the last of them needs a segment that cannot be made
       large.add(append(Entry.MOST_BYTES));
@@ -158,11 +158,10 @@ class LogWriterTest {
     assertThat(append(10).cause()).isInstanceOf(Unavailable.class);
   }
 
-  private void deleteDirectory() throws IOException {
-    for (SegmentFile segment : files.segments()) {
-      Files.delete(segment.path());
+  private void blockFurtherSegments() throws IOException {
+    for (int first = 1; first < 20; first++) {
+      Files.createDirectory(files.directory().resolve("current").resolve(SegmentFile.openName(first)));
     }
-    Files.delete(files.directory().resolve("current"));
   }
 
   @Test
