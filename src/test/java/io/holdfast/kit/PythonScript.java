@@ -218,8 +218,11 @@ public final class PythonScript {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     } finally {
-      Files.delete(output);
-      Files.delete(errors);
+      for (File file : List.of(output.toFile(), errors.toFile())) {
+        if (!file.delete()) { // on Windows, it can stay open for a moment after the process has ended
+          file.deleteOnExit();
+        }
+      }
     }
   }
 
