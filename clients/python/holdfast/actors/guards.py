@@ -268,10 +268,10 @@ def members_of(actor: Any) -> Dict[str, Any]:
 class InstanceWatch:
     """Watches what the constructor has given one instance beside its state."""
 
-    def __init__(self, actor: Any, is_thorough: bool) -> None:
-        self._kind, members = type(actor), members_of(actor)
-        self._usual = watch_of(self._kind).usual
-        self._before = {} if self._usual.issuperset(members) else self._others(members)
+    def __init__(self, kind: Any, members: Dict[str, Any], is_thorough: bool) -> None:
+        """@param members: of the instance, before the call"""
+        self._kind, self._usual = kind, watch_of(kind).usual
+        self._before = self._others(members)
         self._parts: List[_Part] = []
         for name in self._before:
             self._parts += _parts(name, members[name], None if is_thorough else MOST_WATCHED)
@@ -301,6 +301,18 @@ class InstanceWatch:
     def _others(self, members: Dict[str, Any]) -> Dict[str, Any]:
         state = attributes(self._kind)
         return {name: value for name, value in members.items() if name not in state and name[:1] != "_"}
+
+
+@cached
+def _watch_of_bare(kind: Any) -> InstanceWatch:
+    return InstanceWatch(kind, {}, False)
+
+
+def instance_watch(actor: Any, shared: ClassWatch, is_thorough: bool) -> InstanceWatch:
+    """Most instances have only their state. There is nothing to remember of them, so they share a watch."""
+    if not shared.slots and shared.usual.issuperset(vars(actor)):
+        return _watch_of_bare(type(actor))
+    return InstanceWatch(type(actor), members_of(actor), is_thorough)
 
 
 def _outlives_the_call(kind: Any, part: _Part) -> bool:

@@ -25,7 +25,7 @@ from .data.values import PLAIN, attributes, cached
 from .entries import declared
 from .entries.entry_drafts import EntryEffects
 from .entries.entry_pages import Fetch
-from .guards import CacheWatch, InstanceWatch, members_of, warn_of_replaced, watch_of
+from .guards import CacheWatch, instance_watch, members_of, warn_of_replaced, watch_of
 from .late import Remains
 from .own_errors import error_in as error_in
 from .own_errors import error_of_question as error_of_question
@@ -149,7 +149,8 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     @param timed: is entered around the factory, and around the method"""
     if turn["method"] == MEND:
         return mended(kind, turn, other_schemas)
-    reader = Reader(kind, other_schemas, has_caller=not turn.get("waits_for_code"), has_names=bool(turn.get("names")))
+    has_waited, names = bool(turn.get("waits_for_code")), turn.get("names")
+    reader = Reader(kind, other_schemas, has_caller=not has_waited, has_names=bool(names))
     method = method_of(kind, turn["method"]) or method_for(turn["method"], reader)
     name = turn["method"] if method is None else method.op
     if name == REFUSED:
@@ -176,11 +177,10 @@ def run(kind: Type[Actor], turn: Dict[str, Any], args: Sequence[Any], named: Dic
     entries = give_entries(actor, stored, fetch, reader, "%s() is marked reads; remove the mark" % name
                            if only_reads(kind._methods.get(name)) else None) if declared(kind) or stored else None
     if method is not None:
-        args, named = method.received(args, named, reader, turn.get("names"),
-                                      is_test or bool(turn.get("waits_for_code")))
+        args, named = method.received(args, named, reader, names, is_test or has_waited)
     shared = watch_of(kind)
     is_thorough = shared.is_thorough(name) or is_test
-    own = InstanceWatch(actor, is_thorough)
+    own = instance_watch(actor, shared, is_thorough)
     caches = CacheWatch(actor) if is_thorough else None
     if given and is_thorough:
         warn_of_replaced(actor, given)

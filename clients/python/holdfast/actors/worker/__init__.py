@@ -1,6 +1,4 @@
 """A worker that runs the methods of actors. It keeps nothing from one call to the next."""
-from __future__ import annotations  # or each call would evaluate those of its inner functions
-
 import asyncio
 import contextlib
 import functools
@@ -32,6 +30,7 @@ from ..refusals import is_bug, is_refusal
 from ..sends import by_type
 from .crews import Crew
 from .failure_log import FailureLog
+from .host_reads import HostReads
 from .known_schemas import KnownSchemas
 from .lanes import Answer, Done, Lane, Watchdog
 from .links import ENDING, REFUSALS, BridgeLink, Link, ListenerLink, declined, failed, is_of_ending, worker
@@ -208,55 +207,7 @@ class ActorWorker:
     def _answer(self, lane: Lane, task: Dict[str, Any]) -> Done:
         link = lane.link
         turn: Dict[str, Any] = dict(task["turn"], data_only=True) if link.is_of_user else task["turn"]
-        troubles: List[Exception] = []  # of the link: the method may catch one, but its outcome must not count
-        in_use = threading.Lock()  # the method may have threads, whose calls must end before its answer
-        unread: List[Exception] = []  # likewise, of reads of entries
-        is_over = False
-
-        def describe(name: str) -> Any:
-            def ask_for(op: str) -> Any:
-                return lane.ask(task["id"], Message(name, op, [])._asdict(), False, troubles.append)
-            with contextlib.suppress(Denied):
-                reply = ask_for("$describe")  # never a method of the object's class
-                if reply["code"] in (None, "", NoSuchObject.__name__):
-                    return reply
-            reply = ask_for("describe")  # hosts before 0.7 know only this name
-            return reply if isinstance(reply.get("result"), dict) else dict(reply, result=None)
-
-        def ask(question: Message) -> Any:
-            with in_use:
-                if is_over:
-                    raise RuntimeError("the call of this actor has ended; ask before the method returns")
-                reply = lane.ask(task["id"], question._asdict(), True, troubles.append)
-            if reply["code"]:
-                raise actor_turns.error_of_question(reply)
-            return reply["result"]
-
-        def fetch(wanted: Dict[str, Any]) -> Any:
-            with in_use:
-                if is_over:
-                    raise RuntimeError("the call of this actor has ended; read entries before the method returns")
-                try:
-                    reply = lane.read_entries(task["id"], wanted, troubles.append)
-                    if not reply["code"]:
-                        return reply["result"]
-                    why = reply["message"]
-                except Exception as error:
-                    why = str(error).strip() or "the connection has ended"
-                unread.append(Unavailable("%s.%s had no effect, because its entries could not be read: %s"
-                                          % (turn["type"], turn["method"], why)))
-                raise unread[0]
-
-        def failure(error: BaseException) -> Answer:
-            kind: Any = self._classes[turn["type"]]
-            is_notice = turn["method"] == actor_turns.REFUSED  # which is never tried again
-            has_no_caller = is_notice or turn.get("waits_for_code") or actor_turns.is_internal(kind, turn["method"])
-            if has_no_caller and not troubles and not isinstance(error, Unavailable):  # which only lets it wait
-                self._failures.raised(turn, error)
-            return failed(link, error, keeps_code=not is_notice or bool(unread),
-                          unfit="call" if is_bug(kind, error) else None,  # which leaves the idempotency key free
-                          fingerprint=None if is_refusal(kind, error) else fingerprint(kind))
-
+        reads = HostReads(lane, task)
         sent: Take = _AS_SENT_BY_USER if link.is_of_user else actor_turns.as_sent
         others = self._schemas.of(turn, lane.schemas)
         messages: List[Dict[str, Any]] = []
@@ -264,24 +215,21 @@ class ActorWorker:
             try:
                 kind, (args, named) = self._classes[turn["type"]], link.arguments(task)
                 outcome = migration.outcome_of(kind, turn, args, others, lambda: actor_turns.run(
-                    kind, turn, args, named, ask, sent, self._finish, fetch=fetch, other_schemas=others, timed=lane))
+                    kind, turn, args, named, reads.ask, sent, self._finish, False, reads.fetch, others, lane))
             finally:
-                with in_use:
-                    is_over = True
-                if unread:
-                    raise unread[0]
-            if outcome.effects and "entries" in outcome.effects and turn.get("entries") is None and (
-                    turn["method"] != migration.MIGRATE):
+                reads.end()
+            effects = outcome.effects
+            if effects and "entries" in effects and turn.get("entries") is None and turn["method"] != migration.MIGRATE:
                 raise Unavailable("%s.%s had no effect: entries need a later version of Holdfast than the host has; "
                                   "upgrade the hosts" % (turn["type"], turn["method"]))  # which would ignore them
-            if outcome.effects and "plans" in outcome.effects:
-                self._require_plans_run(turn, outcome.effects["plans"])
+            if effects and "plans" in effects:
+                self._require_plans_run(turn, effects["plans"])
             answer = link.result(outcome.result)
-            answer["effects"] = outcome.effects
+            answer["effects"] = effects
             if outcome.messages:
                 messages = [{"object": name, "op": op, "args": given} for name, op, given in (
                     outcome.messages if all(answer["effects"]["to_actors"])
-                    else self._for_their_types(outcome, describe))]
+                    else self._for_their_types(outcome, reads.describe))]
             if warnings := self._warnings_due(kind):
                 answer["warnings"] = warnings
         except actor_turns.Unfit as unfit:
@@ -291,10 +239,20 @@ class ActorWorker:
             if not turn.get("waits_for_code"):
                 answer.update(failed(link, TypeError(str(mismatch)), unfit="call"))
         except BaseException as error:  # sys.exit() too: the caller has to know
-            answer = declined(ENDING) if is_of_ending(error) else failure(error)
-        if troubles:
-            raise troubles[0]
-        return Done(answer, messages, failure)
+            answer = declined(ENDING) if is_of_ending(error) else self._failure(link, turn, reads, error)
+        if reads.troubles:
+            raise reads.troubles[0]
+        return Done(answer, messages, functools.partial(self._failure, link, turn, reads) if messages else None)
+
+    def _failure(self, link: Link, turn: Dict[str, Any], reads: HostReads, error: BaseException) -> Answer:
+        kind: Any = self._classes[turn["type"]]
+        is_notice = turn["method"] == actor_turns.REFUSED  # which is never tried again
+        has_no_caller = is_notice or turn.get("waits_for_code") or actor_turns.is_internal(kind, turn["method"])
+        if has_no_caller and not reads.troubles and not isinstance(error, Unavailable):  # which only lets it wait
+            self._failures.raised(turn, error)
+        return failed(link, error, keeps_code=not is_notice or reads.lacks_entries(),
+                      unfit="call" if is_bug(kind, error) else None,  # which leaves the idempotency key free
+                      fingerprint=None if is_refusal(kind, error) else fingerprint(kind))
 
     def _warnings_due(self, kind: Type[Actor]) -> List[str]:
         warnings = rules_of(kind).warnings()

@@ -60,8 +60,11 @@ class Lane:
             tasks = self._take(self.crew.pace.batch_size())
             if not tasks and self.crew.retires():
                 return
-            self._waiting.extend(sorted((each for each in tasks if "turn" in each),
-                                        key=lambda each: not self.crew.pace.is_quick(each["turn"])))
+            slow: List[Dict[str, Any]] = []
+            for each in tasks:
+                if "turn" in each:
+                    (self._waiting if self.crew.pace.is_quick(each["turn"]) else slow).append(each)
+            self._waiting.extend(slow)
             if len(self._waiting) > 1 or self.crew.pace.batch_size() > 1:
                 self.crew.runs_batch()
             while self._waiting:

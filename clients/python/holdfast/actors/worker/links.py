@@ -15,6 +15,7 @@ from ...proxy import pinned, proxy_of
 from ...sync import Connection
 from ...values import Find, Opener, encoded
 from ...witness import LEASE_S as LEASE_S, line_of_worker
+from ..data.forms import PLAIN
 from ..data.pickles import WithAttributes, opened
 from ..own_errors import attributes_of
 
@@ -161,7 +162,8 @@ class BridgeLink:
         return task["args"], task["named"]
 
     def result(self, value: Any) -> Dict[str, Any]:
-        encoded((value,))  # fails now, while the caller can be told why
+        if type(value) not in PLAIN:
+            encoded((value,))  # fails now, while the caller can be told why
         return {"result": value}
 
     def error(self, error: BaseException) -> Dict[str, Any]:
