@@ -139,6 +139,35 @@ class LaneTest(unittest.TestCase):
         self.assertEqual([(0, ["a", "b"])], pool.sends)
 
 
+class RoundTripsTest(unittest.TestCase):
+    def takes(self, computes_s: float, waits_s: float, is_quick: bool) -> tuple[int, bool]:
+        """How many takes hand in the answers of 32 such calls, and whether the method is quick afterwards."""
+        pace, turn, ran = crews.Pace(), turn_of(1, takes_batches=True), list[Any]()
+        pool: Any = in_batch(*["quick"] * 32)
+        if is_quick:
+            for _ in range(100):
+                pace.took(turn, 0)
+        else:
+            pool.batches = [[each] for each in pool.batches[0]]
+
+        def run(lane: lanes.Lane, task: Any) -> lanes.Done:
+            with lane:
+                ran.append(task)
+            return lanes.Done({"result": None})
+
+        with mock.patch.object(lanes, "time", perf_counter=lambda: len(ran) * (computes_s + waits_s),
+                               thread_time=lambda: len(ran) * computes_s):
+            lanes.Lane(mock.Mock(pace=pace, has_too_many=lambda: False), pool, lambda: None).work(run)
+        return len(pool.takes), pace.is_quick(turn)
+
+    def test_a_full_batch_is_handed_in_at_once_unless_its_calls_are_slow(self) -> None:
+        self.assertEqual([(1, True), (3, True)], [self.takes(0.000_25, 0, True), self.takes(0, 0.000_7, True)])
+
+    def test_a_method_that_computes_a_little_longer_when_it_runs_alone_gets_into_batches(self) -> None:
+        self.assertEqual([True, False, False],
+                         [self.takes(*each, False)[1] for each in ((0.000_4, 0), (0, 0.000_4), (0.000_7, 0))])
+
+
 class PaceTest(unittest.TestCase):
     def test_batches_grow_while_methods_are_quick_on_average(self) -> None:
         pace, turn = crews.Pace(), turn_of(1, takes_batches=True)

@@ -25,7 +25,10 @@ _MOST_METHODS = 10_000  # that have a credit
 
 class Pace:
     """Learns which methods are quick. Each has a credit, which grows by what its calls save of QUICK_S, and shrinks by
-    what they take beyond that. Threads use it without a lock, because a lost update only delays a guess."""
+    what they take beyond that. Threads use it without a lock, because a lost update only delays a guess.
+
+    Up to QUICK_S of processor time is free. Outside a batch, a method finds the processor's caches cold and takes
+    several times as long, so a method that had once lost its credit might never earn it back."""
 
     def __init__(self) -> None:
         self._credits: Dict[Tuple[str, str], float] = {}
@@ -36,13 +39,17 @@ class Pace:
         """Never with a host of version 0.4, which would give out a call that may kill workers in a batch."""
         return "takes_batches" in turn and self._credits.get((turn["type"], turn["method"]), 0) > 0
 
-    def took(self, turn: Dict[str, Any], seconds: float) -> None:
+    def has_full_credit(self, turn: Dict[str, Any]) -> bool:
+        """Then it is quick, and its processor time is not worth the system calls that measure it."""
+        return "takes_batches" in turn and self._credits.get((turn["type"], turn["method"])) == _MOST_CREDIT_S
+
+    def took(self, turn: Dict[str, Any], seconds: float, processor_s: float = 0.0) -> None:
         method = turn["type"], turn["method"]
         if seconds <= QUICK_S and self._credits.get(method) == _MOST_CREDIT_S and "takes_batches" in turn:
             self._streak += 1
             return
         if method in self._credits or len(self._credits) < _MOST_METHODS:
-            credit = self._credits.get(method, _FIRST_CREDIT_S) + QUICK_S - seconds
+            credit = self._credits.get(method, _FIRST_CREDIT_S) + QUICK_S - seconds + min(processor_s, seconds, QUICK_S)
             self._credits[method] = max(_LEAST_CREDIT_S, min(credit, _MOST_CREDIT_S))
         self._streak = self._streak + 1 if self.is_quick(turn) else 0
 

@@ -10,7 +10,7 @@ import threading
 import time
 from typing import Any, Callable, Deque, Dict, Iterator, List, NamedTuple, Optional, Sequence, Set
 
-from .crews import IDLE_S, Crew
+from .crews import IDLE_S, QUICK_S, Crew
 from .links import REFUSALS, Link, is_trouble, worker
 
 Answer = Dict[str, Any]
@@ -18,7 +18,7 @@ NoteTrouble = Callable[[Exception], None]  # is told that the link has failed, b
 OF_NEXT_ANSWERS = 0  # in place of a call's id in actor_sends
 PATIENCE_S = 0.02  # for a quick method; the watchdog looks as often
 _PATIENCE_FOR_TURN_S = 0.25  # which includes the conversion of a large state
-_LONGEST_HOLD_S = 0.005  # after which a lane hands in its answers between two calls
+_LONGEST_HOLD_S = 0.005  # beyond QUICK_S for each call. Then a lane hands in its answers between two calls
 
 
 class Done(NamedTuple):
@@ -38,17 +38,21 @@ class Lane:
         self._waiting: Deque[Dict[str, Any]] = collections.deque()
         self._done: Dict[int, Done] = {}
         self._turn: Dict[str, Any] = {}  # the latest that has begun
-        self._is_busy = False
-        self._held_since = self._entered = self._code_s = self._reads_s = 0.0
+        self._is_busy = self._times_processor = False
+        self._held_since = self._entered = self._code_s = self._processor_s = self._reads_s = 0.0
         self._turn_due = self._code_due = math.inf  # when the watchdog has the lane step aside
 
     def __enter__(self) -> None:
+        if self._times_processor:
+            self._processor_s -= time.thread_time()
         self._entered = time.perf_counter()
         self._code_due = self._entered + PATIENCE_S
 
     def __exit__(self, *error: Any) -> None:
         self._code_due = math.inf
         self._code_s += time.perf_counter() - self._entered
+        if self._times_processor:
+            self._processor_s += time.thread_time()
 
     def work(self, run: Callable[["Lane", Dict[str, Any]], Done]) -> None:
         """Returns when the crew does not need this thread any more."""
@@ -72,12 +76,14 @@ class Lane:
 
     def _run_next(self, run: Callable[["Lane", Dict[str, Any]], Done]) -> None:
         """Between two turns, no other thread uses the lane."""
-        if self._done and time.perf_counter() - self._held_since > _LONGEST_HOLD_S:
+        if self._done and time.perf_counter() - self._held_since > _LONGEST_HOLD_S + len(self._done) * QUICK_S:
             self._take(0)
-        task = self._waiting.popleft()
-        self._turn, self._code_s, self._reads_s = task["turn"], 0.0, 0.0
+        task, pace = self._waiting.popleft(), self.crew.pace
+        turn = self._turn = task["turn"]
+        self._code_s = self._processor_s = self._reads_s = 0.0
+        self._times_processor = not pace.has_full_credit(turn)
         try:
-            if self.crew.pace.is_quick(self._turn):
+            if not self._times_processor or pace.is_quick(turn):
                 self._turn_due = time.perf_counter() + _PATIENCE_FOR_TURN_S
                 self._wake_watchdog()
             else:
@@ -90,8 +96,8 @@ class Lane:
                     self._is_busy = False
                     self.crew.count(-1)
         reads_s = self._reads_s and min(self._reads_s, PATIENCE_S)  # what goes beyond that counts against the method
-        self.crew.pace.took(self._turn, max(0.0, self._code_s - reads_s) if reads_s else self._code_s)
-        self.crew.pace.waited_for_entries(reads_s)
+        pace.took(turn, max(0.0, self._code_s - reads_s) if reads_s else self._code_s, self._processor_s)
+        pace.waited_for_entries(reads_s)
         self._done[task["id"]] = done
 
     def ask(self, task_id: int, question: Dict[str, Any], needs_lane: bool, note_trouble: NoteTrouble) -> Any:
