@@ -232,13 +232,22 @@ final class PickleConverter {
     Value[] names = new Value[size];
     for (int i = 0; i < size; i++) {
       if (!(keysAndValues.get(2 * i) instanceof StringValue name) || name.value().length() > LONGEST_NAME
-          || Arrays.asList(names).subList(0, i).contains(name)) {
+          || isAmong(names, i, name)) {
         return null;
       }
       names[i] = name;
     }
     latestNames = names;
     return names;
+  }
+
+  private static boolean isAmong(Value[] names, int count, StringValue name) {
+    for (int i = 0; i < count; i++) {
+      if (name.equals(names[i])) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Map<Value, Value> entries(Node owner, List<Object> keysAndValues, int depth) {

@@ -33,6 +33,8 @@ import org.jetbrains.annotations.ApiStatus;
 public final class FrameOutput extends OutputStream {
   private static final byte[] NOTHING = {};
   private static final int SMALLEST = 256;
+  /** Enough for the end of a frame, which would otherwise double the array after a long value. */
+  private static final int SPARE = 64;
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
   private static final long GREATEST_PLAIN = (1L << 53) - 1;
   /** An array that holds at least this much does not grow any more; the next piece begins. */
@@ -117,7 +119,7 @@ public final class FrameOutput extends OutputStream {
   /** Returns everything written so far and starts a new buffer. */
   public Buffer take() {
     ByteBuf last = Unpooled.wrappedBuffer(bytes, 0, size);
-    expected = Math.max(SMALLEST, Math.min(size() + 64, PIECE));
+    expected = Math.max(SMALLEST, Math.min(size() + SPARE, PIECE));
     ByteBuf taken = last;
     if (!pieces.isEmpty()) {
       pieces.add(last);
@@ -314,7 +316,7 @@ public final class FrameOutput extends OutputStream {
       return;
     }
     boolean startsHere = startBytes == bytes;
-    bytes = Arrays.copyOf(bytes, Math.max(size + more, bytes.length == 0 ? expected : 2 * bytes.length));
+    bytes = Arrays.copyOf(bytes, Math.max(size + more + SPARE, bytes.length == 0 ? expected : 2 * bytes.length));
     if (startsHere) {
       startBytes = bytes;
     }

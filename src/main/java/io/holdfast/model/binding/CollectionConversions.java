@@ -52,10 +52,11 @@ final class CollectionConversions {
     }
     Supplier<Object> empty = reads ? emptyOf(declared, COLLECTIONS) : null;
     return Conversion.of("a list, each item " + item.expects(), value -> {
+      Collection<Value> items = Conversion.items(value);
       @SuppressWarnings("unchecked") // nobody else has it yet
-      Collection<Object> made = (Collection<Object>) empty.get();
+      Collection<Object> made = type == List.class ? new ArrayList<>(items.size()) : (Collection<Object>) empty.get();
       int index = 0;
-      for (Value each : Conversion.items(value)) {
+      for (Value each : items) {
         made.add(Conversion.item(item, each, index++));
       }
       return SortedParts.restore(value, made, type);
