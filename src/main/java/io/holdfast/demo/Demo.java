@@ -42,7 +42,7 @@ public final class Demo {
   private static final int MOST_JAVA_WORKERS = 8;
   private static final int MISTAKES_SHOWN = 5;
   private static final long REDRAW_MS = 100;
-  private static final long CONNECT_MS = 10_000;
+  private static final long CONNECT_MS = 30_000;
   private static final long DEADLINE_MS = 120_000;
 
   /** On a busy machine, warnings about blocked threads would bury the output. */

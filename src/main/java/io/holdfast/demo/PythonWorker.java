@@ -4,9 +4,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
  * A worker that is a separate process. It runs {@code examples/python-manager/leases/worker.py}, an ordinary
@@ -14,6 +14,29 @@ import java.nio.charset.StandardCharsets;
  */
 final class PythonWorker implements Worker {
   private static final String SCRIPT = "worker.py";
+  /** Runs the script. Windows cannot stop a process, so each byte of input holds back or releases its reports. */
+  private static final String DRIVER = """
+      import os, sys, threading, types
+      script = types.ModuleType("worker")
+      exec(os.environ["HOLDFAST_DEMO_SCRIPT"], vars(script))
+      host, port = sys.argv[1].rsplit(":", 1)
+      manager = script.JobManager(address=(host, int(port)), authkey=input().encode())
+      manager.connect()
+      jobs, reports, gate = manager.factor_jobs(), manager.factor_reports(), threading.Lock()
+
+      def put(report):
+          with gate:
+              reports.put(report)
+
+      def obey():
+          while os.read(0, 1):
+              with gate:
+                  os.write(1, b"!")
+                  os.read(0, 1)
+
+      threading.Thread(target=obey, daemon=True).start()
+      script.work(sys.argv[2], jobs, types.SimpleNamespace(put=put))
+      """;
 
   private final String name;
   private final Process process;
@@ -36,11 +59,13 @@ final class PythonWorker implements Worker {
    */
   static Future<PythonWorker> start(String name, Vertx vertx, String python, String at, String key) {
     return vertx.executeBlocking(() -> {
-      ProcessBuilder command = new ProcessBuilder(python, "-c", script(), at, "/dev/stdin", name);
-      command.redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD);
+      // On Windows, the quotes in a program would not survive as an argument.
+      ProcessBuilder command = new ProcessBuilder(python, "-c", "import os; exec(os.environ['HOLDFAST_DEMO'])", at,
+          name).redirectError(ProcessBuilder.Redirect.DISCARD);
+      command.environment().putAll(Map.of("HOLDFAST_DEMO", DRIVER, "HOLDFAST_DEMO_SCRIPT", script()));
       Process process = command.start();
-      try (OutputStream in = process.getOutputStream()) {
-        in.write(key.getBytes(StandardCharsets.US_ASCII));
+      try {
+        send(process, key + "\n");
       } catch (IOException endedAlready) {
         // the process has ended already, which is noticed later
       }
@@ -68,19 +93,18 @@ final class PythonWorker implements Worker {
 
   @Override
   public Future<Void> suspend() {
-    return signal("STOP");
+    return vertx.executeBlocking(() -> send(process, ".").getInputStream().read(), false)
+        .otherwiseEmpty().mapEmpty(); // a process that has ended sends nothing more, either
   }
 
   @Override
   public void resume() {
-    signal("CONT");
+    vertx.executeBlocking(() -> send(process, "."), false);
   }
 
-  /** Sends a signal with the shell's built-in kill, because Java can only end processes. */
-  private Future<Void> signal(String name) {
-    return vertx.executeBlocking(() -> new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
-        .start(), false)
-        .compose(sent -> Future.fromCompletionStage(sent.onExit(), vertx.getOrCreateContext())).mapEmpty();
+  private static Process send(Process process, String input) throws IOException {
+    process.outputWriter(StandardCharsets.US_ASCII).append(input).flush();
+    return process;
   }
 
   @Override
