@@ -37,12 +37,12 @@ class _Supervisor:
 
     def __init__(self, at: str, key: bytes) -> None:
         self.at, self.key = at, key
-        self.asks: Dict[Any, Any] = {}  # by process: where it says whether it needs a substitute
+        self.asks: Dict[Any, Any] = {}  # by process: where it says whether it needs a substitute, or is dismissed
         self.lending: Set[Any] = set()  # the processes that do
         self.substitutes: Dict[Any, Any] = {}  # by the process whose place they take
 
     def start(self, name: str, attached: Any = None) -> Any:
-        heard, asks = multiprocessing.Pipe(False)
+        heard, asks = multiprocessing.Pipe()
         with asks:
             started = _started(name, _functions, self.at, self.key, attached, asks)
         self.asks[started] = heard
@@ -67,7 +67,8 @@ class _Supervisor:
             if substitute is None or not substitute.is_alive():
                 self.substitutes[worker] = self.start(SUBSTITUTE)
         elif substitute is not None:
-            self.substitutes.pop(worker).terminate()  # it finishes its call
+            with contextlib.suppress(KeyError, OSError):  # it has ended
+                self.asks[self.substitutes.pop(worker)].send(None)  # on Windows, terminate() would lose its call
 
 
 def _supervise(at: str, key: bytes, attached: Any, count: int) -> None:
@@ -155,7 +156,13 @@ def _functions(at: str, key: bytes, attached: Any, asks: Any) -> None:
     threading.Thread(target=worker.lend, args=(functions, lambda: _Substitute(asks)), daemon=True).start()
     if process.current_process().name == SUBSTITUTE:
         functions.leave_on_signal()
+        threading.Thread(target=_leave_when_dismissed, args=(functions, asks), daemon=True).start()
     functions.run(_once(attached))
+
+
+def _leave_when_dismissed(functions: Any, asks: Any) -> None:
+    connection.wait([asks])
+    functions.leave()
 
 
 def _objects(at: str, key: bytes, attached: Any, office: Any) -> None:

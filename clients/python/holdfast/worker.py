@@ -437,6 +437,13 @@ def handle_here(number: int, handler: Callable[[], None]) -> None:
     signal.signal(number, _handlers[number])
 
 
+def imitate_signal(number: int) -> None:
+    """Runs the handler in this thread. Without one, the process ends."""
+    if number not in _handlers:
+        os._exit(0)
+    _handlers[number](number, None)
+
+
 def take_input() -> int:
     """Moves standard input to a descriptor that programs do not inherit. Whoever reads the usual one finds its end."""
     own = os.dup(0)
@@ -470,7 +477,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_in_child)
 '''
 
-_MODULES["holdfast_worker.functions"] = 473, r'''
+_MODULES["holdfast_worker.functions"] = 480, r'''
 """The worker that runs functions."""
 # mypy: ignore-errors
 import collections
@@ -593,7 +600,7 @@ class Functions(Worker):
             taker.answer(task, error=raised(error, pool.ExceptionWithTraceback(error, error.__traceback__)))
 '''
 
-_MODULES["holdfast_worker.keys"] = 596, r'''
+_MODULES["holdfast_worker.keys"] = 603, r'''
 """The key of the host."""
 # mypy: ignore-errors
 import os
@@ -623,7 +630,7 @@ def trimmed(key: bytes) -> bytes:
     return re.sub(rb"\r?\n\Z", b"", key)
 '''
 
-_MODULES["holdfast_worker.lending"] = 626, r'''
+_MODULES["holdfast_worker.lending"] = 633, r'''
 """Lets another process take the place of one whose function waits for a pool."""
 # mypy: ignore-errors
 import sys
@@ -694,9 +701,10 @@ def all_are_busy(host):
         return False  # the host is away
 '''
 
-_MODULES["holdfast_worker.links"] = 697, r'''
+_MODULES["holdfast_worker.links"] = 704, r'''
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
+import contextlib
 import pickle
 import socket
 import threading
@@ -731,7 +739,7 @@ def watch_peer(made: socket.socket) -> None:
     network was away cannot say so, and by default the system would ask after two hours."""
     made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for name, value in PROBES.items():
-        if hasattr(socket, name):
+        with contextlib.suppress(AttributeError, OSError):  # Python or the system lacks this option
             made.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
 
 
@@ -853,7 +861,7 @@ class Link:
         self.close()
 '''
 
-_MODULES["holdfast_worker.objects"] = 856, r'''
+_MODULES["holdfast_worker.objects"] = 864, r'''
 """The worker that has objects."""
 # mypy: ignore-errors
 import io
@@ -1059,7 +1067,7 @@ class Objects(Worker):
                 line.send(("#ERROR", error))  # the method has called sys.exit()
 '''
 
-_MODULES["holdfast_worker.offers"] = 1062, r'''
+_MODULES["holdfast_worker.offers"] = 1070, r'''
 """Finds what a module or a manager class offers."""
 # mypy: ignore-errors
 import functools
@@ -1141,7 +1149,7 @@ def with_pool(host, registry):
     return dict(standard, **registry)
 '''
 
-_MODULES["holdfast_worker.option_files"] = 1144, r'''
+_MODULES["holdfast_worker.option_files"] = 1152, r'''
 """Replaces @FILE on the command line with the words in that file, by the rules of the command holdfast."""
 import codecs
 import os
@@ -1197,7 +1205,7 @@ def _split(content: str) -> Iterator[Tuple[str, str]]:
                 yield text, written if closing else re.sub(quote + r"\s*$", "", written)
 '''
 
-_MODULES["holdfast_worker.pickles"] = 1200, r'''
+_MODULES["holdfast_worker.pickles"] = 1208, r'''
 """Writes and opens pickles, also those that name what this process cannot import."""
 # mypy: ignore-errors
 import io
@@ -1366,7 +1374,7 @@ def passed_on(data: bytes):
         return AbsentReader(io.BytesIO(data)).load()
 '''
 
-_MODULES["holdfast_worker.pools"] = 1369, r'''
+_MODULES["holdfast_worker.pools"] = 1377, r'''
 """The Pool of a multiprocessing client, which lives in a worker."""
 # mypy: ignore-errors
 import itertools
@@ -1498,7 +1506,7 @@ class Pool(pool.ThreadPool):
         self._elsewhere.close()
 '''
 
-_MODULES["holdfast_worker.readiness"] = 1501, r'''
+_MODULES["holdfast_worker.readiness"] = 1509, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
 import os
 import select
@@ -1529,7 +1537,7 @@ def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1532, r'''
+_MODULES["holdfast_worker.stops"] = 1540, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1568,9 +1576,10 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1571, r'''
+_MODULES["holdfast_worker.supervisor"] = 1579, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
+import contextlib
 import os
 import pickle
 import signal
@@ -1580,6 +1589,7 @@ import threading
 import time
 
 from .base import UNUSABLE, say
+from .forks import handle_here, imitate_signal
 
 STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
 # the file that carries this module, or else that of the package
@@ -1595,9 +1605,9 @@ class Stop:
         a group of processes reaches both, so there a second one means nothing"""
         self.seconds, self.directed, self.deadline = seconds, directed, None
         for each in signal.SIGTERM, signal.SIGINT:
-            signal.signal(each, self.hear)
+            handle_here(each, self.hear)
 
-    def hear(self, number, frame):
+    def hear(self):
         if self.deadline is None:
             self.deadline = time.monotonic() + self.seconds
         elif not self.directed:
@@ -1619,12 +1629,26 @@ class Stop:
             time.sleep(0.02)
 
 
+class _WindowsProcess(subprocess.Popen):
+    """Windows has no SIGTERM, and terminate() would kill the process amid a call. A byte of input stands for it."""
+
+    def terminate(self) -> None:
+        threading.Thread(target=self._ask_to_end, daemon=True).start()
+
+    def _ask_to_end(self) -> None:
+        with contextlib.suppress(OSError):  # it has ended
+            while self.poll() is None:  # a process that is still starting may overlook a byte
+                os.write(self.stdin.fileno(), b".")
+                time.sleep(0.5)
+
+
 def start(about):
     """Starts a process that ends when this one does."""
     terminal = [os.dup(0)] if about[0] == "dev" else []
     latches = about[8] if len(about) > 8 else {}
-    started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                               pass_fds=sum(latches.values(), tuple(terminal)))
+    launch = _WindowsProcess if os.name == "nt" else subprocess.Popen
+    started = launch([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
+                     pass_fds=sum(latches.values(), tuple(terminal)))
     for each in terminal:
         os.close(each)
     try:
@@ -1671,12 +1695,13 @@ def end_with_input(descriptor=0):
     """Ends this process when its standard input does, which is when the process that has started it is gone."""
     def wait():
         while os.read(descriptor, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
-            pass
+            if os.name == "nt":
+                imitate_signal(signal.SIGTERM)
         os._exit(0)
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1679, r'''
+_MODULES["holdfast_worker.tasks"] = 1704, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1853,7 +1878,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1856, r'''
+_MODULES["holdfast_worker.backoff"] = 1881, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

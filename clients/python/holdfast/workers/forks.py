@@ -18,6 +18,13 @@ def handle_here(number: int, handler: Callable[[], None]) -> None:
     signal.signal(number, _handlers[number])
 
 
+def imitate_signal(number: int) -> None:
+    """Runs the handler in this thread. Without one, the process ends."""
+    if number not in _handlers:
+        os._exit(0)
+    _handlers[number](number, None)
+
+
 def take_input() -> int:
     """Moves standard input to a descriptor that programs do not inherit. Whoever reads the usual one finds its end."""
     own = os.dup(0)

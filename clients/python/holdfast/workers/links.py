@@ -1,5 +1,6 @@
 """Connections to the Python listener of the host."""
 # mypy: ignore-errors
+import contextlib
 import pickle
 import socket
 import threading
@@ -34,7 +35,7 @@ def watch_peer(made: socket.socket) -> None:
     network was away cannot say so, and by default the system would ask after two hours."""
     made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for name, value in PROBES.items():
-        if hasattr(socket, name):
+        with contextlib.suppress(AttributeError, OSError):  # Python or the system lacks this option
             made.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
 
 

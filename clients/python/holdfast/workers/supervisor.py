@@ -1,5 +1,6 @@
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
+import contextlib
 import os
 import pickle
 import signal
@@ -9,6 +10,7 @@ import threading
 import time
 
 from .base import UNUSABLE, say
+from .forks import handle_here, imitate_signal
 
 STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
 # the file that carries this module, or else that of the package
@@ -24,9 +26,9 @@ class Stop:
         a group of processes reaches both, so there a second one means nothing"""
         self.seconds, self.directed, self.deadline = seconds, directed, None
         for each in signal.SIGTERM, signal.SIGINT:
-            signal.signal(each, self.hear)
+            handle_here(each, self.hear)
 
-    def hear(self, number, frame):
+    def hear(self):
         if self.deadline is None:
             self.deadline = time.monotonic() + self.seconds
         elif not self.directed:
@@ -48,12 +50,26 @@ class Stop:
             time.sleep(0.02)
 
 
+class _WindowsProcess(subprocess.Popen):
+    """Windows has no SIGTERM, and terminate() would kill the process amid a call. A byte of input stands for it."""
+
+    def terminate(self) -> None:
+        threading.Thread(target=self._ask_to_end, daemon=True).start()
+
+    def _ask_to_end(self) -> None:
+        with contextlib.suppress(OSError):  # it has ended
+            while self.poll() is None:  # a process that is still starting may overlook a byte
+                os.write(self.stdin.fileno(), b".")
+                time.sleep(0.5)
+
+
 def start(about):
     """Starts a process that ends when this one does."""
     terminal = [os.dup(0)] if about[0] == "dev" else []
     latches = about[8] if len(about) > 8 else {}
-    started = subprocess.Popen([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                               pass_fds=sum(latches.values(), tuple(terminal)))
+    launch = _WindowsProcess if os.name == "nt" else subprocess.Popen
+    started = launch([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
+                     pass_fds=sum(latches.values(), tuple(terminal)))
     for each in terminal:
         os.close(each)
     try:
@@ -100,6 +116,7 @@ def end_with_input(descriptor=0):
     """Ends this process when its standard input does, which is when the process that has started it is gone."""
     def wait():
         while os.read(descriptor, 4096):  # sys.stdin has a lock, which would disturb the end of the interpreter
-            pass
+            if os.name == "nt":
+                imitate_signal(signal.SIGTERM)
         os._exit(0)
     threading.Thread(target=wait, daemon=True).start()

@@ -163,7 +163,7 @@ public final class WorkerCommand implements CliCommand {
         if (stopped.getAndSet(true)) {
           workers.destroyForcibly();
         } else {
-          workers.toHandle().destroy(); // the process itself would close its input, too
+          askToStop(workers);
         }
       });
       while (!workers.waitFor(TOUCH_HOURS, TimeUnit.HOURS)) {
@@ -172,6 +172,19 @@ public final class WorkerCommand implements CliCommand {
         Files.setLastModifiedTime(directory, now);
       }
       return stopped.get() ? ExitCode.OK : workers.exitValue();
+    }
+  }
+
+  /** Windows has no SIGTERM, and the process may have another console. There, a byte of input stands for it. */
+  private static void askToStop(Process workers) {
+    if (workers.supportsNormalTermination()) {
+      workers.toHandle().destroy(); // the process itself would close its input, too
+      return;
+    }
+    try {
+      workers.outputWriter().append('.').flush();
+    } catch (IOException ended) {
+      // nothing is left to stop
     }
   }
 
