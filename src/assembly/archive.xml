@@ -11,6 +11,10 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>holdfast.cmd</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${run.jar}</source>
       <destName>holdfast-run.jar</destName>
       <fileMode>0644</fileMode>

@@ -1,8 +1,10 @@
 """A host that belongs to one program, as the server of multiprocessing.Manager() does.
 
 It needs no thread in the program, which may fork. Ctrl-C reaches neither it nor its workers: the program decides."""
+import contextlib
 import hashlib
 import hmac
+import importlib.util
 import json
 import multiprocessing
 import os
@@ -34,7 +36,11 @@ def command() -> List[str]:
     """The command that starts a host: HOLDFAST_COMMAND, else the one beside this Python, else the one on the PATH."""
     given = os.environ.get("HOLDFAST_COMMAND")
     if given:
-        return shlex.split(given)
+        if os.name != "nt":
+            return shlex.split(given)
+        return [word.strip("\"'") for word in shlex.split(given, posix=False)]  # keeps backslashes
+    if os.name == "nt" and importlib.util.find_spec("holdfast_server"):  # there, pip's scripts are often on no PATH
+        return [sys.executable, "-m", "holdfast_server"]
     beside = os.path.dirname(sys.executable)
     found = shutil.which("holdfast", path=beside) or shutil.which("holdfast")
     if found is None:
@@ -119,6 +125,9 @@ class PrivateHost:
             worker.join(END_S)
         assert self.process.stdin is not None
         self.process.stdin.close()
+        if os.name == "nt":  # the process is only Java's launcher, and files that Java has open cannot be removed
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self.process.wait(END_S)
         self.process.kill()  # it has nothing to keep
         self.process.wait()
         shutil.rmtree(self.directory, ignore_errors=True)

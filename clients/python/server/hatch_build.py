@@ -12,7 +12,8 @@ class JarHook(BuildHookInterface):
         jar = os.path.join(sources, "target", "holdfast-run.jar")
         if not os.path.exists(jar):
             # the launcher knows how to build it, and says what is missing for that
-            built = subprocess.run([os.path.join(sources, "holdfast"), "--version"], stdout=subprocess.PIPE,
+            launcher = "holdfast.cmd" if os.name == "nt" else "holdfast"
+            built = subprocess.run([os.path.join(sources, launcher), "--version"], stdout=subprocess.PIPE,
                                    stderr=subprocess.STDOUT, universal_newlines=True)
             if not os.path.exists(jar):
                 raise SystemExit(built.stdout.strip())

@@ -19,9 +19,15 @@ def main():
     home = java_home()
     # The commands that run Python should find this one, with its packages.
     path = os.path.dirname(sys.executable) + os.pathsep + os.environ.get("PATH", os.defpath)
-    if not os.access(os.path.join(home, "bin", "java"), os.X_OK) and shutil.which("java", path=path) is None:
+    name = "java.exe" if os.name == "nt" else "java"
+    java = home and shutil.which(os.path.join(home, "bin", name)) or shutil.which(name, path=path)
+    if java is None:
         sys.stderr.write("holdfast: Java is missing: install the extra 'java' of this package (pip install "
                          "'holdfast_server-….whl[java]'), or Java 17 or later\n")
         sys.exit(2)
+    environment = dict(os.environ, JAVA_HOME=home, PATH=path)
+    if os.name == "nt":
+        from . import windows
+        sys.exit(windows.run(java, sys.argv[1:], environment))
     launcher = os.path.join(HERE, "holdfast")
-    os.execve(launcher, [launcher] + sys.argv[1:], dict(os.environ, JAVA_HOME=home, PATH=path))
+    os.execve(launcher, [launcher] + sys.argv[1:], environment)
