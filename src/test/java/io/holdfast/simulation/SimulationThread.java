@@ -18,26 +18,26 @@ import org.slf4j.helpers.MessageFormatter;
  * carry over from run to run. What hosts log on it goes to the run alone.
  */
 public final class SimulationThread extends FastThreadLocalThread {
-  static {
-    ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new TurboFilter() {
-      @Override
-      public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] parts, Throwable e) {
-        if (!(currentThread() instanceof SimulationThread own)) {
-          return FilterReply.NEUTRAL;
-        } else if (format != null && level.isGreaterOrEqual(Level.INFO)) {
-          String line = MessageFormatter.basicArrayFormat(format, parts) + (e == null ? "" : " " + e);
-          own.log.accept(line, level == Level.ERROR);
-        }
-        return FilterReply.DENY;
+  private static final TurboFilter TO_THE_RUN = new TurboFilter() {
+    @Override
+    public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] parts, Throwable e) {
+      if (!(currentThread() instanceof SimulationThread own)) {
+        return FilterReply.NEUTRAL;
+      } else if (format != null && level.isGreaterOrEqual(Level.INFO)) {
+        String line = MessageFormatter.basicArrayFormat(format, parts) + (e == null ? "" : " " + e);
+        own.log.accept(line, level == Level.ERROR);
       }
-    });
-  }
+      return FilterReply.DENY;
+    }
+  };
 
   private final BiConsumer<String, Boolean> log;
 
   private SimulationThread(BiConsumer<String, Boolean> log, Runnable task) {
     super(task, "simulation");
     this.log = log;
+    // For each run, because another test may have reset the log, which removes its filters.
+    ((LoggerContext) LoggerFactory.getILoggerFactory()).getTurboFilterList().addIfAbsent(TO_THE_RUN);
   }
 
   /** @param log gets each line, and whether it is an error */
