@@ -6,7 +6,6 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.cluster.ClusterOfHosts;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
-import io.holdfast.kit.Skips;
 import io.holdfast.kit.TestHost;
 import io.holdfast.server.settings.AuthKey;
 import io.holdfast.server.settings.Terminal;
