@@ -172,6 +172,8 @@ class ActorWorker:
                     crew.count()
                     if not attached.done():
                         attached.set_result(None)
+                    if pauses:
+                        tell("the actors of the worker %s are attached now", self._name)
                     pauses = 0
                     if self.tasks:
                         self._runner.serve(link, crew.id)
