@@ -40,10 +40,11 @@ public final class BusTransport implements Transport {
    */
   public static ContextInternal readingContext(VertxInternal vertx) {
     ContextInternal any = vertx.createEventLoopContext();
+    EventBus bus = ((Vertx) vertx).eventBus(); // Vert.x 5.0 lacks the method of VertxInternal
     try {
-      Field field = vertx.eventBus().getClass().getDeclaredField("context");
+      Field field = bus.getClass().getDeclaredField("context");
       field.setAccessible(true);
-      return any.toBuilder().withEventLoop(((ContextInternal) field.get(vertx.eventBus())).nettyEventLoop()).build();
+      return any.toBuilder().withEventLoop(((ContextInternal) field.get(bus)).nettyEventLoop()).build();
     } catch (ReflectiveOperationException | RuntimeException e) {
       log.debug("the event loop of the event bus was not found, so calls between nodes are slower", e);
       return any;
