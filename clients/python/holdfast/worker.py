@@ -1508,36 +1508,65 @@ class Pool(pool.ThreadPool):
 
 _MODULES["holdfast_worker.readiness"] = 1509, r'''
 """Holds back the READY of each process until one of each kind has attached, because only then all calls work."""
+import importlib
 import os
 import select
 import threading
-from typing import Callable, Dict, Iterable, Tuple
+from typing import Any, Callable, Dict, Iterable, Tuple
 
 from .base import say
 
-Latches = Dict[str, Tuple[int, int]]  # a pipe for each kind of process. Nobody reads it, so it stays readable
+# For each kind of process, a pipe that nobody reads, so that it stays readable. On Windows, the name of an event.
+Latches = Dict[str, Any]
 
 
 def latches_for(kinds: Iterable[str]) -> Latches:
     different = set(kinds)
-    return {kind: os.pipe() for kind in different} if len(different) > 1 and os.name == "posix" else {}
+    return {kind: _new_event() if os.name == "nt" else os.pipe() for kind in different} if len(different) > 1 else {}
+
+
+def descriptors_of(latches: Latches) -> Tuple[int, ...]:
+    return () if os.name == "nt" else sum(latches.values(), ())
+
+
+def _new_event() -> str:
+    """It exists until this process ends."""
+    name = "holdfast-" + os.urandom(16).hex()
+    importlib.import_module("ctypes").windll.kernel32.CreateEventW(None, True, False, name)
+    return name
+
+
+def _pass_event(name: str, is_own: bool) -> None:
+    kernel, for_ever = importlib.import_module("ctypes").windll.kernel32, -1
+    event = kernel.CreateEventW(None, True, False, name)  # opens the existing one
+    if is_own:
+        kernel.SetEvent(event)
+    kernel.WaitForSingleObject(event, for_ever)
+    kernel.CloseHandle(event)
+
+
+def _pass_pipe(pipe: Tuple[int, int], is_own: bool) -> None:
+    if is_own and not select.select(pipe[:1], [], [], 0)[0]:
+        os.write(pipe[1], b".")
+    select.select(pipe[:1], [], [])
 
 
 def announcer(latches: Latches, kind: str, name: str) -> Callable[[], None]:
     """@return what a process calls each time that it has attached"""
-    for end in sum(latches.values(), ()):
+    for end in descriptors_of(latches):
         os.set_inheritable(end, False)
 
     def announce() -> None:
-        if latches and not select.select(latches[kind][:1], [], [], 0)[0]:
-            os.write(latches[kind][1], b".")
-        for latch, _ in latches.values():
-            select.select([latch], [], [])
+        for each in sorted(latches, key=lambda other: other != kind):  # its own first, which the others wait for
+            if os.name == "nt":
+                _pass_event(latches[each], each == kind)
+            else:
+                _pass_pipe(latches[each], each == kind)
         say("READY " + name, to=1)
     return lambda: threading.Thread(target=announce, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.stops"] = 1540, r'''
+_MODULES["holdfast_worker.stops"] = 1569, r'''
 """Makes an error of a StopIteration that a task raises. multiprocessing takes it for the end of a chunk or of an imap,
 so that results are missing without a word."""
 import weakref
@@ -1576,7 +1605,7 @@ def refuse_stops(results: Any) -> None:
     results._set = set_outcome
 '''
 
-_MODULES["holdfast_worker.supervisor"] = 1579, r'''
+_MODULES["holdfast_worker.supervisor"] = 1608, r'''
 """Starts the processes of workers, replaces them, and ends them."""
 # mypy: ignore-errors
 import contextlib
@@ -1590,6 +1619,7 @@ import time
 
 from .base import UNUSABLE, say
 from .forks import handle_here, imitate_signal
+from .readiness import descriptors_of
 
 STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
 # the file that carries this module, or else that of the package
@@ -1648,7 +1678,7 @@ def start(about):
     latches = about[8] if len(about) > 8 else {}
     launch = _WindowsProcess if os.name == "nt" else subprocess.Popen
     started = launch([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                     pass_fds=sum(latches.values(), tuple(terminal)))
+                     pass_fds=(*terminal, *descriptors_of(latches)))
     for each in terminal:
         os.close(each)
     try:
@@ -1701,7 +1731,7 @@ def end_with_input(descriptor=0):
     threading.Thread(target=wait, daemon=True).start()
 '''
 
-_MODULES["holdfast_worker.tasks"] = 1704, r'''
+_MODULES["holdfast_worker.tasks"] = 1734, r'''
 """What a pool sends with the function of a task, and how a worker runs that."""
 # mypy: ignore-errors
 import functools
@@ -1878,7 +1908,7 @@ class Preparation:
         return self.codes[key][1]
 '''
 
-_MODULES["holdfast_worker.backoff"] = 1881, r'''
+_MODULES["holdfast_worker.backoff"] = 1911, r'''
 """Exponential backoff. worker.py carries this module, so it needs only Python 3.8, and nothing else of the package."""
 import math
 

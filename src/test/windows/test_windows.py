@@ -16,6 +16,7 @@ from subprocess import PIPE, STDOUT
 from typing import Any, Callable, Tuple
 
 import holdfast
+from holdfast.workers import readiness
 from tally import Tally
 
 HERE = Path(__file__).parent.absolute()
@@ -163,6 +164,16 @@ class Starting(unittest.TestCase):
             (self.directory / "go").touch()
             self.work("--at", bridge, "--bridge")
             self.assertEqual((call.result(DEADLINE_S), tally.add()), (3, 4))
+
+    def test_a_worker_is_not_ready_before_each_kind_of_process_is(self) -> None:
+        program = ("from holdfast.workers import readiness; import threading; latches = %r; "
+                   "readiness.announcer(latches, %r, 'it')(); waiting = threading.enumerate()[1:]; "
+                   "[each.join(1) for each in waiting]; print('waited'); input()")
+        latches = readiness.latches_for("ab")
+        first = self.start([sys.executable, "-uc", program % (latches, "a")])
+        self.assertEqual(first.stdout.readline(), "waited\n")
+        line_with("READY it", self.start([sys.executable, "-uc", program % (latches, "b")]))
+        line_with("READY it", first)
 
     def test_ctrl_c_lets_a_worker_finish_its_call_and_stops_a_host(self) -> None:
         host, bridge, _ = self.serve()

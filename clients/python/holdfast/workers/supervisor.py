@@ -11,6 +11,7 @@ import time
 
 from .base import UNUSABLE, say
 from .forks import handle_here, imitate_signal
+from .readiness import descriptors_of
 
 STARTED = "--started-by-worker"  # the first argument of a process whose parent sends it what it needs
 # the file that carries this module, or else that of the package
@@ -69,7 +70,7 @@ def start(about):
     latches = about[8] if len(about) > 8 else {}
     launch = _WindowsProcess if os.name == "nt" else subprocess.Popen
     started = launch([sys.executable, PROGRAM, STARTED, *map(str, terminal)], stdin=subprocess.PIPE,
-                     pass_fds=sum(latches.values(), tuple(terminal)))
+                     pass_fds=(*terminal, *descriptors_of(latches)))
     for each in terminal:
         os.close(each)
     try:
