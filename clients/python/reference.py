@@ -183,7 +183,8 @@ def section(kind: Class) -> Iterator[str]:
     if of_tools:
         yield "Holdfast's commands and this package call the following operations for you:"
         yield from table_of(of_tools)
-    special = [name for name in methods(own) if name.startswith("__") and name not in ("__init__", "__reduce__")]
+    special = [name for name in methods(own) if name.startswith("__")
+               and name not in ("__init__", "__reduce__", "__get_pydantic_core_schema__")]
     if special:
         yield "Special methods: %s." % ", ".join("`%s`" % name for name in special)
 

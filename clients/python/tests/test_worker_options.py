@@ -5,12 +5,11 @@ import socket
 import sys
 import tempfile
 import unittest
-import uuid
 
 import holdfast
 from holdfast import workers
 
-from .host import HOST, KEY, PACKAGES
+from .host import PACKAGES, starts_hosts
 from .programs import LATEST_S
 from .test_bridge_workers import running
 
@@ -18,7 +17,7 @@ CASES = pathlib.Path(PACKAGES).parents[1] / "src/test/resources/option-files.txt
 SHOP = """
 import holdfast
 
-class Shop(holdfast.Actor, type=%r):
+class Shop(holdfast.Actor, type="shop"):
     def greet(self) -> str:
         return "hello"
 """
@@ -45,14 +44,15 @@ class WorkerOptionsTest(unittest.TestCase):
         self.file.write_bytes(bytes(17 << 20))
         self.assertRaisesRegex(ValueError, "'options' has more than", workers.with_option_files, ["@options"])
 
+    @starts_hosts
     def test_actors_run_at_the_address_of_a_bridge(self) -> None:
-        kind = "shop_" + uuid.uuid4().hex
-        pathlib.Path("shop.py").write_text(SHOP % kind)
-        self.file.write_text("--at %s --processes 1" % HOST)
-        with running([sys.executable, "-m", "holdfast.worker", "shop", "@options"], pathlib.Path.cwd(),
-                     HOLDFAST_AUTHKEY=KEY.decode()) as worker, holdfast.Manager(HOST, KEY) as m:
-            self.assertNotIn("Traceback", worker.until("READY"))
-            self.assertEqual("hello", m.actor(kind, 1).greet())
+        pathlib.Path("shop.py").write_text(SHOP)
+        with holdfast.Manager() as m:
+            self.file.write_text("--at %s --processes 1" % m._host.bridge)
+            with running([sys.executable, "-m", "holdfast.worker", "shop", "@options"], pathlib.Path.cwd(),
+                         HOLDFAST_AUTHKEY=m._host.key.decode()) as worker:
+                self.assertNotIn("Traceback", worker.until("READY"))
+                self.assertEqual("hello", m.actor("shop", 1).greet())
 
     def test_a_bridge_may_start_after_its_worker(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as listener:
