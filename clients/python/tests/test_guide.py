@@ -29,7 +29,9 @@ class GuideTest(unittest.TestCase):
                     m.find(name).drop()
 
     def run_programs(self, page, least):
-        programs = re.findall(r"^```python\n(.*?)^```", page.read_text(encoding="utf-8"), re.M | re.S)
+        text = page.read_text(encoding="utf-8")
+        text = re.sub(r"(?ms)^## Consumers\n.*?(?=^## )", "", text)  # they run until SIGTERM, in ConsumersPageIT
+        programs = re.findall(r"^```python\n(.*?)^```", text, re.M | re.S)
         self.assertGreater(len(programs), least)
         names = {"__name__": "__main__"}
         before = os.getcwd()

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each worker of docs/consumers.md gets SIGTERM in the middle of a job, finishes it, and ends. */
+/** Each consumer of docs/queues.md gets SIGTERM in the middle of a job, finishes it, and ends. */
 @ReleaseTest
 @Tag("lane:commands") @Tag("types") @Tag("client") @Tag("clients/python") @Tag("clients/node")
 class ConsumersPageIT {
@@ -61,8 +61,8 @@ class ConsumersPageIT {
     SharedObjects objects = await(SharedObjects.connect(vertx, address, directory.resolve("data/authkey")));
     SharedQueue<String> orders = objects.queue("orders", String.class, new QueueOptions().setMaxDeliveries(5));
     SharedQueue<String> parcels = objects.queue("parcels", String.class, new QueueOptions().setMaxsize(1));
-    List<MatchResult> programs = Pattern.compile("(?s)```(\\w+)\n(.*?)```")
-        .matcher(Files.readString(Path.of("docs/consumers.md"))).results().toList();
+    String section = Files.readString(Path.of("docs/queues.md")).split("\n## Consumers\n")[1].split("\n## ")[0];
+    List<MatchResult> programs = Pattern.compile("(?s)```(\\w+)\n(.*?)```").matcher(section).results().toList();
     assertThat(programs).hasSize(4);
     for (MatchResult program : programs) {
       await(parcels.put("keeps the job waiting"));
