@@ -148,7 +148,7 @@ class Encoded(BaseModel, val_json_bytes="base64", ser_json_bytes="base64"):
     data: bytes
 
 
-# The rows of the table in docs/openapi.md. Each is the one field of a model, and gets this JSON.
+# The rows of the table in docs/reference/http.md. Each is the one field of a model, and gets this JSON.
 FORMS = {
     "int": (int, "9007199254740993"), "float": (float, "0.5"), "nan": (float, '"NaN"'),
     "infinity": (float, '"-Infinity"'), "decimal": (decimal.Decimal, '"19.90"'),
