@@ -47,9 +47,10 @@ def pages(stack: contextlib.ExitStack, options: argparse.Namespace) -> None:
         turns = [[side.ask(seconds=seconds, **load) for side in sides] for _ in range(rounds)]
         ours, theirs = ([*map(statistics.median, zip(*own))] for own in zip(*turns))
         print(f"| {work} | {ours[0]:,.2f} | {theirs[0]:,.2f} | {_spread([a[0] / b[0] for a, b in turns])} | "
-              f"{ours[1]:,.1f} and {theirs[1]:,.1f} | {max(a[2] for a, _ in turns):,} |", flush=True)
+              f"{ours[1]:,.1f} | {theirs[1]:,.1f} | {max(a[2] for a, _ in turns):,} |", flush=True)
 
-    print("| a page of 20, in ms | Holdfast | PostgreSQL | ratio | p99 | most states read |\n" + "|---" * 6 + "|")
+    print("| a page of 20, in ms | Holdfast | PostgreSQL | Holdfast's time / PostgreSQL's | "
+          "Holdfast, p99 | PostgreSQL, p99 | most states read |\n" + "|---" * 7 + "|")
     for baskets in (accounts, 10 * accounts):
         for side in sides:
             side.ask(baskets=baskets)
