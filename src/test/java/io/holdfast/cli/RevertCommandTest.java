@@ -404,7 +404,7 @@ class RevertCommandTest {
 
   @Test
   void theGuideRetriesAFailedMessageAndEditsAState() throws Exception {
-    List<String> guide = Files.readString(Path.of("docs/history.md")).split("## After a faulty deployment")[0].lines()
+    List<String> guide = Files.readString(Path.of("docs/history.md")).split("## See what is stuck")[1].lines()
         .filter(line -> line.startsWith("holdfast ")).map(line -> line.substring("holdfast ".length())).toList();
     assertThat(guide).hasSize(5);
     Locker.LockerActor.isBuggy = true;
@@ -438,7 +438,7 @@ class RevertCommandTest {
     Locker.LockerActor.isBuggy = true;
     assertThatThrownBy(() -> keyed(9, "event", "trip")).isInstanceOf(Failed.class);
     Locker.LockerActor.isBuggy = false;
-    List<String> page = Files.readString(Path.of("docs/history.md")).split("## After a faulty deployment")[1]
+    List<String> page = Files.readString(Path.of("docs/history.md")).split("## Revert changes|## What a revert")[1]
         .replace("by report", "by bad").replace("archive backups", "archive archive")
         .replace("2026-12-30T09:04Z", time).replace("2026-12-30T09:30Z", HistoryCommandTest.now()).lines().toList();
     Files.write(directory.resolve("fault"), page.stream().filter(line -> line.startsWith("--")).toList());

@@ -115,7 +115,7 @@ final class Repair implements Act {
       sites.stream().filter(site -> site.key >= FIRST_BUSY)
           .forEach(site -> gateway.scheduleWithFixedDelay(site::report, 0, PACE_MS, TimeUnit.MILLISECONDS));
       damage(ledger);
-      List<String> page = Files.readString(Path.of("docs/history.md")).split("## After a faulty deployment")[1]
+      List<String> page = Files.readString(Path.of("docs/history.md")).split("## Revert changes|## What a revert")[1]
           .replace("archive backups", "archive archive")
           .replace("2026-12-30T09:04Z", began).replace("2026-12-30T09:30Z", Instant.now().toString()).lines().toList();
       sites.stream().filter(site -> site.key == MOVED).forEach(site -> Patience.await(site.locker().move("Zug")));
