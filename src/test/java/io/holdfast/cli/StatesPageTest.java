@@ -35,7 +35,7 @@ class StatesPageTest {
       import orders.Guide.Auction.Bid;
 
       public class Guide implements Callable<Void> {
-        %5$s
+        %4$s
 
         public static class AuctionActor extends Actor<AuctionActor.Lot> implements Auction {
           public record Lot(String title) {}
@@ -69,22 +69,23 @@ class StatesPageTest {
           auction.bid("ann", 5).await();
           %1$s
           expect("status=PAYING, total=120.00");
-          %2$s
+          objects.states(Order.class, Order.State.class).where("status", PAYING).where("total", ">=", 100)
+              .handler(found -> show(found.key() + ": " + found.state()));
           expect("42: State[status=PAYING");
-          %3$s
+          %2$s
           objects.until(order, Order.State.class, s -> s.status() == CANCELLED).await(60, TimeUnit.SECONDS);
-          %4$s
+          %3$s
           assertEquals(CANCELLED, outcome.await().status());
           expect("status=CANCELLED");
-          %6$s
+          %5$s
           expect("ann: Bid[amount=5");
-          %7$s
+          %6$s
           assertEquals(new Bid(5, true), accepted.await(60, TimeUnit.SECONDS));
           expect("5");
           StoredState item = objects.queue("bid-changes", StoredState.class).get(Wait.forever()).await();
-          %9$s
-          expect("ann: Bid[amount=5");
           %8$s
+          expect("ann: Bid[amount=5");
+          %7$s
           expect("status=PAYING");
           expect("status=CANCELLED");
           return null;
@@ -95,7 +96,7 @@ class StatesPageTest {
   @Test
   void theJavaOfTheGuideRuns(@TempDir Path classes, @TempDir Path data) throws Exception {
     List<String> blocks = ShopExample.blocks("docs/states.md");
-    assertThat(blocks).hasSize(10);
+    assertThat(blocks).hasSize(9);
     assertThat(Files.readString(ORDERS.resolve("Order.java"))).contains(blocks.get(0));
     for (String name : List.of("Order", "OrderActor")) {
       SourceCode.compile(classes, "orders." + name, Files.readString(ORDERS.resolve(name + ".java")));

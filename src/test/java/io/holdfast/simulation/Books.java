@@ -70,7 +70,7 @@ final class Books {
 
   /** Allows an operator's edit. Returns false if an equal edit is allowed already, so that ids would be ambiguous. */
   boolean allow(String id, Book seen, Book wanted) {
-    // All absent states have the number 0, so a host cannot tell them apart (docs/reference/states.md).
+    // All absent states have the number 0, so a host cannot tell them apart (docs/states.md).
     return edits.stream().noneMatch(edit -> edit.fits.test(seen, wanted)) && edits.add(new Asked(id, (before, after) ->
         seen.actor().equals(before.actor()) && (seen == before || !seen.exists() && !before.exists())
             && wanted.meansTheSameAs(after)));
