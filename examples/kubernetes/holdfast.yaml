@@ -1,4 +1,4 @@
-# Three Holdfast hosts with TLS and users, their backups, and Python workers. docs/cluster.md explains the parts.
+# Three Holdfast hosts with TLS and users, their backups, and Python workers. docs/reference/cluster.md explains the parts.
 # Before you apply this: enter your images below, and create the secret 'holdfast' as that page shows.
 apiVersion: v1
 kind: Service

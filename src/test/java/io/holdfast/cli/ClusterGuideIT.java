@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterGuideIT {
   private static final Pattern SECTION = Pattern.compile("(?s)\n## Three hosts on one machine\n.*?(?=\n## )");
   /** The guide's ports are 78, a digit for the listener, and one for the host. */
-  private static final Pattern PORT = Pattern.compile(":78([6-9])");
+  private static final Pattern PORT = Pattern.compile("(?<=:|\", )78([6-9])");
   private static final int PYTHON = 0;
   private static final int HTTP = 10;
   private static final int CLUSTER = 20;
@@ -260,7 +260,7 @@ class ClusterGuideIT {
   }
 
   static String atFreePorts(int ports, String commands) {
-    return PORT.matcher(commands).replaceAll(port -> ":" + (ports / 10 + Integer.parseInt(port.group(1)) - 6));
+    return PORT.matcher(commands).replaceAll(port -> String.valueOf(ports / 10 + Integer.parseInt(port.group(1)) - 6));
   }
 
   /** A multiple of ten; the ports that take the place of those in the guide are free. */

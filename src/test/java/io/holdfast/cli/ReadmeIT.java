@@ -31,13 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The README's programs are examples, and its commands, one after the other as a reader types them, print what stands
- * behind them. Only the fixed ports are replaced, and the jar is this class path.
+ * behind them. Only the fixed ports are replaced, and the jar is this class path. {@link FirstPathIT} runs the
+ * two nodes.
  */
 @LongTest
 @Tag("lane:commands") @Tag("examples")
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)\n```", Pattern.DOTALL);
-  private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: {2,}# (.*))?");
+  private static final Pattern COMMAND = Pattern.compile("((?:\\w+=\\S+ )*)(.*?)(?: &)?(?: {2,}# (.*))?");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
   private static final Pattern EXPORTED_OUTPUT = Pattern.compile("export (\\w+)=\\$\\(\\./holdfast (.*)\\)");
   private static final String HTTP = "127.0.0.1:7872";
@@ -67,8 +68,13 @@ class ReadmeIT {
         .filter(file -> file.toString().matches(".*\\.(java|py)")).map(ReadmeIT::text).toList();
     for (String language : List.of("java", "python")) {
       assertThat(blocks(language)).isNotEmpty().allSatisfy(program -> assertThat(examples)
-          .as("an example that ends with%n%s", program).anyMatch(example -> example.endsWith(program + "\n")));
+          .as("an example that contains%n%s", program).anyMatch(example -> Stream.of(unindented(program).split("\n\n"))
+              .allMatch(unindented(example)::contains)));
     }
+  }
+
+  private static String unindented(String code) {
+    return code.replaceAll("(?m)^ +", "");
   }
 
   private static String text(Path file) {
@@ -84,12 +90,14 @@ class ReadmeIT {
   void everyCommandPrintsWhatIsShown() throws Exception {
     assumeTrue(Stream.of(System.getenv("PATH").split(":")).anyMatch(path -> Files.isExecutable(
         Path.of(path, "python3"))), "python3 is not installed");
-    assertThat(type(blocks("bash"))).as("commands with an output").isGreaterThanOrEqualTo(3);
+    List<String> commands = new ArrayList<>(blocks("bash"));
+    commands.removeAll(blocks("bash", FirstPathIT.twoNodesOfTheReadme()));
+    assertThat(type(commands)).as("commands with an output").isPositive();
   }
 
   @Test
   void theTokenOfTheWalletSpendsOnlyItsOwnMoney() throws Exception {
-    String section = text(Path.of("README.md")).split("## An actor in Java")[1];
+    String section = text(Path.of("examples/wallet/README.md"));
     assertThat(type(blocks("bash", section))).as("commands with an output").isGreaterThanOrEqualTo(2);
 
     assertThat(post("ann/deposit", "{'amount':5}")).contains("Denied");

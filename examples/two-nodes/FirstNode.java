@@ -1,0 +1,20 @@
+import com.hazelcast.config.FileSystemXmlConfig;
+import io.holdfast.host.SharedVerticle;
+import io.holdfast.server.HostVerticle;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+
+/** Runs a host, and shares an employee until the process is stopped. */
+public class FirstNode {
+  public static void main(String[] args) throws Exception {
+    var hazelcast = new HazelcastClusterManager(new FileSystemXmlConfig("cluster.xml"));
+    Vertx vertx = Vertx.builder().withClusterManager(hazelcast).buildClustered().await();
+
+    JsonObject config = JsonObject.of("inMemory", true);
+    vertx.deployVerticle(new HostVerticle(), new DeploymentOptions().setConfig(config)).await();
+    vertx.deployVerticle(SharedVerticle.ofPlain("bob", new Employee())).await();
+    System.out.println("bob is shared");
+  }
+}
