@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/production.md with all its commands, in their order, while clients call Java and Python actors. After a
- * failure, {@code commands.log} in the printed directory has each command with its output.
+ * Follows all commands of docs/production.md and docs/deploy.md, in order, while clients call Java and Python actors.
+ * After a failure, {@code commands.log} in the printed directory has each command with its output.
  */
 @ReleaseTest
 @StartsCluster(electionTimeoutMs = 2_000) // the leader must stay until its turn
@@ -39,6 +39,7 @@ class ChecklistIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
   private ChecklistPage page;
+  private ChecklistPage deployment;
   private ChecklistShell shell;
   private CommandRun worker;
   private List<ChecklistCaller> application = List.of();
@@ -48,7 +49,8 @@ class ChecklistIT {
   void begin() throws Exception {
     PythonScript.assumeNewest();
     System.out.println("the checklist runs in " + directory);
-    page = new ChecklistPage();
+    page = new ChecklistPage("docs/production.md", ".*");
+    deployment = new ChecklistPage("docs/deploy.md", "bash");
     shell = new ChecklistShell(directory);
     ChecklistShop.checkOut(directory, 1);
   }
@@ -75,6 +77,7 @@ class ChecklistIT {
     deploy();
     rollBack();
     page.assertAllTaken();
+    deployment.assertAllTaken();
   }
 
   /** The steps of docs/reference/access.md. */
@@ -93,7 +96,7 @@ class ChecklistIT {
     restartWith("db-1", settings);
     restartWith("db-2", settings);
     page.skipTo("holdfast worker");
-    replaceWorker();
+    replaceWorker(page);
     // It begins at the host that it must skip.
     replaceApplication(asShop("db-3:7870,db-1:7870,db-2:7870"), "43");
     assertThat(shell.run(List.of("holdfast clients @production"))).contains(" shop ", " stock ");
@@ -150,7 +153,7 @@ class ChecklistIT {
   }
 
   private void connect() throws Exception {
-    replaceWorker();
+    replaceWorker(page);
     // Only these two programs call the actors 42, so their states stay as the backup has them.
     assertThat(shell.run(ChecklistShop.javaProgram(directory, shell.local(page.block("SharedObjects"), ""))))
         .contains("the cart has 1");
@@ -197,19 +200,19 @@ class ChecklistIT {
     awaitOutput("holdfast state @as-pipeline cart/42", "items");
     ChecklistShop.checkOut(directory, 2);
     preflight();
-    onEach(leaderLast(), page.commands("systemctl restart"));
-    replaceWorker();
-    assertThat(shell.run(page.commands("migrate"))).contains(CALM);
+    onEach(leaderLast(), deployment.commands("systemctl restart"));
+    replaceWorker(deployment);
+    assertThat(shell.run(deployment.commands("migrate"))).contains(CALM);
     assertStoredVersion(2);
   }
 
   private void rollBack() throws Exception {
-    shell.run(page.commands("--dry-run"));
-    shell.run(page.commands("--to 1"));
+    shell.run(deployment.commands("--dry-run"));
+    shell.run(deployment.commands("--to 1"));
     ChecklistShop.checkOut(directory, 1);
     preflight();
-    replaceWorker();
-    onEach(leaderLast(), page.commands("systemctl restart"));
+    replaceWorker(deployment);
+    onEach(leaderLast(), deployment.commands("systemctl restart"));
     assertStoredVersion(1);
     stopApplication();
     awaitOutput("holdfast state @production cart/sold", "{\"items\":" + sold + "}");
@@ -217,7 +220,7 @@ class ChecklistIT {
   }
 
   private void preflight() throws Exception {
-    for (String command : page.commands("preflight")) {
+    for (String command : deployment.commands("preflight")) {
       assertThat(shell.run(List.of(command))).contains("Found no problems.");
     }
   }
@@ -235,8 +238,8 @@ class ChecklistIT {
   }
 
   /** The last command of the next block starts the new worker. */
-  private void replaceWorker() throws Exception {
-    List<String> commands = page.commands("holdfast worker");
+  private void replaceWorker(ChecklistPage from) throws Exception {
+    List<String> commands = from.commands("holdfast worker");
     shell.run(commands.subList(0, commands.size() - 1));
     CommandRun old = worker;
     worker = ready(commands.get(commands.size() - 1));

@@ -10,13 +10,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The code blocks of docs/production.md. A test can take them only in their order. */
+/** The code blocks of a page. A test can take them only in their order. */
 final class ChecklistPage {
   private final Deque<String> blocks = new ArrayDeque<>();
 
-  ChecklistPage() throws IOException {
-    Pattern.compile("```\\w*\\n(.*?) *```", Pattern.DOTALL).matcher(Files.readString(Path.of("docs/production.md")))
-        .results().forEach(block -> blocks.add(block.group(1)));
+  /** @param language a pattern for the languages of the blocks to take */
+  ChecklistPage(String file, String language) throws IOException {
+    Pattern.compile("```(\\w*)\\n(.*?) *```", Pattern.DOTALL).matcher(Files.readString(Path.of(file)))
+        .results().filter(block -> block.group(1).matches(language)).forEach(block -> blocks.add(block.group(2)));
   }
 
   /** The next block, which must contain this text. */
