@@ -46,30 +46,33 @@ class SettingsDocumentsTest {
     StringBuilder page = new StringBuilder("""
         # Settings
 
-        `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. It needs only
-        those that you change. A dot in a key stands for a nested object: `limits.objects` is
+        `holdfast serve --config FILE` reads settings from a JSON file, such as `conf/holdfast.json`. List only
+        the settings that you change. A dot in a key stands for a nested object: `limits.objects` is
         `{"limits": {"objects": …}}`. Relative paths start at the working directory, and `~/` is the home directory.
-        The file may have comments, and a comma behind the last item.
+        The file may contain comments and trailing commas. All numbers are integers.
 
-        Options of the command line override the environment (`HOLDFAST_AUTHKEY`), which overrides the file.
-        [commands.md](commands.md#serve) lists the options.
+        [Command-line options](commands.md#serve) override the environment (`HOLDFAST_AUTHKEY`), which overrides the
+        file.
 
-        If the file has an unknown key, a key twice or a wrong value, the host does not start. It exits with code 2 and
-        one line for each error, which names the key and what is allowed. `holdfast serve --check --config FILE` only
-        checks. Settings that an earlier version had still work or are ignored; the host says which to change.
+        If the file has an unknown key, a duplicate key or a wrong value, the host exits with code 2. For each error,
+        it prints the key and what is allowed. `holdfast serve --check --config FILE` checks the file without starting
+        a host. Settings of earlier versions still work or are ignored; the host says which to change.
 
-        The host notices in about 30 s that a client's machine has lost its power or its network, at every address. This
-        time cannot be set. `limits.bridge.idleMs` also finds programs that hang.
+        Every listener notices within about 30 s that a client's machine has lost its power or its network. This
+        time cannot be set. `limits.bridge.idleMs` also detects programs that hang.
 
-        | key | takes | unit | default | meaning |
-        |---|---|---|---|---|
+        | key | takes | default | meaning |
+        |---|---|---|---|
         """);
     for (Setting setting : Setting.values()) {
-      page.append(String.join(" | ", List.of("| `" + setting.key() + "`", setting.kind().allowed(),
-          setting.kind().unit(), "`" + MAPPER.writeValueAsString(setting.absent()) + "`", setting.meaning() + " |")))
+      page.append(String.join(" | ", List.of("| `" + setting.key() + "`", takes(setting),
+          "`" + MAPPER.writeValueAsString(setting.absent()) + "`", setting.meaning() + " |")))
           .append('\n');
     }
-    return page.append("\n<!-- written by SettingsDocumentsTest from the table in Setting.java -->\n").toString()
-        .replace("|  |", "| |");
+    return page.append("\n<!-- written by SettingsDocumentsTest from the table in Setting.java -->\n").toString();
+  }
+
+  private static String takes(Setting setting) {
+    return (setting.kind().allowed().replace("a whole number from ", "") + " " + setting.kind().unit()).strip();
   }
 }
