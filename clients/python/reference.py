@@ -1,21 +1,27 @@
 #!/usr/bin/env python3
 """Writes docs/python-reference.md from the client's docstrings and signatures. Run it after generate.py.
 
+The part of the page above MARK is written by hand, and is kept. What docs/operations.md says is linked, not repeated.
 Signatures come from the sources, because each version of Python prints annotations in its own way.
 """
 import ast
 import functools
 import inspect
+import json
 import pathlib
 import re
 import textwrap
-from typing import Any, Dict, Iterable, Iterator, List, NamedTuple, Sequence, Type
+from typing import Any, Dict, Iterable, Iterator, List, NamedTuple, Sequence, Tuple, Type
 
+import generate
 import holdfast
 from holdfast import _operations, aio, aio_pool, aio_proxies, calls, locks, manager, objects, pipelines, pool, proxies
 from holdfast import consumer, futures, results, together
 
 PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "python-reference.md"
+OPERATIONS_PAGE = PAGE.with_name("operations.md")
+FOR_TOOLS = "Used by Holdfast's tools"  # a heading of that page
+MARK = "<!-- clients/python/reference.py writes the rest of this page from the docstrings -->"
 Class = Type[Any]
 PROXIES: List[Class] = [getattr(proxies, name) for name in proxies.__all__ if name[0].isupper()] + [proxies.Workers]
 TITLES = {objects.Objects: "Constructors", _operations.ObjectOperations: "Every object",
@@ -37,41 +43,16 @@ FOR_ASYNCIO = {manager.Manager: aio.Manager, holdfast.Held: aio.Held, pool.Pool:
 FOR_ASYNCIO[_operations.NamespaceOperations] = FOR_ASYNCIO.pop(proxies.Namespace)  # it has methods, not attributes
 CONSTRUCTED = (manager.Manager, holdfast.Formerly, holdfast.ActorKit)
 INTERNAL = {"Pipeline.call", "Pipeline.release", "Together.add", "Together.result"}  # only proxies call them
-INTRODUCTION = """\
-# Python reference
-
-The classes, methods and errors of the package `holdfast`. Start with [the guide](python.md).
-`clients/python/reference.py` generates this page from the docstrings; do not edit it.
-
-**Times are in seconds**, as arguments and as results. Only dict keys that end in `_ms` hold milliseconds.
-
-| In a signature | Means |
-|---|---|
-| `Span` | a number of seconds, or a `timedelta` |
-| `Time` | the same, or a `datetime`, which means the time until then. It is local unless it has a zone |
-| `timeout=None` | the call sets no time limit |
-| `Address` | a tuple of host and port |
-| `Key` | the key of an actor: a text or a whole number |
-| `Where` | conditions: a dict of values by their paths, or a list of `(path, operator, value)` |
-| `Change[A]` | a dict of new values by their paths, or a function that changes an `A` in place |
-| `Data` | a state as it is stored: a dict |
-| `A`, `B` | classes of your actors |
-| `P` | a class of proxies |
-| `Task[W, R]` | a function that is marked `@holdfast.task`, with the parameters `W` and the result `R` |
-| `Then[R]` | a method of the actor, which may take an `R`; a `functools.partial` of one; or None |
-| `K`, `V` | the types of your keys and values |
-
-[The manager](#the-manager) · [Proxies](#proxies) · [Actors](#actors) · [What methods return](#what-methods-return) ·
-[Functions](#functions) · [Result dicts](#result-dicts) · [Errors](#errors) · [asyncio](#asyncio)
-"""
+LIKE: Dict[Class, Class] = {locks.RLock: locks.Lock, locks.Condition: locks.Lock}  # only the differences are listed
 
 
 class Member(NamedTuple):
-    """A function, method or property. `result` is empty for a constructor."""
+    """A function, method or property. `result` is empty for a constructor. `operation` is a link, or empty."""
 
     call: str
     result: str
     doc: str
+    operation: str = ""
 
 
 @functools.lru_cache(maxsize=None)
@@ -93,18 +74,52 @@ def ancestors(kind: Class) -> List[Class]:
 
 def code(node: ast.AST) -> str:
     """Without what only the package's own imports need: quotes around types, and aliases such as ListOf."""
-    text = re.sub(r"'([A-Z][\w\[\], ]*)'", r"\1", ast.unparse(node))
-    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b|^(?:self|cls)\b(?:: (?:M|A|Type\[A]))?(?:, )?", "",
-                  text)
+    text = re.sub(r"(?<!=)'([A-Z][\w\[\], ]*)'", r"\1", ast.unparse(node))
+    text = re.sub(r"^(?:self|cls)\b(?:: (?:[A-Z]\b|Type\[A]))?(?:, /)?(?:, )?", "", text)
+    text = re.sub(r"\b(?:proxies|operations)\.|(?<=List|Dict)Of\b", "", text)
     return text.replace("Watched", "Held")
 
 
 def prose(doc: str) -> str:
-    """One line of Markdown. What looks like a tag or like emphasis stays text."""
-    doc = re.sub(r"@param (\w+):", r"\n`\1`:", " ".join(doc.split())).replace("@raises", "Raises")
+    """Markdown, with a list item for each parameter. What looks like a tag or like emphasis stays text."""
+    doc = re.sub(r"@param (\w+):", r"\n- `\1`:", " ".join(doc.split())).replace("@raises", "Raises")
     parts = re.sub(r"\bnull\b", "None", doc).split("`")
     parts[::2] = [re.sub(r"([<*]|(?<!\w)_)", r"\\\1", each) for each in parts[::2]]
-    return "`".join(parts).strip().replace(" \n", "<br>")
+    return "`".join(parts).strip().replace(" \n", "\n")
+
+
+def wrapped(text: str, indent: str = "") -> str:
+    """Never breaks a line before a character that could start a list or a quotation."""
+    return textwrap.indent(re.sub(r"(?=.{157})(.{1,156}) (?=[A-Za-z\[`])", "\\1\n", text), indent)
+
+
+@functools.lru_cache(maxsize=None)
+def declarations() -> Dict[str, Tuple[str, Any]]:
+    """For the name of each generated class, its heading in operations.md and its declaration."""
+    types = json.loads((generate.HERE.parent / "types.json").read_text(encoding="utf-8"))
+    return {"ObjectOperations": ("Every object", types["every_object"]), "HostOperations": ("The host", types["host"]),
+            **{generate.class_name(each["name"]): (each["name"], each) for each in types["types"]}}
+
+
+@functools.lru_cache(maxsize=None)
+def anchors(heading: str) -> Dict[str, str]:
+    """The anchor of each operation that operations.md lists under this heading."""
+    text = OPERATIONS_PAGE.read_text(encoding="utf-8").split("\n## %s\n" % heading)[1]
+    return dict(re.findall(r"\[(\w+)]\((#\w+)\)", text.split("\nOperations: ")[1].split("\n\n")[0]))
+
+
+def declared(classes: Iterable[Class]) -> List[Tuple[str, Any]]:
+    return [declarations()[each.__name__] for each in classes if each.__name__ in declarations()]
+
+
+def addition(doc: str, operation: Any) -> str:
+    """What a docstring adds to the description of its operation."""
+    if generate.returns_time(operation):
+        return "The result is in seconds."
+    described = prose(generate.seconds(operation))
+    if re.sub(r"\W", "", doc).lower() in re.sub(r"\W", "", described).lower():
+        return ""
+    return doc.removeprefix(described).strip()
 
 
 def member(node: Any, name: str) -> Member:
@@ -127,8 +142,16 @@ def methods(classes: Iterable[Class]) -> Dict[str, Any]:
     return dict(sorted(found.items()))
 
 
-def public(classes: Iterable[Class]) -> Dict[str, Member]:
-    return {name: member(node, name) for name, node in methods(classes).items() if not name.startswith("_")}
+def public(classes: Sequence[Class]) -> Dict[str, Member]:
+    found = {name: member(node, name) for name, node in methods(classes).items() if not name.startswith("_")}
+    for heading, declaration in declared(classes):
+        links = {**anchors(FOR_TOOLS), **anchors(heading)}
+        operations = {alias: each for each in declaration["operations"] for alias in each["python"]}
+        operations.update((generate.identifier(each["name"]), each) for each in declaration["operations"])
+        for name in found.keys() & operations.keys():
+            found[name] = found[name]._replace(doc=addition(found[name].doc, operations[name]),
+                                               operation=OPERATIONS_PAGE.name + links[operations[name]["name"]])
+    return found
 
 
 def table(heads: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -137,17 +160,24 @@ def table(heads: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
         yield "\n".join(["| %s |" % " | ".join(heads), "|---" * len(heads) + "|", *lines])
 
 
-def table_of(members: Iterable[Member]) -> Iterator[str]:
-    return table(("Call", "Returns", "Description"),
-                 (("`%s`" % each.call, each.result and "`%s`" % each.result, each.doc) for each in members))
+def item(each: Member) -> str:
+    name, parenthesis, parameters = each.call.partition("(")
+    rest = parenthesis + parameters + (each.result and (" -> " if parenthesis else ": ") + each.result)
+    head = "- [`%s`](%s)`%s`" % (name, each.operation, rest) if each.operation else "- `%s%s`" % (name, rest)
+    return head + (each.doc and "<br>\n" + wrapped(each.doc, "  "))
+
+
+def list_of(members: Iterable[Member]) -> Iterator[str]:
+    if items := [item(each) for each in members]:
+        yield "\n".join(items)
 
 
 def title(kind: Class) -> str:
     return TITLES.get(kind, kind.__name__)
 
 
-def link(kind: Class) -> str:
-    return "[%s](#%s)" % (title(kind), title(kind).lower().replace(" ", "-"))
+def link(heading: str, page: str = "") -> str:
+    return "[%s](%s#%s)" % (heading, page, heading.lower().replace(" ", "-"))
 
 
 def paragraphs(kind: Class) -> Iterator[str]:
@@ -160,33 +190,34 @@ def fields(kind: Class) -> str:
                      if isinstance(node, ast.AnnAssign) and not code(node.target).startswith("_"))
 
 
-def used_by_tools() -> List[str]:
-    """The operations of the host that ``operations.md`` lists apart."""
-    listed = PAGE.with_name("operations.md").read_text(encoding="utf-8").split("### Used by Holdfast's tools")[1]
-    return re.findall(r"^\| `(\w+)\(", listed, re.MULTILINE)
-
-
 def section(kind: Class) -> Iterator[str]:
     """What the class inherits from one with a section of its own is left to that section."""
     parent = next((each for each in ancestors(kind)[1:] if each in DOCUMENTED), None)
     own = [each for each in ancestors(kind) if parent is None or not issubclass(parent, each)]
     yield "### " + title(kind)
-    yield from paragraphs(next((each for each in own if each.__module__ == _operations.__name__), kind))
-    if parent not in (None, holdfast.Proxy):
-        yield "See also %s: all of that applies here." % link(parent)
+    if not declared([kind]):
+        yield from map(wrapped, paragraphs(kind))
+    for heading, _ in declared(own):
+        yield "Details: %s." % link(heading, OPERATIONS_PAGE.name)
+    if parent not in (None, holdfast.Proxy, _operations.ObjectOperations):
+        yield "Inherits from %s." % link(title(parent))
     if fields(kind):
         yield "Fields: %s." % fields(kind)
     constructor = [member(methods(own)["__init__"], title(kind))] if kind in CONSTRUCTED else []
     members = public(own)
-    of_tools = [members.pop(name) for name in used_by_tools()] if kind is _operations.HostOperations else []
-    yield from table_of([*constructor, *members.values()])
+    if kind in LIKE:
+        shared = public(ancestors(LIKE[kind]))
+        members = {name: each for name, each in members.items() if each != shared.get(name)}
+        yield "It has the methods of %s%s" % (link(title(LIKE[kind])), ", with these differences:" if members else ".")
+    of_tools = [members.pop(name) for name in anchors(FOR_TOOLS)] if kind is _operations.HostOperations else []
+    yield from list_of([*constructor, *members.values()])
     if of_tools:
         yield "Holdfast's commands and this package call the following operations for you:"
-        yield from table_of(of_tools)
+        yield from list_of(of_tools)
     special = [name for name in methods(own) if name.startswith("__")
                and name not in ("__init__", "__reduce__", "__get_pydantic_core_schema__")]
     if special:
-        yield "Special methods: %s." % ", ".join("`%s`" % name for name in special)
+        yield wrapped("Special methods: %s." % ", ".join("`%s`" % name for name in special))
 
 
 def differences(kind: Class, for_asyncio: Class) -> Iterator[str]:
@@ -194,11 +225,10 @@ def differences(kind: Class, for_asyncio: Class) -> Iterator[str]:
     usual, other = public(ancestors(kind)), public(ancestors(for_asyncio))
     awaited = {name: each._replace(result=re.sub(r"^Answer\[(.*)]$", r"\1", each.result))
                for name, each in other.items()}
-    changed = [each for name, each in awaited.items() if name not in usual or usual[name][:2] != each[:2]]
+    changed = [each._replace(doc="") if name in usual and usual[name].doc == each.doc else each
+               for name, each in awaited.items() if name not in usual or usual[name][:2] != each[:2]]
     lacking = ["`%s`" % name for name in usual if name not in other]
-    if changed or lacking:
-        yield "### aio: " + title(kind)
-        yield from table_of(changed)
+    yield from list_of(changed)
     if lacking:
         yield "Only for threads: %s." % ", ".join(lacking)
 
@@ -214,15 +244,15 @@ def blocks() -> Iterator[str]:
     exported = [getattr(holdfast, name)
                 for name in [*holdfast.__all__, "DoNotRetry", "RetryAfter", "Throttled", "internal", "log_filter",
                              "reads", "register_conversion", "returned", "search", "task"]]
-    yield INTRODUCTION.rstrip()
+    yield PAGE.read_text(encoding="utf-8").partition(MARK)[0] + MARK
     for chapter, classes in CHAPTERS.items():
         yield "## " + chapter
-        yield " · ".join(link(each) for each in classes)
+        yield wrapped(", ".join(link(title(each)) for each in classes))
         for each in classes:
             yield from section(each)
     yield "## Functions"
-    yield from table_of(member(source_of(each), "holdfast." + each.__name__) for each in exported
-                        if inspect.isfunction(each))
+    yield from list_of(member(source_of(each), "holdfast." + each.__name__) for each in exported
+                       if inspect.isfunction(each))
     yield "## Result dicts"
     yield from table(("Dict", "Keys", "Description"),
                      (("`%s`" % name, fields(getattr(results, name)), " ".join(paragraphs(getattr(results, name))))
@@ -232,11 +262,15 @@ def blocks() -> Iterator[str]:
                      (error(each.__name__) for each in exported
                       if inspect.isclass(each) and issubclass(each, Exception)))
     yield "## asyncio"
-    yield ("`holdfast.aio` has the same classes and functions. Await every call that goes to the host, and use methods "
-           "in place of\noperators ([the guide](python.md#asyncio)). These methods take or return something else than "
-           "those for threads.")
+    yield ("[`holdfast.aio`](python.md#asyncio) has the same classes and functions. Await every call that goes to the "
+           "host, and use methods in place of\noperators. Otherwise, only the following signatures differ.")
+    alike: Dict[Tuple[str, ...], List[str]] = {}
     for kind, for_asyncio in FOR_ASYNCIO.items():
-        yield from differences(kind, for_asyncio)
+        alike.setdefault(tuple(differences(kind, for_asyncio)), []).append(title(kind))
+    for different, titles in alike.items():
+        if different:
+            yield "### aio: " + ", ".join(titles)
+            yield from different
     yield from section(aio_pool.AsyncResult)
 
 

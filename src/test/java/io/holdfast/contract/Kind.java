@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an argument or a result is on the wire: as text for people, and as JSON for those who generate clients. */
 sealed interface Kind {
@@ -27,6 +28,11 @@ sealed interface Kind {
 
   /** As {@code clients/types.json} has it: text, or an object with one entry. */
   Object json();
+
+  /** The dicts that {@link #text} refers to by name. */
+  default Stream<Entries> dicts() {
+    return Stream.empty();
+  }
 
   /** One that has a name: {@code integer}. */
   record Named(String name) implements Kind {
@@ -65,6 +71,11 @@ sealed interface Kind {
     public Object json() {
       return JsonObject.of("list_of", item.json());
     }
+
+    @Override
+    public Stream<Entries> dicts() {
+      return item.dicts();
+    }
   }
 
   /** One that may also be null. */
@@ -77,6 +88,11 @@ sealed interface Kind {
     @Override
     public Object json() {
       return JsonObject.of("or_null", kind.json());
+    }
+
+    @Override
+    public Stream<Entries> dicts() {
+      return kind.dicts();
     }
   }
 
@@ -94,10 +110,14 @@ sealed interface Kind {
   }
 
   /** A dict with these entries. */
-  record Entries(Map<String, Kind> entries) implements Kind {
+  record Entries(String name, Map<String, Kind> entries) implements Kind {
     @Override
     public String text() {
-      return entries.entrySet().stream().map(entry -> "\"" + entry.getKey() + "\": " + entry.getValue().text())
+      return name;
+    }
+
+    String definition() {
+      return entries.entrySet().stream().map(entry -> entry.getKey() + ": " + entry.getValue().text())
           .collect(Collectors.joining(", ", "{", "}"));
     }
 
@@ -106,6 +126,11 @@ sealed interface Kind {
       JsonObject kinds = new JsonObject();
       entries.forEach((name, kind) -> kinds.put(name, kind.json()));
       return JsonObject.of("dict_with", kinds);
+    }
+
+    @Override
+    public Stream<Entries> dicts() {
+      return Stream.of(this);
     }
   }
 
@@ -119,6 +144,11 @@ sealed interface Kind {
     @Override
     public Object json() {
       return JsonObject.of("any_of", new JsonArray(kinds.stream().map(Kind::json).toList()));
+    }
+
+    @Override
+    public Stream<Entries> dicts() {
+      return kinds.stream().flatMap(Kind::dicts);
     }
   }
 
@@ -180,6 +210,8 @@ sealed interface Kind {
       String mayBeMissing = component.isAnnotationPresent(AbsentIfEmpty.class) ? "?" : "";
       entries.put(Names.snakeCase(component.getName()) + mayBeMissing, of(component.getGenericType()));
     }
-    return new Entries(entries);
+    Class<?> outer = record.getEnclosingClass();
+    String prefix = outer != null && outer.isRecord() ? outer.getSimpleName() + "." : "";
+    return new Entries(prefix + record.getSimpleName(), entries);
   }
 }

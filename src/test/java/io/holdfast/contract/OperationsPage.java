@@ -10,137 +10,170 @@ import io.holdfast.types.BuiltInTypes;
 import io.holdfast.value.ValueJson;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** {@code docs/operations.md}, written from the declarations. */
+/**
+ * {@code docs/operations.md}, written from the declarations. Each operation and each dict is described once.
+ * {@code clients/python/reference.py} takes its links from the list of operations of each type.
+ */
 final class OperationsPage {
   private static final String INTRODUCTION = """
       # Operations
 
-      This is the reference of all types: their options and operations. Names are the same on every wire; Java
-      proxies write them in camel case (`put_nowait` is `putNowait`), and unmodified Python programs use Python's own
-      names. See also:
+      This page describes the options and operations of all built-in types. [Guarantees](guarantees.md) explains what
+      holds for all of them, and [the contract](../clients/contract/README.md) has tested examples of each operation.
 
-      - [bridge-protocol.md](bridge-protocol.md#calls): how to make a call
-      - [guarantees.md](guarantees.md): what holds for all operations, and how locks, leases and fencing tokens work
-      - [clients/contract](../clients/contract/README.md): examples of each operation, as data that tests run
+      | type | Python's typeid | what it is |
+      |---|---|---|
+      %s
 
-      How to read an operation: `put(item: value, wait: wait = null) → null` takes two arguments, by position or by
-      name. Arguments with a default are optional. After the arrow is the result, in the [value
-      form](bridge-protocol.md#values). Names that end in `_ms` are in milliseconds.
+      ## Notation
 
-      | argument or result | meaning |
+      `put(item: value, wait: wait = null) → null` takes two arguments, by position or by name. Arguments with a default
+      are optional. The result follows the arrow, in the [value form](bridge-protocol.md#values). Names that end in
+      `_ms` are in milliseconds.
+
+      Names are the same in [every protocol](bridge-protocol.md#calls). Java proxies use camel case (`put_nowait` is
+      `putNowait`), and [the Python reference](python-reference.md#proxies) gives the signatures of the Python client.
+
+      | notation | meaning |
       |---|---|
       | `value` | any value |
       | `integer` | a whole number of 64 or 32 bits |
       | `wait` | how long the call may wait, in milliseconds: null for ever, 0 not at all |
       | `iterable` | a list, tuple, set, dict (its keys), text (its characters) or bytes (its numbers) |
-      | `{"id": integer, …}` | a dict with these entries |
+      | a name such as `Grant` | a dict, defined or linked below the operation. A key with `?` may be missing |
+      | *reads* | the operation never changes the object |
+      | *waits* | it may wait, without blocking other calls of the same client |
+      | *grows* | it may make the object larger, and fails with `Unavailable` while the host is short of memory |
+      | *Python:* | unmodified Python programs call it through these methods of Python's own type |
 
-      The second column marks operations that behave in a special way:
-
-      | mark | meaning |
-      |---|---|
-      | reads | never changes the object |
-      | waits | may wait; other calls of the same client go on |
-      | grows | may make the object larger; fails with `Unavailable` while the host is short of memory |
-
-      The column *Python* has the methods of Python's own type that this operation serves.
-
-      Errors have the names of [bridge-protocol.md](bridge-protocol.md#errors). Python's names, such as `KeyError` or
-      `ValueError`, are the `type` of a `Failed`. Any call can also fail with `BadArguments`, `NoSuchObject`,
-      `ObjectGone`, `Timeout`, `Cancelled`, `Unavailable` or `Unknown`.
-
+      Besides the [errors](bridge-protocol.md#errors) in its description, any call can fail with `BadArguments`,
+      `NoSuchObject`, `ObjectGone`, `Timeout`, `Cancelled`, `Unavailable` or `Unknown`. Python's names, such as
+      `KeyError` or `ValueError`, are the `type` of a `Failed`.
       """;
 
   private static final Set<String> FOR_TOOLS = Set.of("backup", "backup_read", "backup_report", "backup_forget",
       "cluster_time", "begin_migration", "migrate_actor", "try_migration", "stored_calls", "undo_actor", "hold_actor",
       "convert_states", "read_as", "matching_states", "require_reading");
 
+  /** What one of these types shares with another type is described in its section. */
+  private static final List<String> MAIN_TYPES = List.of("list", "lock", "queue", "semaphore");
+
+  /** The heading under which each description of an operation appears. */
+  private final Map<String, String> operationHeadings = new HashMap<>();
+  private final Map<Kind.Entries, String> dictHeadings = new HashMap<>();
+
   private OperationsPage() {
   }
 
   static String text() {
+    return new OperationsPage().page();
+  }
+
+  private String page() {
     List<ObjectType> types = BuiltInTypes.all().stream().sorted(Comparator.comparing(ObjectType::name)).toList();
     TypeModel host = TypeModel.of(HostOperations.class);
-    StringBuilder page = new StringBuilder(INTRODUCTION);
-    page.append("| type | in Python | what it is | operations |\n|---|---|---|---|\n");
-    for (ObjectType type : types) {
-      indexLine(page, type.name(), type.name(), type.model());
-    }
-    indexLine(page, "every object", "every-object", ObjectOperations.MODEL);
-    indexLine(page, "the host", "the-host", host);
-    for (ObjectType type : types) {
-      section(page, type.name(), type.model());
-      options(page, type.options());
-      operations(page, type.model().operations());
-    }
-    section(page, "Every object", ObjectOperations.MODEL);
-    operations(page, ObjectOperations.MODEL.operations());
-    section(page, "The host", host);
-    page.append("Send these calls to `holdfast.objects`, without the name of an object.\n\n");
-    operations(page, host.operations().stream().filter(each -> !FOR_TOOLS.contains(each.name())).toList());
-    page.append("\n### Used by Holdfast's tools\n\nThe [commands](commands.md) and the client libraries call these "
-        + "operations for you. A program that calls them directly keeps working in later versions.\n\n");
-    operations(page, FOR_TOOLS.stream().sorted().map(host::operation).toList());
-    return page.append("\n<!-- written by OperationsPageTest from the declarations -->\n").toString();
+    Map<String, String> sections = new HashMap<>();
+    types.stream().sorted(Comparator.comparing(type -> !MAIN_TYPES.contains(type.name())))
+        .forEach(type -> sections.put(type.name(), heading(type.name(), type.model()) + options(type.options())
+            + operations(type.name(), type.model().operations())));
+    String index = types.stream().map(type -> indexLine(type.name(), type.model())).collect(Collectors.joining())
+        + indexLine("every object", ObjectOperations.MODEL) + indexLine("the host", host);
+    return INTRODUCTION.formatted(index.strip())
+        + types.stream().map(type -> sections.get(type.name())).collect(Collectors.joining())
+        + heading("Every object", ObjectOperations.MODEL) + operations("object", ObjectOperations.MODEL.operations())
+        + heading("The host", host)
+        + paragraph("Send these calls to `holdfast.objects`, without the name of an object.")
+        + operations("host", host.operations().stream().filter(each -> !FOR_TOOLS.contains(each.name())).toList())
+        + paragraph("## Used by Holdfast's tools")
+        + paragraph("The [commands](commands.md) and the client libraries call these operations of the host for you. "
+            + "A program that calls them directly keeps working in later versions.")
+        + operations("host", FOR_TOOLS.stream().sorted().map(host::operation).toList())
+        + paragraph("<!-- written by OperationsPageTest from the declarations -->");
   }
 
-  private static void indexLine(StringBuilder page, String title, String anchor, TypeModel model) {
-    page.append("| [").append(title).append("](#").append(anchor).append(") | ").append(code(model.python()))
-        .append(" | ").append(cell(firstSentence(model.doc()))).append(" | ").append(model.operations().size())
-        .append(" |\n");
+  private static String indexLine(String title, TypeModel model) {
+    String summary = model.doc().split("[.;]( |$)", 2)[0];
+    return "| " + link(title, title) + " | " + code(model.python()) + " | " + cell(summary) + " |\n";
   }
 
-  private static String firstSentence(String doc) {
-    int end = doc.indexOf(". ");
-    return end < 0 ? doc : doc.substring(0, end + 1);
+  private static String heading(String title, TypeModel model) {
+    return paragraph("## " + title) + paragraph(model.doc());
   }
 
-  private static void section(StringBuilder page, String title, TypeModel model) {
-    page.append("\n## ").append(title).append("\n").append(model.doc()).append("\n\n");
-    if (!model.python().isEmpty()) {
-      page.append("Python's typeid: ").append(code(model.python())).append("\n\n");
-    }
-  }
-
-  private static void options(StringBuilder page, List<ParameterModel> options) {
+  private static String options(List<ParameterModel> options) {
     if (options.isEmpty()) {
-      page.append("No options.\n\n");
-      return;
+      return paragraph("No options.");
     }
-    page.append("| option | takes | default | `change_options` |\n|---|---|---|---|\n");
+    StringBuilder table = new StringBuilder("\n| option | takes | default | ")
+        .append(link("changeable", "object.change_options")).append(" |\n|---|---|---|---|\n");
     for (ParameterModel option : options) {
-      page.append("| ").append(code(option.name())).append(" | ").append(cell(option.expects())).append(" | ")
-          .append(option.absent() == null ? "required" : code(ValueJson.toText(option.absent())))
-          .append(option.isChangeable() ? " | changes it |\n" : " | |\n");
+      table.append("| ").append(code(option.name())).append(" | ").append(cell(option.expects())).append(" | ")
+          .append(option.absent() == null ? "required" : code(cell(ValueJson.toText(option.absent()))))
+          .append(option.isChangeable() ? " | yes |\n" : " | no |\n");
     }
-    page.append("\n");
+    return table.toString();
   }
 
-  private static void operations(StringBuilder page, Iterable<OperationModel> operations) {
-    page.append("| operation | | Python | what it does |\n|---|---|---|---|\n");
+  /** Links to all the operations, and describes those that no other section describes. */
+  private String operations(String type, Iterable<OperationModel> operations) {
+    List<String> links = new ArrayList<>();
+    StringBuilder described = new StringBuilder();
     for (OperationModel operation : operations) {
-      page.append("| ").append(code(signature(operation))).append(" | ").append(flags(operation)).append(" | ")
-          .append(operation.python().stream().map(OperationsPage::code).collect(Collectors.joining(" ")))
-          .append(" | ").append(cell(operation.doc())).append(" |\n");
+      String heading = type + "." + operation.name();
+      String description = paragraph(code(signature(operation)) + marks(operation)) + paragraph(operation.doc());
+      if (operationHeadings.putIfAbsent(description, heading) == null) {
+        described.append(paragraph("### " + heading)).append(description).append(dicts(operation, heading));
+      }
+      links.add(link(operation.name(), operationHeadings.get(description)));
     }
+    return paragraph("Operations: " + String.join(", ", links) + ".") + described;
   }
 
-  private static String flags(OperationModel operation) {
-    List<String> flags = new ArrayList<>();
+  /** Defines the dicts that this operation is the first to use, and links to the others. */
+  private String dicts(OperationModel operation, String heading) {
+    List<String> items = new ArrayList<>();
+    Set<String> links = new LinkedHashSet<>();
+    List<Kind.Entries> pending = Stream.concat(operation.parameters().stream().map(each -> Kind.of(each.type())),
+        Stream.of(Kind.ofResult(operation))).flatMap(Kind::dicts).collect(Collectors.toCollection(ArrayList::new));
+    while (!pending.isEmpty()) {
+      Kind.Entries dict = pending.remove(0);
+      String definedAt = dictHeadings.putIfAbsent(dict, heading);
+      if (definedAt == null) {
+        items.add("- " + code(dict.name()) + ": " + code(dict.definition()));
+        dict.entries().values().stream().flatMap(Kind::dicts).forEach(pending::add);
+      } else if (!definedAt.equals(heading)) {
+        links.add(link(code(dict.name()), definedAt));
+      }
+    }
+    return (items.isEmpty() ? "" : paragraph(String.join("\n", items)))
+        + (links.isEmpty() ? "" : paragraph("See " + String.join(", ", links) + "."));
+  }
+
+  private static String marks(OperationModel operation) {
+    List<String> marks = new ArrayList<>();
     if (operation.reads()) {
-      flags.add("reads");
+      marks.add("*reads*");
     }
     if (operation.waitParameter() >= 0) {
-      flags.add("waits");
+      marks.add("*waits*");
     }
     if (operation.grows()) {
-      flags.add("grows");
+      marks.add("*grows*");
     }
-    return String.join(", ", flags);
+    if (!operation.python().isEmpty()) {
+      marks.add(operation.python().stream().map(OperationsPage::code)
+          .collect(Collectors.joining(" ", "*Python:* ", "")));
+    }
+    return marks.isEmpty() ? "" : " (" + String.join(", ", marks) + ")";
   }
 
   private static String signature(OperationModel operation) {
@@ -151,8 +184,17 @@ final class OperationsPage {
         + Kind.ofResult(operation).text();
   }
 
+  /** Breaks long lines, but never before a character that could start a list or a quotation. */
+  private static String paragraph(String text) {
+    return "\n" + text.replaceAll("(?=.{161})(.{1,160}) (?=[\\p{L}\\[(])", "$1\n") + "\n";
+  }
+
+  private static String link(String text, String heading) {
+    return "[" + text + "](#" + heading.toLowerCase(Locale.ROOT).replace(".", "").replace(' ', '-') + ")";
+  }
+
   private static String code(String text) {
-    return text.isEmpty() ? "" : "`" + cell(text) + "`";
+    return text.isEmpty() ? "" : "`" + text + "`";
   }
 
   private static String cell(String text) {
