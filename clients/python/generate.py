@@ -32,7 +32,8 @@ SHAPES = {  # the dicts that operations return
     ("oldest", "next"): "MessageRange",
     ("name", "type", "incarnation", "created"): "Created",
 }
-TIMES = {"time_ms": ("Time", "moment_ms"), "every_ms": ("Span", "interval_ms")}  # no plain durations
+TIMES = {"at.time_ms": ("Time", "moment_ms"), "since_ms": ("Time", "past_ms"),  # these are not plain durations
+         "every_ms": ("Span", "interval_ms")}
 LATER = {"time_limit_ms", "skip_lost"}  # last parameters that the hosts of an earlier version lack
 KINDS = {"value": "Any", "integer": "int", "float": "float", "bool": "bool", "text": "str", "bytes": "bytes",
          "null": "None", "list": "List[Any]", "dict": "Dict[Any, Any]", "tuple": "Tuple[Any, ...]", "set": "Set[Any]",
@@ -83,12 +84,12 @@ def seconds(operation):
 
 
 class Parameter:
-    def __init__(self, described):
+    def __init__(self, operation, described):
         name, kind = described["name"], described["kind"]
         self.is_time = kind == "wait" or name.endswith("_ms")
         self.name = identifier("timeout" if kind == "wait" else name[:-3] if name.endswith("_ms") else name)
         self.type = annotation(kind)
-        taken, convert = TIMES.get(name, ("Time", "in_ms"))
+        taken, convert = TIMES.get("%s.%s" % (operation["name"], name)) or TIMES.get(name, ("Time", "in_ms"))
         if self.is_time:
             self.type = "Optional[%s]" % taken if "Optional" in self.type else taken
         self.argument = "%s(%s)" % (convert, self.name) if self.is_time else self.name
@@ -125,7 +126,7 @@ def method(operation, result, name):
     if name == "change_options":
         yield from change_options(operation, result)
         return
-    parameters = [Parameter(each) for each in operation["parameters"]]
+    parameters = [Parameter(operation, each) for each in operation["parameters"]]
     opening = "    def %s(" % name
     signature = ", ".join(["self"] + [str(each) for each in parameters])
     yield from wrapped(opening, signature, ") -> %s:" % result)
@@ -213,7 +214,7 @@ def written(types, awaitable):
     hold = "" if awaitable else "Hold, "
     yield "from .results import (Attempt, Created, DeadLetter, Delivery, %sMessageRange, Messages, ObjectCall," % hold
     yield "                      QueuedJob, ScheduledJob)"
-    yield "from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms"
+    yield "from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms, past_ms"
     yield ""
     yield 'K = TypeVar("K")'
     yield 'V = TypeVar("V")'

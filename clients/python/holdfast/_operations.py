@@ -6,7 +6,7 @@ from .proxy import Proxy
 from .options import changes, if_given
 from .results import (Attempt, Created, DeadLetter, Delivery, Hold, MessageRange, Messages, ObjectCall,
                       QueuedJob, ScheduledJob)
-from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms
+from .times import Span, Time, from_ms, in_ms, interval_ms, moment_ms, past_ms
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -152,7 +152,7 @@ class HostOperations(Proxy):
         difference. 'actors' has names, or beginnings of names with a star behind them. The pages go through one
         partition after the other: pass 'next' as 'after' until it is null, also after an empty page. With 'values', a
         change has the whole states and entries. A user gets only the actors that they may watch."""
-        return self._call("actor_history", actors, in_ms(since), after, limit, reverse, values)
+        return self._call("actor_history", actors, past_ms(since), after, limit, reverse, values)
 
     def actor_schemas(self, type: str) -> Dict[str, Any]:
         """Returns the JSON Schemas of a type of actors, or of a Java interface of tasks: 'running' is that of the class
@@ -180,7 +180,7 @@ class HostOperations(Proxy):
                     reverse: bool = False, values: bool = False) -> Dict[str, Any]:
         """As actor_history, but with all turns, and with what each has done to reminders, messages, tasks and
         idempotency keys."""
-        return self._call("actor_turns", actors, in_ms(since), after, limit, reverse, values)
+        return self._call("actor_turns", actors, past_ms(since), after, limit, reverse, values)
 
     def backup(self) -> Dict[str, Any]:
         """Begins a backup of everything that is stored now, while the host goes on. It contains the secrets of
@@ -320,7 +320,7 @@ class HostOperations(Proxy):
     def hold_actor(self, actor: str, time: Time) -> None:
         """Lets the calls of an actor wait for at most so long, up to a minute, except undo_actor; 0 lets them go on.
         Returns when the calls before it have run. A user needs the permissions of revert_actor."""
-        return self._call("hold_actor", actor, moment_ms(time))
+        return self._call("hold_actor", actor, in_ms(time))
 
     def list(self, prefix: str = '', type: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists named objects, sorted by name: at most 'limit' (1 to 1000) whose names start with 'prefix' and come

@@ -63,6 +63,11 @@ def moment_ms(moment: Time) -> int:
     return round(_timestamp(moment) * 1000) if isinstance(moment, date) else in_ms(moment)
 
 
+def past_ms(moment: Time) -> int:
+    """Like moment_ms, but a timedelta counts back from now."""
+    return moment_ms(-abs(moment) if isinstance(moment, timedelta) else moment)
+
+
 def _timestamp(day: date) -> float:
     return (day if isinstance(day, datetime) else datetime(day.year, day.month, day.day)).timestamp()
 

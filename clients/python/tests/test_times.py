@@ -13,6 +13,7 @@ from unittest import mock
 
 import holdfast
 from holdfast import aio
+from holdfast._operations import HostOperations
 from holdfast.pool import Pool
 from holdfast.times import in_ms
 
@@ -167,3 +168,18 @@ class TimesTest(unittest.TestCase):
     def test_times_are_rounded_up_and_other_types_are_named(self) -> None:
         self.assertEqual([in_ms(timedelta(microseconds=1)), in_ms(datetime(2000, 1, 1))], [1, 0])
         self.assertRaisesRegex(TypeError, "a timedelta or a datetime, not str", in_ms, "60")
+
+
+class HostTimesTest(unittest.TestCase):
+    def test_since_is_a_past_moment_and_a_hold_is_a_duration(self) -> None:
+        now = datetime(2030, 1, 1, tzinfo=timezone.utc)
+        ago = (now - HOUR).timestamp()
+        for operation, seconds, forms in [(HostOperations.actor_history, ago, [now - HOUR, HOUR, -HOUR]),
+                                          (HostOperations.actor_turns, ago, [now - HOUR, HOUR, -HOUR]),
+                                          (HostOperations.hold_actor, 3600, [now + HOUR, HOUR])]:
+            for form in seconds, *forms:
+                with self.subTest(operation.__name__, form=form), mock.patch("holdfast.times.time") as clock:
+                    clock.time.return_value = now.timestamp()
+                    host = mock.Mock()
+                    operation(host, "cart/1", form)
+                    self.assertEqual(seconds * 1000, host._call.call_args.args[2])
