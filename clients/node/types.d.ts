@@ -1867,8 +1867,8 @@ export interface Host {
 
   /**
    * Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that was removed
-   * have its share again, and does not wait for that. Like the next two operations, this takes the beginning of
-   * the host's id, or its address in the cluster, and returns its id.
+   * have its share again, and does not wait for that. Like cluster_remove and cluster_move, this takes the
+   * beginning of the host's id, or its address in the cluster, and returns its id.
    */
   clusterAdd(host: string): Promise<string>;
 
@@ -1951,8 +1951,8 @@ export interface Host {
   /**
    * Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most
    * 'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may be short or even
-   * empty although 'next' says that more follow. Like the next three operations, a user needs the permission for
-   * it on the actor's name.
+   * empty although 'next' says that more follow. As with retry_messages, discard_messages and abort_operation, a
+   * user needs the permission for it on the actor's name.
    */
   failedMessages(prefix?: string, after?: string, limit?: Integer): Promise<{ messages: ({ actor: string; id:
       string; waits: boolean; reminder: string | null; call: { object: string; op: string; args: any }; ago_ms: number;

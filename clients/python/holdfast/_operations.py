@@ -229,8 +229,8 @@ class HostOperations(Proxy):
 
     def cluster_add(self, host: str) -> str:
         """Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that was
-        removed have its share again, and does not wait for that. Like the next two operations, this takes the beginning
-        of the host's id, or its address in the cluster, and returns its id."""
+        removed have its share again, and does not wait for that. Like cluster_remove and cluster_move, this takes the
+        beginning of the host's id, or its address in the cluster, and returns its id."""
         return self._call("cluster_add", host)
 
     def cluster_move(self, host: Optional[str] = None) -> str:
@@ -300,8 +300,8 @@ class HostOperations(Proxy):
     def failed_messages(self, prefix: str = '', after: str = '', limit: int = 100) -> Dict[str, Any]:
         """Lists the messages and reminders of actors that have failed, and those that wait, sorted by actor: at most
         'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may be short or even
-        empty although 'next' says that more follow. Like the next three operations, a user needs the permission for it
-        on the actor's name."""
+        empty although 'next' says that more follow. As with retry_messages, discard_messages and abort_operation, a
+        user needs the permission for it on the actor's name."""
         return self._call("failed_messages", prefix, after, limit)
 
     def find(self, name: str) -> Created:

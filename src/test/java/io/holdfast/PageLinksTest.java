@@ -89,8 +89,7 @@ class PageLinksTest {
   void theReadmeLeadsToTheIndexWhichLeadsToEveryPageOfTheManual() throws IOException {
     assertThat(links(README)).contains(Portable.withSlashes(INDEX));
     assertThat(links(INDEX).stream().map(link -> MANUAL.resolve(link.replaceAll("#.*", "")).normalize()))
-        .containsAll(pages().stream().filter(page -> page.startsWith(MANUAL) && !page.equals(INDEX)
-            && !page.startsWith(MANUAL.resolve("adr"))).toList());
+        .containsAll(pages().stream().filter(page -> page.startsWith(MANUAL) && !page.equals(INDEX)).toList());
   }
 
   @Test

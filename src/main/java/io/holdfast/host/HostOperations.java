@@ -278,8 +278,8 @@ public interface HostOperations {
 
   @Operation(value = "Lists the messages and reminders of actors that have failed, and those that wait, sorted by "
       + "actor: at most 'limit' (1 to 1000) of the actors whose names start with 'prefix', behind 'after'. A page may "
-      + "be short or even empty although 'next' says that more follow. Like the next three operations, a user needs "
-      + "the permission for it on the actor's name.", reads = true)
+      + "be short or even empty although 'next' says that more follow. As with retry_messages, discard_messages and "
+      + "abort_operation, a user needs the permission for it on the actor's name.", reads = true)
   Future<MessagePage> failedMessages(@Default("\"\"") String prefix, @Default("\"\"") String after,
       @Default("100") int limit);
 
@@ -456,8 +456,8 @@ public interface HostOperations {
   Future<ClusterStatus> clusterStatus();
 
   @Operation("Gives a host of the cluster a vote and a copy of all objects. With partitions, it lets a host that "
-      + "was removed have its share again, and does not wait for that. Like the next two operations, this takes "
-      + "the beginning of the host's id, or its address in the cluster, and returns its id.")
+      + "was removed have its share again, and does not wait for that. Like cluster_remove and cluster_move, "
+      + "this takes the beginning of the host's id, or its address in the cluster, and returns its id.")
   Future<String> clusterAdd(String host);
 
   @Operation("Takes a host's vote away, so that it can be stopped for good. The host may be lost already. With "

@@ -12,7 +12,7 @@ package io.holdfast.object;
  * - Callers are served in order of arrival. If a waiting caller needs more than is available, the callers behind it
  *   wait too.
  * - Repeats. An object keeps the answer of each call that made facts, until the client's watermark
- *   (docs/adr/0001-open-calls-beside-the-floor.md) has passed the call. A repeat gets that answer, or joins the
+ *   (docs/architecture.md) has passed the call. A repeat gets that answer, or joins the
  *   original call if that is still waiting. A repeated read runs again. Calls that create or drop objects are
  *   remembered by the session. In a cluster, the original may arrive after its repeat. So a call that may be a repeat
  *   stores its answer even if it changes nothing (Call.mayHaveCopies).
@@ -38,7 +38,7 @@ package io.holdfast.object;
  *   (SharedObject.removal), also in snapshots. It takes the item back if the session ends before the confirmation.
  *   After a batch, each object does this for the items that the batch has not passed on to a later call.
  * - The highest fencing token that an object has seen is a CommonFact. It stays raised even if the guarded operation
- *   fails, and parked calls with a lower token are refused. docs/adr/0003-tokens-in-memory.md says where tokens come
+ *   fails, and parked calls with a lower token are refused. docs/architecture.md says where tokens come
  *   from.
  *
  * STATE

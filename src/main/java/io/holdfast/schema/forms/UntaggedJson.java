@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
 
-/** JSON without tags, which generated clients can use. {@code docs/openapi.md} has the forms as a table. */
+/** JSON without tags, which generated clients can use. {@code docs/reference/http.md} has the forms as a table. */
 @ApiStatus.Internal
 public final class UntaggedJson {
   private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
