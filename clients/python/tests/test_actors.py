@@ -35,6 +35,35 @@ with holdfast.Manager() as m:
         m.actor(Order, key).place("gig", seats)
         ended = m.until(Order, key, lambda order: order.note, timeout=60)
         print(ended.status, ended.note == "DoNotRetry: declined")
+    assert [admit(m, customer) for customer in "aaaaaab"] == [True] * 5 + [False, True]
+"""
+THROTTLED_MAIL = """
+from unittest import mock
+
+class Sender(holdfast.Actor, type="sender", strict=True):
+    def mail(self, mail_id: str) -> None:
+        self.task(deliver)(mail_id[0], mail_id, "hello")
+
+os.environ["MAIL_URL"] = "http://127.0.0.1"
+with mock.patch("__main__.client"):
+    ok = [mock.Mock()]
+    client.open.side_effect = ok + [HTTPError("", 429, "", each, None) for each in ({"Retry-After": "20"}, {})] + ok * 2
+    kit = holdfast.ActorKit(Sender, 1)
+    kit.stub(deliver, deliver)
+    for mail_id in "a1", "a2", "b1":
+        kit.actor.mail(mail_id)
+    for seconds, count in (0, 2), (4, 3), (15, 4), (15, 5):
+        kit.advance(seconds)
+        seen = [call.args[0].get_header("Idempotency-key") for call in client.open.call_args_list]
+        assert seen == ["a1", "b1", "a2", "a2", "b1"][:count], (count, seen)
+"""
+SHOP_WITH_ASYNCIO = """
+import asyncio
+
+async def main():
+    async with holdfast.aio.Manager() as m:
+        print(await add_milk(m, "evt_82"), await add_milk(m, "evt_82"), await m.actor(Till, 1).sell("tea"))
+asyncio.run(main())
 """
 WITH_ASYNCIO = '''
 import asyncio, holdfast
@@ -204,18 +233,20 @@ class PrivateHostTest(unittest.TestCase):
 
     def test_the_programs_of_the_guide(self) -> None:
         program, expected = examples_of("python-actors.md")
-        self.assertEqual(4, len(expected))
+        self.assertEqual(5, len(expected))
         program = re.sub(r'from shop import .*|(?<=Manager\()"[^"]*"', "", program)  # one file, and a private host
-        self.assert_prints(expected, program + "test_an_abandoned_cart_gives_its_stock_back()")
+        program += GUIDE.read_text(encoding="utf-8").split("```py\n")[1].split("```")[0] + SHOP_WITH_ASYNCIO
+        self.assert_prints([*expected, "1 1 5"], program + "test_an_abandoned_cart_gives_its_stock_back()")
 
     def test_the_order_of_the_guide_to_requests_and_tasks(self) -> None:
         program, expected = examples_of("requests-and-tasks.md")
         self.assertEqual(2, len(expected))
-        self.assert_prints([*expected, "cancelled True", "confirmed False"], program + ORDERS_ON_A_HOST)
+        self.assert_prints([*expected, "cancelled True", "confirmed False"],
+                           program + ORDERS_ON_A_HOST + THROTTLED_MAIL)
 
     def test_the_programs_of_the_reference(self) -> None:
         program, expected = examples_of("reference/python-actors.md")
-        self.assertEqual(2, len(expected))
+        self.assertEqual(1, len(expected))
         self.assert_prints(expected, program)
 
     def test_the_programs_of_the_guides_to_states_and_searches(self) -> None:

@@ -179,7 +179,10 @@ class TypesTest(unittest.TestCase):
                    sources=[os.path.join(PACKAGES, "holdfast"), ROOT / "examples/python-client/seats.py"])
 
     def test_with_the_plugin_asyncio_awaits_each_call_of_an_actor(self):
-        self.check(AWAITED, settings="plugins = %s" % os.path.join(PACKAGES, "holdfast", "mypy_plugin.py"))
+        guide = ROOT / "docs" / "python-actors.md"
+        code, plugin = re.search(r'(?s)```py\n(.*?)```.*plugins = \["(.*?)"', guide.read_text("utf-8")).groups()
+        self.check(AWAITED, programs_of(guide)[0] + code,
+                   settings="plugins = %s.py" % os.path.join(PACKAGES, *plugin.split(".")))
 
 
 if __name__ == "__main__":

@@ -87,8 +87,83 @@ class ActorsPageTest {
         }
 
         @Test
+        void aFactoryReplacesTheSharedDependency() {
+          assertEquals(3, ActorKit.<Till>of(TillActor.class, "1").actor().sell("tea").result());
+          %s
+          Vertx vertx = Vertx.vertx();
+          try {
+            vertx.deployVerticle(actors).await();
+            assertEquals(5, SharedObjects.connect(vertx).await().actor(Till.class, "1").sell("tea").await());
+          } finally {
+            vertx.close().await();
+          }
+        }
+
+        @Test
         void thePlainClassIsDurable() {
           assertTrue(ObjectType.ofPlainClass("employee", Employee.class, Set.of()).canLast());
+        }
+
+        %s
+      }
+      """;
+  private static final String MAIL_IMPORTS = "import java.net.URI; import java.net.http.*; import java.time.*;";
+  private static final String RATES_TEST = """
+      class RatesTest {
+        @SharedType("sender")
+        public interface Sender {
+          Future<Void> mail(String tenant, String id);
+        }
+
+        @Strict
+        public static class SenderActor extends Actor<SenderActor.State> implements Sender {
+          public record State(long unused) {}
+
+          @Override
+          protected State initial() {
+            return new State(0);
+          }
+
+          @Override
+          public Future<Void> mail(String tenant, String id) {
+            task(Mail.class, Mail::deliver, tenant, id, "hello").attempts(1);
+            return Future.succeededFuture();
+          }
+        }
+
+        private final Vertx vertx = Vertx.vertx();
+
+        @org.junit.jupiter.api.AfterEach
+        void close() {
+          vertx.close().await();
+        }
+
+        @Test
+        void eachTenantKeepsItsRateAndWaitsWhenThrottled() {
+          List<String> seen = new java.util.concurrent.CopyOnWriteArrayList<>();
+          int port = vertx.createHttpServer().requestHandler(request -> request.end().onSuccess(read -> {
+            seen.add(request.getHeader("Idempotency-Key"));
+            request.response().setStatusCode(seen.size() == 2 || seen.size() == 3 ? 429 : 200)
+                .putHeader("Retry-After", seen.size() == 2 ? "20" : "Fri, 31 Dec 1999 23:59:59 GMT").end();
+          })).listen(0, "127.0.0.1").await().actualPort();
+          Mail mail = new HttpMail(HttpClient.newHttpClient(), URI.create("http://127.0.0.1:" + port));
+          var kit = ActorKit.of(Actors.of(SenderActor.class).withTasks(Mail.class, mail), Sender.class, "1");
+          List.of("a1", "a2", "b1").forEach(id -> kit.actor().mail(id.substring(0, 1), id));
+          assertEquals(List.of("a1", "b1"), seen);
+          kit.advance(Duration.ofSeconds(4));
+          assertEquals(3, seen.size());
+          kit.advance(Duration.ofSeconds(15));
+          assertEquals(4, seen.size());
+          kit.advance(Duration.ofSeconds(15));
+          assertEquals(List.of("a1", "b1", "a2", "a2", "b1"), seen);
+          assertEquals(List.of(), kit.failed());
+        }
+
+        @Test
+        void eachCustomerIsAdmittedFiveTimes() {
+          SharedObjects objects = SharedObjects.connect(vertx).await();
+          assertEquals(5, IntStream.range(0, 6).filter(call -> admit(objects, "ann").await()).count());
+          assertTrue(admit(objects, "bob").await());
         }
 
         %s
@@ -113,18 +188,20 @@ class ActorsPageTest {
 
     Map<String, String> code = new HashMap<>();
     for (String text : List.of("class Employee", "interface SharedGate", "class GateObject", "package shop",
-        "class Buy", "ActorKit<Room>", "void refused", "isPopular", "deployVerticle", "TypeKit")) {
+        "class Buy", "ActorKit<Room>", "void refused", "isPopular", "deployVerticle", "TypeKit", "interface Till",
+        "class TillActor", "Actors actors")) {
       code.put(text, block(text));
     }
     assertThat(code.values()).as("the rest").containsExactlyInAnyOrderElementsOf(left);
-    for (String type : List.of("class Employee", "interface SharedGate", "class GateObject")) {
+    for (String type : List.of("class Employee", "interface SharedGate", "class GateObject", "interface Till",
+        "class TillActor")) {
       ShopExample.compile(classes, type.split(" ")[1], code.get(type));
     }
     SourceCode.compile(classes, "shop.Buy", code.get("package shop") + code.get("class Buy"));
     ShopExample.compile(classes, "PageTest", PAGE_TEST.formatted(code.get("void refused"), code.get("isPopular"),
-        code.get("deployVerticle"), code.get("ActorKit<Room>"), code.get("TypeKit")));
+        code.get("deployVerticle"), code.get("ActorKit<Room>"), code.get("Actors actors"), code.get("TypeKit")));
 
-    assertTestsPass(10, "shop.CartTest", "shop.PageTest");
+    assertTestsPass(11, "shop.CartTest", "shop.PageTest");
   }
 
   @Test
@@ -133,9 +210,14 @@ class ActorsPageTest {
     for (Path source : TicketsExample.sources()) {
       example.append(Files.readString(source));
     }
-    assertThat(ShopExample.blocks("docs/requests-and-tasks.md")).hasSize(4).allMatch(example.toString()::contains);
+    List<String> blocks = ShopExample.blocks("docs/requests-and-tasks.md");
+    assertThat(blocks).hasSize(7);
+    assertThat(blocks.subList(0, 4)).allMatch(example.toString()::contains);
     TicketsExample.compile(classes);
-    assertTestsPass(5, "tickets.OrderTest");
+    ShopExample.compile(classes, "Mail", blocks.get(4));
+    ShopExample.compile(classes, "HttpMail", MAIL_IMPORTS + blocks.get(5));
+    ShopExample.compile(classes, "RatesTest", MAIL_IMPORTS + RATES_TEST.formatted(blocks.get(6)));
+    assertTestsPass(7, "tickets.OrderTest", "shop.RatesTest");
   }
 
   private void assertTestsPass(int count, String... names) throws Exception {
