@@ -73,6 +73,14 @@ class KitRatesTest(DeployingCase):
                 self.assertEqual((2_000, 2_000), (self.ends().count("sent"), len(provider.accepted["a"])))
                 self.assertLessEqual(provider.requests, most_requests)
 
+    def test_low_and_high_rates_are_kept(self) -> None:
+        for rate in 1, 52, 53, 100, 300:  # from 53 on, the slack is longer than the gap between two slots
+            with self.subTest(rate):
+                provider = self.begin("rate=%d" % rate, limit=rate)
+                self.kit.actor.post(2 * rate)
+                self.kit.advance(3)
+                self.assertEqual((2 * rate, 2 * rate), (provider.requests, self.ends().count("sent")))
+
     def test_a_busy_key_delays_no_other_however_the_key_is_passed(self) -> None:
         for options in "rate=1, key='tenant'", "key='tenant'":
             provider = self.begin(options + ", at_once=1, timeout=0.1", limit=1)

@@ -65,7 +65,8 @@ class _Pace:
         return self.rate.throttled_ms <= min(self.refused_for_ms or 0, now_ms - letter.since_ms)
 
     def is_idle(self, now_ms: int) -> bool:
-        return not self.line and now_ms > self.due_ms() + (REMEMBERS_SPEED_MS if self._step else 0)
+        rested_ms = max(self.due_ms(), self._next_ms + SLACK * self.rate.per_ms)  # a new pace has all of its slack
+        return not self.line and now_ms > rested_ms + (REMEMBERS_SPEED_MS if self._step else 0)
 
 
 class KitRates:
