@@ -76,6 +76,12 @@ public interface Journal {
    */
   long newNumber();
 
+  /** Returns the next fencing token. It is greater than all tokens before, and less than 2^53. */
+  @ApiStatus.Internal
+  default long newToken() {
+    return newNumber();
+  }
+
   /** From now on {@link #newNumber} gives only greater numbers. The next record stores that. */
   @ApiStatus.Internal
   default void skipNumbers(long upTo) {

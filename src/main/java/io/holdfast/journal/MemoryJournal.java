@@ -10,13 +10,15 @@ import org.jetbrains.annotations.ApiStatus;
 /** A journal that stores nothing. Every record completes at once, and nothing survives the process. */
 public final class MemoryJournal implements Journal {
   private final AtomicLong numbers;
+  private final AtomicLong tokens = new AtomicLong();
+  private final LongSupplier wallClock;
   private final Optional<Scratch> scratch;
 
   public MemoryJournal() {
     this(System::currentTimeMillis);
   }
 
-  /** @param wallClock milliseconds since 1970; read once */
+  /** @param wallClock milliseconds since 1970 */
   public MemoryJournal(LongSupplier wallClock) {
     this(wallClock, Optional.empty());
   }
@@ -24,6 +26,7 @@ public final class MemoryJournal implements Journal {
   /** For a tool that restores the objects of another journal. */
   @ApiStatus.Internal
   public MemoryJournal(LongSupplier wallClock, Optional<Scratch> scratch) {
+    this.wallClock = wallClock;
     this.scratch = scratch;
     numbers = new AtomicLong(firstNumber(wallClock.getAsLong()));
   }
@@ -46,6 +49,17 @@ public final class MemoryJournal implements Journal {
   @Override
   public long newNumber() {
     return numbers.incrementAndGet();
+  }
+
+  /**
+   * Tokens keep up with the clock, because a lock may be lost and re-created on another host while the objects that it
+   * guards remember its tokens. Incarnations do not, or two hosts would issue the same ones in the same millisecond.
+   */
+  @ApiStatus.Internal
+  @Override
+  public long newToken() {
+    long least = Math.max(newNumber(), firstNumber(wallClock.getAsLong()));
+    return tokens.accumulateAndGet(least, (latest, bound) -> Math.max(latest + 1, bound));
   }
 
   @Override

@@ -418,7 +418,7 @@ public final class ObjectVerticle implements HostPart, ObjectEnvironment, Clock 
 
   @Override
   public long newToken() {
-    return shared.journal().newNumber();
+    return shared.journal().newToken();
   }
 
   @Override

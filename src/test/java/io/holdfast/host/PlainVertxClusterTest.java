@@ -67,6 +67,25 @@ class PlainVertxClusterTest {
   }
 
   @Test
+  void aLockThatIsRecreatedOnAnOlderNodeStillGuardsWrites() {
+    Vertx older = nodes.add();
+    await(share(older, "ann"), "a host");
+    SharedObjects first = await(SharedObjects.connect(older), "a client");
+    assertThat(await(first.counter("sales").add(1), "a call")).isEqualTo(1);
+    Vertx younger = nodes.add();
+    await(share(younger, "bob"), "a host");
+    assertThat(guardedSale(await(SharedObjects.connect(younger), "a client"))).isEqualTo(2);
+
+    await(younger.close(), "the end of the lock's node");
+    assertThat(guardedSale(first)).isEqualTo(3);
+  }
+
+  private static long guardedSale(SharedObjects objects) {
+    long token = await(objects.lock("till").lease(), "the lock").token();
+    return await(objects.guarded(objects.counter("sales"), "till", token).add(1), "a guarded call");
+  }
+
+  @Test
   void aNodeSaysWhatItWaitsForAndALateHostLeavesTheLeaderAlone() {
     try (LogLines log = new LogLines(Host.class)) {
       Vertx oldest = nodes.add();
