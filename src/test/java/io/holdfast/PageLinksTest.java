@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -29,6 +31,8 @@ class PageLinksTest {
   private static final Pattern NAMED_PAGE =
       Pattern.compile("(?:'([^'\\n]+)' in )?\\b(docs/[a-z/-]+\\.md)(?:, ['\"]([A-Z][^'\"\\n]+)['\"])?");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");
+
+  private final Map<Path, Set<String>> knownAnchors = new HashMap<>();
 
   private static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("CHANGELOG.md")));
@@ -50,8 +54,11 @@ class PageLinksTest {
   }
 
   /** The anchors that a page gets from its headings, as GitHub makes them. */
-  private static Set<String> anchors(Path page) throws IOException {
-    Set<String> anchors = new HashSet<>();
+  private Set<String> anchors(Path page) throws IOException {
+    Set<String> anchors = knownAnchors.computeIfAbsent(page, first -> new HashSet<>());
+    if (!anchors.isEmpty()) {
+      return anchors;
+    }
     HEADING.matcher(withoutPrograms(page)).results().forEach(heading -> {
       String anchor = heading.group(1).replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1").strip().toLowerCase(Locale.ROOT)
           .replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
@@ -62,7 +69,7 @@ class PageLinksTest {
     return anchors;
   }
 
-  private static boolean leadsSomewhere(Path page, String link) throws IOException {
+  private boolean leadsSomewhere(Path page, String link) throws IOException {
     int anchor = link.indexOf('#');
     Path target = anchor == 0 ? page : page.resolveSibling(anchor < 0 ? link : link.substring(0, anchor)).normalize();
     return Files.exists(target)
