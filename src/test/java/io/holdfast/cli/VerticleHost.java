@@ -56,7 +56,7 @@ public final class VerticleHost {
   /** The config of a single host with all listeners, whose data is in a new directory below that one. */
   static JsonObject config(Path directory) throws IOException {
     return JsonObject.of("data", Files.createTempDirectory(directory, "data").toString(),
-        "authkeyFile", Files.writeString(directory.resolve("key"), "a key of all clients").toString(),
+        "authkeyFile", writeOnce(directory.resolve("key"), "a key of all clients"),
         "bridge", ClusterOfHosts.freeAddress(), "python", ClusterOfHosts.freeAddress(),
         "http", JsonObject.of("address", ClusterOfHosts.freeAddress()));
   }
@@ -64,6 +64,11 @@ public final class VerticleHost {
   /** The same for one of so many hosts that begin a cluster. */
   static JsonObject config(Path directory, int expect) throws IOException {
     return config(directory).put("cluster", JsonObject.of("address", ClusterOfHosts.freeAddress(), "expect", expect,
-        "secretFile", Files.writeString(directory.resolve("secret"), "a secret that all hosts have").toString()));
+        "secretFile", writeOnce(directory.resolve("secret"), "a secret that all hosts have")));
+  }
+
+  /** Writing again would empty the file for a moment, while another host may be reading it. */
+  private static String writeOnce(Path file, String text) throws IOException {
+    return (Files.exists(file) ? file : Files.writeString(file, text)).toString();
   }
 }
