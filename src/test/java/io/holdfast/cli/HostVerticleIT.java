@@ -15,6 +15,7 @@ import io.holdfast.host.HostOperations.ClusterHost;
 import io.holdfast.kit.Closing;
 import io.holdfast.kit.CommandRun;
 import io.holdfast.kit.CommandRun.Ended;
+import io.holdfast.kit.LogLines;
 import io.holdfast.kit.ReleaseTest;
 import io.holdfast.kit.StartsCluster;
 import io.vertx.core.Future;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts that are verticles, in clusters and in processes of their own. */
 @ReleaseTest
-@StartsCluster(electionTimeoutMs = 3_000) // so an election cannot pass for a hand-over
+@StartsCluster(electionTimeoutMs = 3_000) // so the leader changes only when a test asks for it
 @Tag("lane:guides") @Tag("host/network") @Tag("server")
 class HostVerticleIT {
   @Closing
@@ -148,8 +149,12 @@ class HostVerticleIT {
       run(leader, "cluster move " + addressOf(leader));
     }
     until("the host leads", () -> leadersAt(survivor).contains(addressOf(leader)));
-    await(stop.get());
-    assertThat(leadersAt(survivor)).hasSize(1).doesNotContain(addressOf(leader));
+    try (LogLines log = new LogLines("io.holdfast.host.cluster").withInfo()) {
+      await(stop.get());
+      assertThat(log.messages()).anyMatch(line -> line.contains("has handed the objects of the cluster over"));
+    }
+    // The successor announces itself once it has restored the objects, and the stop does not wait for that.
+    until("another host leads", () -> leadersAt(survivor).stream().anyMatch(at -> !at.equals(addressOf(leader))));
   }
 
   private static List<String> leadersAt(Host host) {

@@ -192,8 +192,7 @@ final class Succession {
     better.ifPresent(voter -> handOver(leadership.beginHandOver(), voter).onComplete(done -> clock.run(() -> {
       if (done.succeeded()) {
         logger.warn("this host has handed {} over to host {}, which has classes that this one lacks",
-            leadership.partition() == 0 ? "the objects of the cluster" : "partition " + leadership.partition(),
-            VoterIds.hostOf(voter));
+            whatIsLed(), VoterIds.hostOf(voter));
       } else {
         yieldAgainMs = clock.nowMs() + YIELD_AGAIN_MS;
         remind();
@@ -210,7 +209,9 @@ final class Succession {
 
   /** Hands the objects over to that voter. Fails if this node keeps them. */
   Future<Void> handOver(String voter) {
-    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter);
+    return handOver(leadership.serving() == null ? null : leadership.beginHandOver(), voter)
+        .onSuccess(elected -> logger.info("this host has handed {} over to host {}", whatIsLed(),
+            VoterIds.hostOf(voter)));
   }
 
   private Future<Void> handOver(Term term, String voter) {
@@ -219,6 +220,10 @@ final class Succession {
     }
     return Future.succeededFuture().compose(begun -> voters.handOver(voter))
         .onFailure(e -> clock.run(() -> serve(term)));
+  }
+
+  private String whatIsLed() {
+    return leadership.partition() == 0 ? "the objects of the cluster" : "partition " + leadership.partition();
   }
 
   // ---------------------------------------------------------------- another node leads
