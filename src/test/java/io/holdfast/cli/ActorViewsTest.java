@@ -117,7 +117,7 @@ class ActorViewsTest {
     Actors buyers = Actors.of(BuyerActor.class, () -> new BuyerActor(steps));
     await(host.vertx().deployVerticle(tasks(buyers, BrokenBank.class.getName() + ":3")));
     await(objects.actor(Buyer.class, "1").run());
-    assertThat(topWith("  1         1")).anyMatch(line -> line.matches("bank +buyer +0 +0 +1 +1")).last().asString()
+    assertThat(topWith("  1         1")).anyMatch(line -> line.matches("bank +buyer +0 +0 +1 +1 +0")).last().asString()
         .contains("Attempt 1 of 10 of the task bank.ring of 'buyer/1' has failed").doesNotContain("\u001b");
   }
 
