@@ -177,7 +177,7 @@ public final class Host implements Shareable {
             this::hasEntrances, clock));
     heap = HeapGuard.ofThisHeap(HEAP_PERCENT, platform.usedHeap(), clock::nowMs, this::collectGarbage);
     frameMemory = new FrameMemory(heap, clock);
-    ledgers = new Ledgers(directory, clock, options.getMaxSessions());
+    ledgers = new Ledgers(directory, clock, options.getMaxSessions(), options.getListening());
     sessions = new Connections(ledgers, directory, clock, platform::newId, platform::newSecret,
         options.getLongestLeaseMs());
     metrics = new Metrics(clock);

@@ -55,6 +55,7 @@ public final class HostOptions {
   private Supplier<Future<List<String>>> reload = () -> Future.failedFuture(new BadArguments(
       "this host runs in a program and has no settings to read again; the program can call Host.setLimits"));
   private Optional<Boolean> checksUsers = Optional.empty();
+  private Future<?> listening = Future.succeededFuture();
   private int maxObjects = DEFAULT_MAX_OBJECTS;
   private int maxSessions = DEFAULT_MAX_SESSIONS;
   private long longestLeaseMs = DEFAULT_LONGEST_LEASE_MS;
@@ -78,6 +79,7 @@ public final class HostOptions {
     hasChosenJournal = other.hasChosenJournal;
     limits = new ObjectLimits(other.limits);
     quotas = other.quotas;
+    listening = other.listening;
     reload = other.reload;
     checksUsers = other.checksUsers;
     maxObjects = other.maxObjects;
@@ -194,6 +196,17 @@ public final class HostOptions {
   /** Sets what {@link HostOperations#reload} does; by default it is refused. */
   public HostOptions setReload(Supplier<Future<List<String>>> reload) {
     this.reload = reload;
+    return this;
+  }
+
+  Future<?> getListening() {
+    return listening;
+  }
+
+  /** Delays the leases of sessions until this completes, because clients cannot reconnect before. */
+  @ApiStatus.Internal
+  public HostOptions setListening(Future<?> listening) {
+    this.listening = listening;
     return this;
   }
 

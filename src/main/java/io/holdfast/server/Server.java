@@ -3,6 +3,7 @@ package io.holdfast.server;
 import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.host.ClientHost;
 import io.holdfast.host.Host;
+import io.holdfast.host.HostOptions;
 import io.holdfast.host.Platform;
 import io.holdfast.host.VerticleHosts;
 import io.holdfast.host.network.CoreThread;
@@ -152,7 +153,8 @@ public final class Server {
 
   private Future<?> startHost(Platform platform) {
     setup.cluster().ifPresent(ClusterSettings::warn);
-    Future<Host> starting = Host.start(vertx, setup.hostOptions(settings).setReload(this::reload), this::own, platform)
+    HostOptions options = setup.hostOptions(settings).setReload(this::reload).setListening(started.future());
+    Future<Host> starting = Host.start(vertx, options, this::own, platform)
         .recover(failure -> Future.failedFuture(failure instanceof BadJournal bad ? setup.problem(bad) : failure))
         .onFailure(begun::tryFail);
     setup.cluster().ifPresent(joined -> vertx.setTimer(HostSetup.TELL_AFTER_MS,

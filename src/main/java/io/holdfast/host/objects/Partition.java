@@ -163,7 +163,7 @@ public final class Partition implements Replica {
 
   // ---------------------------------------------------------------- it leads
 
-  /** Objects may be called from now on, and the leases of sessions start to run. */
+  /** Objects may be called from now on, and clients may resume their sessions. */
   @Override
   public synchronized void own() {
     long beganMs = services.time().nowMs();
@@ -183,6 +183,7 @@ public final class Partition implements Replica {
       actors.schemas().lead(services.journal().current(), schemas);
     }
     actors.own(index, services, state.actors());
+    ledgers.serve(ledger);
     objects.serve();
     ledger.restoring(objects.wakeAll());
     events.elected(services.time().nowMs() - beganMs);

@@ -128,10 +128,6 @@ public final class Ledger implements SessionLedger {
     return partition;
   }
 
-  long ageMs() {
-    return clock.nowMs() - beganMs;
-  }
-
   /** What its log says of sessions. */
   public SessionRegistry registry() {
     return registry;

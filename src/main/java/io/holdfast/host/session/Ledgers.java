@@ -54,6 +54,7 @@ public final class Ledgers {
   private final Scheduler clock;
   private final Ledger.Node node = new OfNode();
   private final Ledger own;
+  private final Future<?> listening;
   private final Map<Integer, Ledger> led = new ConcurrentHashMap<>(); // by partition
   /** What clients were called whose sessions have ended: a queue still says who took its last item. */
   private final Map<String, String> endedNames = Collections.synchronizedMap(new LruMap<>(ENDED_NAMES));
@@ -67,7 +68,9 @@ public final class Ledgers {
     Future<A> answer(Leases leases, String from, M message);
   }
 
-  public Ledgers(Messenger messenger, Scheduler clock, int maxSessions) {
+  /** @param listening completes when clients can connect to this node */
+  public Ledgers(Messenger messenger, Scheduler clock, int maxSessions, Future<?> listening) {
+    this.listening = listening;
     this.messenger = messenger;
     this.clock = clock;
     this.maxSessions = maxSessions;
@@ -134,17 +137,21 @@ public final class Ledgers {
     return new Ledger(partition, node, messenger, clock);
   }
 
-  /** That term begins. */
+  /** That term begins. Objects may use the ledger, but clients must wait for {@link #serve}. */
   public void lead(Ledger ledger, SessionRegistry ofLog, Journal ofTerm) {
     ledger.open(ofLog, ofTerm);
     Ledger before = led.put(ledger.partition(), ledger);
     assert before == null : clock.defect("the ledger of the last term was not discarded");
+  }
+
+  /** The objects of that term are restored. Leases start only now, because no client could resume earlier. */
+  public void serve(Ledger ledger) {
     clock.run(() -> {
       if (ledger.partition() > 0) {
         ledger.askAbout(any -> true);
       } else {
         leases = leases.future().isComplete() ? Promise.promise() : leases;
-        leases.complete(new Leases(ledger, messenger, clock, this::maxSessions));
+        leases.complete(new Leases(ledger, messenger, clock, this::maxSessions, listening));
       }
     });
   }
@@ -154,7 +161,10 @@ public final class Ledgers {
     ledger.discard();
     if (led.remove(ledger.partition(), ledger) && ledger.partition() == 0) {
       clock.run(() -> {
-        leases.future().result().stopTimers();
+        if (leases.future().succeeded()) { // else the term has failed while it restored its objects
+          leases.future().result().stopTimers();
+        }
+        leases.tryFail(NodeLink.ELSEWHERE);
         leases = Promise.promise();
         leases.fail(NodeLink.ELSEWHERE);
       });

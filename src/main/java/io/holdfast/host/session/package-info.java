@@ -29,8 +29,8 @@
  * <h2>A session through a failover</h2>
  *
  * <ol>
- *   <li>The next leader makes a new ledger from its registry, and starts the timers of all leases. A session without a
- *       lease gets 10 s.
+ *   <li>The next leader makes a new ledger from its registry. When it has restored the objects, it starts the timers
+ *       of all leases. A session without a lease gets 10 s.
  *   <li>Each node names the sessions that its clients use, which stops the timers of their leases.
  *   <li>If a client's own host is silent or reaches no leader, the client's {@code Lookout} asks the other hosts, and
  *       may resume the session at one of them. Attempts that the client has given up can still arrive, in any order.

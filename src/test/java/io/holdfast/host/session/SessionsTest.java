@@ -40,7 +40,7 @@ class SessionsTest {
   private final AtomicInteger made = new AtomicInteger();
   private final List<JournalRecord> stored = new ArrayList<>();
   private final Messenger messenger = new LoneDirectory("node", () -> true, core);
-  private final Ledgers ledgers = new Ledgers(messenger, core, 3);
+  private final Ledgers ledgers = new Ledgers(messenger, core, 3, Future.succeededFuture());
   private final Connections sessions = new Connections(ledgers, messenger, core, () -> "s" + made.incrementAndGet(),
       () -> new byte[] {1, 2, (byte) made.get()}, 60_000);
   private final Ledger durable = ledgers.make(0);
@@ -56,6 +56,7 @@ class SessionsTest {
       }
       return method.equals("append") ? write : false;
     }));
+    ledgers.serve(durable);
   }
 
   /** Runs its tasks when the test lets time pass. */
