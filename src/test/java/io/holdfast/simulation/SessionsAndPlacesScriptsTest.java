@@ -317,7 +317,8 @@ class SessionsAndPlacesScriptsTest {
       at.core.execute(() -> reads.forEach(at.host().router()::call));
       assertThat(cluster.world.failureOf(reads.get(100_000).answer())).isInstanceOf(Unavailable.class)
           .hasMessageContaining("100000 calls of this node wait");
-      assertThat(reads.stream().filter(PromisedCall::isAnswered).count()).isEqualTo(1);
+      // The host's periodic exchange of schemas may be waiting too, and counts towards the limit.
+      assertThat(reads.stream().limit(99_999).filter(PromisedCall::isAnswered).count()).isZero();
     });
   }
 
