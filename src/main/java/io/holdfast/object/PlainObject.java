@@ -10,6 +10,8 @@ import io.holdfast.model.StateModel;
 import io.holdfast.model.plain.PlainMethod;
 import io.holdfast.system.OwnThreads;
 import io.vertx.core.Future;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   final Object instance;
   boolean onWorker; // its class or its deployment says so
+  private final Map<PlainMethod, MethodThread> chosen = new IdentityHashMap<>(2);
   private MethodThreads threads; // null until a method has needed one
 
   PlainObject(Object instance) {
@@ -45,22 +48,52 @@ abstract class PlainObject<F> extends UserObject<F> {
   private Object perform(OperationModel operation, Arguments arguments, Call call) throws Throwable {
     ObjectEnvironment host = turn().live().host;
     PlainMethod method = operation.plain();
-    if (!onWorker && !method.blocking().isKnown() && host.codeContext() != null) {
+    MethodThread thread = threadOf(method, host);
+    if (thread == null) {
       return OwnThreads.HOST.run(host.codeContext(), method.blocking()::blocks)
           .compose(known -> performLater(operation, arguments, call));
     }
-    boolean blocks = !onWorker && (method.blocking().blocks() || method.isInterruptible());
-    // A durable state is read after each call, which must not happen while another call is half done.
-    boolean hasThread = (blocks || onWorker && !method.isOfSimpleClass() && method.blocking().isSynchronizer())
-        && !(instance instanceof StateForm) && host.codeContext() != null;
-    onWorker |= blocks && !hasThread && !method.isOfSimpleClass();
-    if (!onWorker && !hasThread) {
-      Object result = operation.run(instance, arguments);
-      return result instanceof Future<?> later ? afterCallbacks(later) : result;
+    return switch (thread) {
+      case EVENT_LOOP -> {
+        Object result = operation.run(instance, arguments);
+        yield result instanceof Future<?> later ? afterCallbacks(later) : result;
+      }
+      case WORKER -> resultOf(operation, host.runOnWorker(inContext(step(operation, arguments))));
+      case OWN -> resultOf(operation, ownThreads().run(call, method, inContext(step(operation, arguments))));
+    };
+  }
+
+  /** Returns null if the choice needs the files of the class, which an event loop must not read. */
+  private MethodThread threadOf(PlainMethod method, ObjectEnvironment host) {
+    MethodThread thread = chosen.get(method);
+    if (thread != null) {
+      return thread;
     }
-    Callable<Object> step = step(operation, arguments);
+    boolean isInKit = host.codeContext() == null;
+    if (!onWorker && !isInKit && !method.blocking().isKnown()) {
+      return null;
+    }
+    // A durable state is read after each call, which must not happen while another call is half done.
+    thread = MethodThread.of(method, onWorker, !isInKit && !(instance instanceof StateForm));
+    if (thread == MethodThread.WORKER && !onWorker) { // the state moves there, and the other methods follow it
+      onWorker = true;
+      chosen.clear();
+    }
+    chosen.put(method, thread);
+    return thread;
+  }
+
+  private MethodThreads ownThreads() {
+    if (threads == null) {
+      threads = new MethodThreads(turn().live().host, turn().turns());
+    }
+    return threads;
+  }
+
+  /** Lets another thread run the step as the present operation. */
+  private Callable<Object> inContext(Callable<Object> step) {
     OperationContext context = operationContext();
-    Callable<Object> code = () -> {
+    return () -> {
       Runnable leave = context.enter();
       try {
         return step.call();
@@ -68,12 +101,11 @@ abstract class PlainObject<F> extends UserObject<F> {
         leave.run();
       }
     };
-    if (hasThread && threads == null) {
-      threads = new MethodThreads(host, turn().turns());
-    }
-    return (hasThread ? threads.run(call, method, code) : host.runOnWorker(code))
-        .compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
-            : Future.succeededFuture(result));
+  }
+
+  private Future<Object> resultOf(OperationModel operation, Future<Object> returned) {
+    return returned.compose(result -> result instanceof Future<?> later ? ranLater(operation, afterCallbacks(later))
+        : Future.succeededFuture(result));
   }
 
   private Future<Object> performLater(OperationModel operation, Arguments arguments, Call call) {
