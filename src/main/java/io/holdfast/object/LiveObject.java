@@ -12,6 +12,7 @@ import io.holdfast.overview.Loss;
 import io.holdfast.overview.Use;
 import io.holdfast.value.DictValue;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -85,7 +86,8 @@ final class LiveObject {
       stillSinceMs = nowMs;
     }
     return new UsedObject(name, type.name(), nowMs, object.holdings().limit(most).toList(),
-        (int) object.holdings().count(), parked.inOrder(), use, use == null ? 0 : nowMs - stillSinceMs);
+        (int) object.holdings().count(), parked.inOrder(), use, use == null ? 0 : nowMs - stillSinceMs,
+        object.threads() == null ? Optional.empty() : object.threads().stuck());
   }
 
   /** Changes the state as a fact says that every object can have. */

@@ -4,6 +4,8 @@ import io.holdfast.error.HoldfastException.Cancelled;
 import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.plain.PlainMethod;
+import io.holdfast.overview.Overview.Reason;
+import io.holdfast.overview.Overview.Stuck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.LinkedHashMap;
@@ -15,15 +17,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the blocking methods of one plain object, each call on a thread of its own. The worker pool of Vert.x would not
  * do: twenty callers of {@code take} would leave no thread for {@code put}.
  *
  * <p>A method keeps the object's turn until it returns, or until it waits for another caller. Then it gives up the
- * turn, as a thread gives up a monitor while it waits. Every method of this class runs on the object's context.
+ * turn, as a thread gives up a monitor while it waits, unless a field of its object {@linkplain
+ * PlainMethod#fieldThatNeedsTurn needs the turn}. Every method of this class runs on the object's context.
  */
 final class MethodThreads {
+  private static final Logger log = LoggerFactory.getLogger(MethodThreads.class);
   /** How many calls of one object may wait without the turn. */
   static final int MOST_WAITING = 1_000;
   /** The JVM tells nobody when a thread begins to wait, so its state is polled: often at first, and then rarely. */
@@ -31,24 +37,35 @@ final class MethodThreads {
   private static final int SLOW_POLL_MS = 50;
   /** A method that takes longer to react to an interrupt ignores it. */
   private static final int INTERRUPT_MS = 1_000;
+  /** A method that keeps its turn and waits for longer may be waiting for a call that is queued behind it. */
+  private static final int STUCK_MS = 2_000;
   private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
     Thread thread = new Thread(task, "holdfast-method");
     thread.setDaemon(true);
     return thread;
   });
 
+  private final String name;
+  private final Object instance;
   private final ObjectEnvironment host;
   private final TurnQueue turns;
   private final Map<Call, MethodRun> running = new LinkedHashMap<>();
+  private Optional<String> unsafeField; // null until the first call
+  private boolean hasWarned;
 
-  MethodThreads(ObjectEnvironment host, TurnQueue turns) {
+  MethodThreads(String name, Object instance, ObjectEnvironment host, TurnQueue turns) {
+    this.name = name;
+    this.instance = instance;
     this.host = host;
     this.turns = turns;
   }
 
   /** Runs the code of the call that has the turn. The call counts as running until {@link #finish}. */
   Future<Object> run(Call call, PlainMethod method, Callable<Object> code) {
-    MethodRun run = new MethodRun(call, method);
+    if (unsafeField == null) {
+      unsafeField = method.fieldThatNeedsTurn(instance);
+    }
+    MethodRun run = new MethodRun(call, method, host.clock().nowMs());
     Promise<Object> result = Promise.promise();
     List<MethodRun> leaving = running.values().stream().filter(MethodRun::isLeaving).toList();
     THREADS.execute(() -> {
@@ -64,7 +81,9 @@ final class MethodThreads {
       });
     });
     running.put(call, run);
-    call.onCancel(() -> run.interrupt(null)); // on any thread
+    if (unsafeField.isEmpty()) { // an interrupt would leave any other object half changed
+      call.onCancel(() -> run.interrupt(null)); // on any thread
+    }
     watch(run, 0);
     return result.future();
   }
@@ -75,6 +94,9 @@ final class MethodThreads {
         return;
       } else if (!run.waitsForCaller()) {
         watch(run, Math.min(polls + 1, QUICK_POLLS));
+      } else if (unsafeField.isPresent()) {
+        warnIfStuck();
+        watch(run, QUICK_POLLS);
       } else if (running.size() > MOST_WAITING) {
         run.interrupt(MOST_WAITING + " other calls wait at its object, the limit; try again later");
       } else {
@@ -87,6 +109,32 @@ final class MethodThreads {
         turns.drain();
       }
     });
+  }
+
+  private void warnIfStuck() {
+    if (!hasWarned) {
+      stuck().ifPresent(finding -> {
+        hasWarned = true;
+        log.warn("'{}': {}", name, finding.text());
+      });
+    }
+  }
+
+  boolean holdsTurn() {
+    return running.containsKey(turns.pending());
+  }
+
+  /** The finding, if calls are queued behind a method that waits and keeps its turn. */
+  Optional<Stuck> stuck() {
+    MethodRun run = running.get(turns.pending());
+    long sinceMs = run == null ? 0 : host.clock().nowMs() - run.beganMs;
+    if (sinceMs < STUCK_MS || !run.hasWaited() || turns.calls().findAny().isEmpty()) {
+      return Optional.empty();
+    }
+    return unsafeField.map(field -> new Stuck(Reason.SILENT_HOLDER, List.of(name), List.of(), "Its method "
+        + run.call.operation() + " waits, and other calls wait behind it. They run one at a time, because "
+        + field + " may not be safe for threads. If the method waits for one of them, make the class thread-safe, and "
+        + "give \"*\" as the method to expose.", sinceMs, (int) turns.calls().count()));
   }
 
   /** Whether the call repeats one that still runs. It then gets the same answer. */
@@ -124,6 +172,7 @@ final class MethodThreads {
   private static final class MethodRun {
     private final Call call;
     private final PlainMethod method;
+    private final long beganMs;
     private final CountDownLatch ended = new CountDownLatch(1);
     private boolean hasTurn = true;
     private Clock.Timer poll;
@@ -133,9 +182,10 @@ final class MethodThreads {
     private boolean hasWaited;
     private String reason;
 
-    MethodRun(Call call, PlainMethod method) {
+    MethodRun(Call call, PlainMethod method, long beganMs) {
       this.call = call;
       this.method = method;
+      this.beganMs = beganMs;
     }
 
     String session() {
@@ -154,6 +204,10 @@ final class MethodThreads {
         runsOn(null);
         ended.countDown();
       }
+    }
+
+    synchronized boolean hasWaited() {
+      return hasWaited;
     }
 
     synchronized boolean isLeaving() {

@@ -85,7 +85,8 @@ abstract class PlainObject<F> extends UserObject<F> {
 
   private MethodThreads ownThreads() {
     if (threads == null) {
-      threads = new MethodThreads(turn().live().host, turn().turns());
+      threads = new MethodThreads(turn().live().name, instance, turn().live().host, turn().turns());
+      tellsUse();
     }
     return threads;
   }
@@ -124,6 +125,11 @@ abstract class PlainObject<F> extends UserObject<F> {
   @Override
   MethodThreads threads() {
     return threads;
+  }
+
+  @Override
+  protected boolean isInUse() {
+    return threads != null && threads.holdsTurn();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.holdfast.model.Call;
 import io.holdfast.model.Caller;
 import io.holdfast.model.ClientId;
 import io.holdfast.overview.InUse;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.overview.Trace;
 import io.holdfast.overview.Use;
 import io.holdfast.overview.Who;
@@ -21,10 +22,11 @@ import org.jetbrains.annotations.ApiStatus;
  * @param waiters in the order in which they came
  * @param use null for most types
  * @param stillMs as in {@link InUse}
+ * @param stuck what the object itself has found
  */
 @ApiStatus.Internal
 public record UsedObject(String name, String type, long atMs, List<Holding> holdings, int held,
-    List<Waiter<?>> waiters, Use use, long stillMs) {
+    List<Waiter<?>> waiters, Use use, long stillMs, Optional<Stuck> stuck) {
 
   /** The same for people. */
   public InUse shown(SessionLedger sessions) {

@@ -176,9 +176,9 @@ public final class HostOverview {
     boolean blocked = looks.stream().anyMatch(Future::failed);
     String refused = blocked ? "an event loop has not moved for " + LONGEST_LAG_MS / 1000 + " s" : refusal.get();
     // an object may be found twice, when others leave during the look
-    Map<String, InUse> found = new LinkedHashMap<>();
+    Map<String, UsedObject> found = new LinkedHashMap<>();
     looks.stream().filter(Future::succeeded).flatMap(look -> look.result().stream())
-        .forEach(object -> found.put(object.name(), object.shown(ledger)));
+        .forEach(object -> found.put(object.name(), object));
     Runtime jvm = Runtime.getRuntime();
     String node = directory.nodeId();
     Overview.Node itself = new Overview.Node(node, cluster().map(ClusterControl::address).orElse(""),
@@ -186,9 +186,10 @@ public final class HostOverview {
         refused == null ? "" : refused);
     long nowMs = clock.nowMs();
     return new NodeView(itself, rates.calls(), rates.failures(), found.values().stream().map(object ->
-        history.withTrace(nowMs, object)).toList(), clients(), history.lately(nowMs), objects.quotas(),
+        history.withTrace(nowMs, object.shown(ledger))).toList(), clients(), history.lately(nowMs), objects.quotas(),
         actors.use(), actors.problems(), inUse.losses().lately(nowMs),
         Stream.of(largest.stuck().stream(), disk.get().problems().stream().map(text -> Stuck.ofDisk(itself, text)),
+            found.values().stream().flatMap(object -> object.stuck().stream()),
             actors.tables().stream().flatMap(ActorTable::oldExceptions),
             withoutUsers(itself), certificates.findings(itself)).flatMap(some -> some).toList(),
         actors.tables().stream().flatMap(ActorTable::waits).toList(), backups.get());

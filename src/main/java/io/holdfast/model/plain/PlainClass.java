@@ -155,7 +155,7 @@ public final class PlainClass {
         .filter(each -> !each.isBridge() && each.getName().equals(method.getName()));
   }
 
-  private static Stream<Class<?>> supertypes(Class<?> type) {
+  static Stream<Class<?>> supertypes(Class<?> type) {
     return Stream.concat(Stream.of(type), Stream.concat(Stream.ofNullable(type.getSuperclass()),
         Stream.of(type.getInterfaces())).flatMap(PlainClass::supertypes));
   }

@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -61,6 +62,14 @@ public record PlainMethod(MethodForm form, MethodHandle handle, ResultShape shap
     Class<?> owner = form.method().getDeclaringClass();
     return owner == Semaphore.class
         || BlockingQueue.class.isAssignableFrom(owner) && owner.getModule() == BlockingQueue.class.getModule();
+  }
+
+  /**
+   * Describes the field that makes the method keep its object's turn while it waits. Only a simple class has one: it
+   * may have been written for 0.6, which never began a call during another.
+   */
+  public Optional<String> fieldThatNeedsTurn(Object instance) {
+    return isOfSimpleClass ? SafeFields.firstUnsafe(instance) : Optional.empty();
   }
 
   private static Value arraysIn(Object[] arguments) {

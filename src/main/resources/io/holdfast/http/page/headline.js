@@ -30,6 +30,7 @@ function oneThing({ kind, objects, clients }, names) {
     case 'refuses_writes': return 'A host refuses writes';
     case 'stopped': return 'A part of the cluster is stopped';
     case 'actor_hangs': return `${what} hangs`;
+    case 'method_waits': return `Calls wait behind a method of ${what}`;
     case 'actors_wait': return 'Messages or reminders of actors wait';
     case 'actors_failed': return 'Messages or reminders of actors have failed';
     case 'old_exception': return 'Repeated calls get an exception from before the latest deployment';

@@ -6,6 +6,8 @@ export const FINDINGS = [
     reasons: ['perhaps_deadlock'], beginning: '' },
   { kind: 'actor_hangs', label: 'actor hangs', age: 'for', subject: '',
     reasons: ['silent_holder'], beginning: 'Its operation ' },
+  { kind: 'method_waits', label: 'method waits', age: 'for', subject: '',
+    reasons: ['silent_holder'], beginning: 'Its method ' },
   { kind: 'silent_holder', label: 'silent holder', age: 'for', subject: '',
     reasons: ['silent_holder'], beginning: '' },
   { kind: 'no_taker', label: 'no taker', age: 'for', subject: '',

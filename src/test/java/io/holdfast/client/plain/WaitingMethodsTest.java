@@ -11,9 +11,12 @@ import io.holdfast.client.SharedObjects;
 import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.kit.Await;
+import io.holdfast.kit.LogLines;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.JavaValues;
 import io.holdfast.model.plain.PlainClass;
+import io.holdfast.overview.Finding;
+import io.holdfast.overview.Overview.Stuck;
 import io.holdfast.value.Value;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -265,6 +268,45 @@ class WaitingMethodsTest extends WithHost {
         .hasMessageContaining("deadline");
     mover.bank.complete(null);
     assertThat(call(name, "balance")).isEqualTo(0L);
+  }
+
+  public static class CountingInbox {
+    private final BlockingQueue<String> items = new LinkedBlockingQueue<>();
+    private long puts;
+
+    public String take() throws InterruptedException {
+      return items.take();
+    }
+
+    public long put(String item) {
+      items.add(item);
+      return ++puts;
+    }
+  }
+
+  private List<Stuck> findingsOf(String name) {
+    return await(host().overview()).stuck().stream().filter(one -> one.objects().contains(name)).toList();
+  }
+
+  @Test
+  void callersBehindAMethodThatKeepsItsTurnAreReportedWithTheRemedy() {
+    CountingInbox inbox = new CountingInbox();
+    String name = share(inbox);
+    try (LogLines log = new LogLines("io.holdfast").quiet()) {
+      objects.call(name, "take");
+      Future<Value> put = objects.call(name, "put", "tea");
+      until("a finding", () -> !findingsOf(name).isEmpty());
+      Stuck stuck = findingsOf(name).get(0);
+      assertThat(Finding.of(stuck).label()).isEqualTo("method waits");
+      assertThat(stuck.waits()).isOne();
+      assertThat(stuck.text()).contains("take", "'puts'", "\"*\"");
+      until("a warning", () -> log.messages().stream().anyMatch(line -> line.contains(name)
+          && line.endsWith(stuck.text())));
+
+      inbox.items.add("from its own thread");
+      await(put);
+      assertThat(findingsOf(name)).isEmpty();
+    }
   }
 
   @Test
