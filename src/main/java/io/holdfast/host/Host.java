@@ -29,6 +29,7 @@ import io.holdfast.host.objects.QuotaExchange;
 import io.holdfast.host.objects.ReplayHeap;
 import io.holdfast.host.objects.Routes;
 import io.holdfast.host.objects.StandIns;
+import io.holdfast.host.objects.StandingObjects;
 import io.holdfast.host.routing.AuditLog;
 import io.holdfast.host.routing.CallingObject;
 import io.holdfast.host.routing.ClassService;
@@ -53,6 +54,7 @@ import io.holdfast.journal.format.PartitionLayout;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.Call;
 import io.holdfast.model.Names;
+import io.holdfast.model.StateForm;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
 import io.holdfast.object.Clock;
@@ -160,6 +162,7 @@ public final class Host implements Shareable {
   private final Partitions partitions;
   private final Closeable closeHook = done -> stop().onComplete(done);
   private Future<Void> stopped; // guarded by this; null until somebody stops the host
+  private final StandingObjects standing = new StandingObjects();
   private final MemoryRelief reliefs = new MemoryRelief();
   private final List<Supplier<Set<String>>> needs = new CopyOnWriteArrayList<>();
   private final Map<String, Integer> ports = new ConcurrentHashMap<>();
@@ -311,6 +314,7 @@ public final class Host implements Shareable {
     actors.schemas().look();
     actors.migrations().look();
     actors.pauses().poll();
+    standing.poll();
     certificates.poll();
     rates.measure(clock.nowMs());
     if (objects.size() * 100L > objects.maxObjects() * (long) FULL_PERCENT) {
@@ -449,6 +453,7 @@ public final class Host implements Shareable {
     if (directory instanceof ClusterDirectory cluster) {
       objects.serve(); // objects in memory; the owner has the others
       router.open();
+      cluster.whenOwning(standing::makeAgain);
       started = cluster.open();
     } else {
       started = journal.start(partitions.first()).onSuccess(read -> router.open());
@@ -643,10 +648,26 @@ public final class Host implements Shareable {
 
   /**
    * Runs a task now, and in a cluster again whenever this host begins to own the cluster's objects, or another host was
-   * lost with objects that lived in its memory. So the task can make objects that must always be there.
+   * lost with objects that lived in its memory. So the task can make objects that must always be there. A host runs
+   * all tasks that it was given.
    */
   public void whenOwning(Runnable task) {
-    directory.whenOwning(task);
+    if (directory.isAlone()) {
+      task.run();
+      return;
+    }
+    clock.run(() -> {
+      standing.add(task);
+      if (directory.decides()) {
+        StandingObjects.run(task);
+      }
+    });
+  }
+
+  /** What this host makes again after a loss. */
+  @ApiStatus.Internal
+  public StandingObjects standing() {
+    return standing;
   }
 
   /**
@@ -740,14 +761,23 @@ public final class Host implements Shareable {
    */
   public Host register(ObjectType type) {
     if (types.add(type)) {
-      partitions.typeHasCome(type);
+      partitions.loadDormant();
     }
     return this;
   }
 
-  /** Finds a named object or makes it, as {@link HostOperations#create} does. */
+  /**
+   * Finds a named object or makes it, as {@link HostOperations#create} does. At a voter whose leader lacks the class of
+   * a durable object, this waits for up to 30 s, and then fails with {@code Unavailable}.
+   */
   public Future<HostOperations.Created> create(String type, String name, DictValue options) {
     return service.create(type, Optional.of(name), options, null);
+  }
+
+  /** As {@link #create}, but does not wait for the leader to get the class. */
+  @ApiStatus.Internal
+  public Future<HostOperations.Created> tryCreate(String type, String name, DictValue options) {
+    return service.tryCreate(type, name, options);
   }
 
   /**
@@ -815,7 +845,12 @@ public final class Host implements Shareable {
     String typeName = simpleName.isEmpty() ? "plain" : Names.snakeCase(simpleName);
     ObjectType type = BuiltInTypes.withDistinctName(typeName,
         distinct -> ObjectType.ofInstance(distinct, instance, Set.of(exposed)));
-    return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory));
+    return ofVerticles.deploy(name, instance.getClass(), () -> service.deploy(name, type, factory).onSuccess(made -> {
+      if (instance instanceof StateForm) {
+        log.warn("'{}' is not stored, although its class implements StateForm: an instance that you deploy lives only "
+            + "in memory. To store it, register the class and call Host.create", name);
+      }
+    }));
   }
 
   /**

@@ -109,6 +109,11 @@ public final class StateModel {
     return new StateModel(type, recordOf(type), version.value(), false, Strictness.of(type));
   }
 
+  /** As {@link #of}, for an instance that lives in memory. Nothing of it is stored, so it needs no version. */
+  public static StateModel ofInstance(Class<?> type) {
+    return StateForm.class.isAssignableFrom(type) && !type.isAnnotationPresent(StateVersion.class) ? null : of(type);
+  }
+
   /**
    * Reads the state of an actor's class. Without {@link StateVersion} its version is 1.
    *

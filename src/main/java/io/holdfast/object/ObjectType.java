@@ -116,7 +116,7 @@ public final class ObjectType {
   }
 
   private static ObjectType ofPlain(Class<?> type, TypeModel model, Options options, boolean canBeMade) {
-    StateModel state = StateModel.of(type);
+    StateModel state = canBeMade ? StateModel.of(type) : StateModel.ofInstance(type);
     FactCodec facts = state == null ? new FactCodec(OpaqueInstance.OpaqueFact.class)
         : new FactCodec(DescribedInstance.StateFact.class, state);
     return new ObjectType(model, options, facts, state,

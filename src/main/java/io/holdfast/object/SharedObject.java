@@ -53,7 +53,7 @@ public abstract class SharedObject<F> {
 
   /** An instance of a plain class as a shared object; see {@link ObjectType#ofPlainClass}. */
   public static SharedObject<?> ofPlain(Object instance) {
-    return PlainObject.of(instance, StateModel.of(instance.getClass()));
+    return PlainObject.of(instance, StateModel.ofInstance(instance.getClass()));
   }
 
   /** Changes the state as the fact says. Never throws, never asks anything outside the state and the fact. */

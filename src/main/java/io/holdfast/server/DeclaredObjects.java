@@ -4,6 +4,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.host.Host;
 import io.holdfast.host.HostOperations;
 import io.holdfast.host.HostOperations.ClusterStatus;
+import io.holdfast.host.objects.StandingObjects;
 import io.holdfast.model.Arguments;
 import io.holdfast.model.CallTarget;
 import io.holdfast.model.Caller;
@@ -18,19 +19,23 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The objects that a host makes by itself: those of the settings {@code declare} and {@code deploy}, and its pool. */
 final class DeclaredObjects {
+  /** Not its name, which a declaration may have, too. */
+  private static final String POOL_ENTRY = "the pool " + SharedPool.WORKERS;
+
   private final Host host;
   private final Listeners listeners;
-  private final PostponedObjects postponed;
   private volatile Map<Declaration, Optional<ObjectType>> declared;
 
   DeclaredObjects(Host host, Listeners listeners, ServeInput input) {
     this.host = host;
     this.listeners = listeners;
-    postponed = new PostponedObjects(host.clock());
     declared = input.declared();
   }
 
@@ -40,6 +45,7 @@ final class DeclaredObjects {
 
   /** Makes what the settings declare after a reload. */
   Future<Void> update(ServeInput input) {
+    Set<String> before = namesIn(declared);
     Map<Declaration, Optional<ObjectType>> all = new LinkedHashMap<>(declared);
     all.values().removeIf(Optional::isEmpty); // only the deployed classes stay until a restart
     input.declared().forEach((declaration, deployed) -> {
@@ -47,13 +53,16 @@ final class DeclaredObjects {
         all.putIfAbsent(declaration, deployed);
       }
     });
-    return makeObjects(all).onSuccess(made -> declared = all);
+    return makeObjects(all).onSuccess(made -> declared = all).onComplete(done -> {
+      Set<String> names = namesIn(declared);
+      Stream.concat(before.stream(), namesIn(all).stream()).filter(name -> !names.contains(name))
+          .forEach(host.standing()::forget);
+    });
   }
 
-  /** What lived in the memory of a host of the cluster was lost with it. */
-  void makeAgain() {
-    makeObjects(declared).compose(made -> makePool()).onFailure(failure -> LogLevels.logger("Server")
-        .warn("could not make the declared objects again: {}", failure.getMessage()));
+  private static Set<String> namesIn(Map<Declaration, Optional<ObjectType>> objects) {
+    return objects.keySet().stream().filter(Declaration::isOneObject).map(Declaration::name)
+        .collect(Collectors.toSet());
   }
 
   /** Makes them one after another, so that an error names the first that fails. */
@@ -69,7 +78,11 @@ final class DeclaredObjects {
    * Workers attach to it. Where the name belongs to another object there are none. Most of its calls come from Python
    * and go to Python, so it lives where those connections do.
    */
-  Future<Void> makePool() {
+  Future<Void> keepPool() {
+    return host.standing().keep(POOL_ENTRY, this::makePool, true, why -> false);
+  }
+
+  private Future<Void> makePool() {
     Future<HostOperations.Created> made = listeners.pythonLoop()
         .map(loop -> host.createOn(loop, "pool", SharedPool.WORKERS, DictValue.of()))
         .orElseGet(() -> host.create("pool", SharedPool.WORKERS, DictValue.of()));
@@ -87,11 +100,14 @@ final class DeclaredObjects {
     if (!declaration.isOneObject()) {
       return Future.succeededFuture();
     }
-    Supplier<Future<Void>> create = () -> host.create(type, declaration.name(), declaration.options())
-        .onSuccess(made -> tellChangedOptions(declaration)).mapEmpty();
+    Supplier<Future<?>> create = () -> host.tryCreate(type, declaration.name(), declaration.options())
+        .onSuccess(made -> tellChangedOptions(declaration));
     int partition = host.layout().partitionOf(declaration.name());
-    return (partition == 0 ? create.get() : postponed.make(declaration.name(), host.clusterStatus()
-        .flatMap(ClusterStatus::partitioning).orElseThrow().partitions().get(partition).runs(), create))
+    boolean runs = partition == 0
+        || host.clusterStatus().flatMap(ClusterStatus::partitioning).orElseThrow().partitions().get(partition).runs();
+    // In a rolling deployment of a new class, the leader may be the last to get it.
+    return host.standing().keep(declaration.name(), create, runs, why -> StandingObjects.mayPass(why)
+        && (partition > 0 || type.equals(((HoldfastException) why).about())))
         .recover(failure -> Future.failedFuture(failure instanceof HoldfastException.Failed thrown
             ? declaration.refused("its constructor failed: " + thrown.type() + ": " + thrown.getMessage())
             : failure instanceof HoldfastException refused ? declaration.refused(refused.getMessage()).mayPassIf(

@@ -96,7 +96,7 @@ public final class Server {
         program::restored,
         () -> declared.makeAll(),
         () -> listeners.openForClients(),
-        () -> declared.makePool(),
+        () -> declared.keepPool(),
         this::keepUp);
     Future<?> done = Future.join(previous, turn).otherwiseEmpty();
     for (Supplier<Future<?>> step : steps) {
@@ -204,9 +204,6 @@ public final class Server {
       file.start(vertx, USERS_CHECK_MS);
       toClose.push(() -> new StopSteps().run(file::stop).done());
     });
-    if (host.repeatsCalls()) {
-      host.whenOwning(declared::makeAgain);
-    }
     return Future.succeededFuture();
   }
 

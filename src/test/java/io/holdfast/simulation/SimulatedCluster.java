@@ -121,6 +121,7 @@ final class SimulatedCluster {
     List<String> transcript = cluster.world.transcript();
     try {
       SimulationThread.run(cluster::logged, () -> {
+        cluster.world.enter();
         script.accept(cluster);
         cluster.world.until("the end", 0, () -> true); // throws what the last step has found
       });

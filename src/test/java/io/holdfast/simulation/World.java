@@ -15,6 +15,9 @@ final class World {
   /** More than any run has: hosts that keep each other busy would never let the time go on. */
   private static final int MOST_EVENTS = 3_000_000;
 
+  private static final int LONGEST_WORK_MS = 300;
+  private static final ThreadLocal<World> OF_THREAD = new ThreadLocal<>();
+
   private record Event(long atUs, long number, Runnable action) implements Comparable<Event> {
     @Override
     public int compareTo(Event other) {
@@ -37,6 +40,19 @@ final class World {
 
   World(long seed) {
     random = new Random(new SplittableRandom(seed).nextLong()); // neighbouring seeds would begin alike
+  }
+
+  /** Lets the users' classes on this real thread find the world. */
+  void enter() {
+    OF_THREAD.set(this);
+  }
+
+  /** For a user's class: the simulated thread that calls this runs nothing else for a while. */
+  static void takeSomeTime() {
+    World world = OF_THREAD.get();
+    SimulatedThread busy = world.running;
+    busy.hold();
+    world.after(world.random.nextInt(LONGEST_WORK_MS), busy::release);
   }
 
   long nowUs() {

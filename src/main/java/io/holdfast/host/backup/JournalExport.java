@@ -149,6 +149,7 @@ public final class JournalExport {
     ReplayedState state = ReplayedState.withoutHost(types, files);
     numbers = Math.max(numbers, partition.replay(state.types().codecs(), state::replay, read));
     partition.schema().forEach((type, its) -> schema.merge(type, its, JournalExport::latestOf));
+    state.typesOfObjects().forEach(type -> schema.putIfAbsent(type, Map.of())); // those registered after the start
     remembered.putAll(state.schemas());
     pauses = pauses.orLater(state.pauses());
     senders.putAll(state.senders(name -> !without.contains(name)));

@@ -418,9 +418,9 @@ public final class JournalImport {
   private void requireReadable(byte[] fact) {
     if (type == null) {
       String name = ((StringValue) ((ListValue) ValueJson.fromBytes(fact)).items().get(0)).value();
-      if (!schema.get(object.made().type()).containsKey(name)) {
-        throw in.bad("the type '" + object.made().type() + "' has no fact '" + name + "'; known are "
-            + schema.get(object.made().type()).keySet());
+      Set<String> known = schema.get(object.made().type()).keySet(); // empty if the journal has not recorded them
+      if (!known.isEmpty() && !known.contains(name)) {
+        throw in.bad("the type '" + object.made().type() + "' has no fact '" + name + "'; known are " + known);
       }
       return;
     }

@@ -313,7 +313,7 @@ public final class ClusterDirectory implements Directory {
     lookWhoBegins();
   }
 
-  @Override
+  /** Runs the task when this node begins to lead partition 0, and when a node was lost with objects in memory. */
   public void whenOwning(Runnable task) {
     clock.run(() -> cores.first().succession.whenLeading(task));
   }

@@ -84,11 +84,6 @@ public interface Directory extends Messenger {
     throw new IllegalStateException("a host without a cluster runs " + call.operation() + " itself");
   }
 
-  /** Runs the task when this node begins to lead partition 0, and when a node was lost with objects in memory. */
-  default void whenOwning(Runnable task) {
-    task.run();
-  }
-
   /** At the leader of partition 0, whose journal this is: copies what all partitions have stored at one moment. */
   default Future<JournalCopy> copy(Journal first) {
     return first.copy();

@@ -1,6 +1,7 @@
 package io.holdfast.host.objects;
 
 import io.holdfast.error.HoldfastException.Unavailable;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.objects.RestoredObject.Dormant;
 import io.holdfast.journal.Replica.Captured;
 import io.holdfast.journal.format.JournalRecord.Made;
@@ -13,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -22,6 +24,9 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public final class LocalObject {
+  /** A program deploys its classes a moment after its host has started, and a leader without them hands over. */
+  public static final long CLASS_WAIT_MS = 10_000;
+
   public final String name;
   public final int partition;
   final String creator; // the user; null for none
@@ -34,6 +39,7 @@ public final class LocalObject {
   volatile Dormant dormant; // null unless its class is missing
   final AtomicReference<Runnable> wake = new AtomicReference<>(); // deploys it; null if that has begun
   volatile Future<String> deployment;
+  private final AtomicLong awaitsClassUntilMs = new AtomicLong(Long.MAX_VALUE); // set by the first call that waits
 
   LocalObject(String name, DictValue options, boolean lasts, int partition) {
     this.partition = partition;
@@ -47,13 +53,25 @@ public final class LocalObject {
     Dormant sleeper = dormant;
     if (sleeper != null) {
       return Future.failedFuture(new Unavailable("'" + name + "' is in the journal but cannot be used now: "
-          + sleeper.why() + "; start the host with that class (--classpath, --deploy)"));
+          + sleeper.why() + "; start the host with that class (--classpath, --deploy), or register it"));
     }
     Runnable first = wake.getAndSet(null);
     if (first != null) {
       first.run();
     }
     return made.future();
+  }
+
+  /** As {@link #made}, for a call. The first calls of a dormant object wait for its class. */
+  public Future<ObjectVerticle> madeForCall(Scheduler clock, long deadlineMs) {
+    Dormant sleeper = dormant;
+    if (sleeper == null || !sleeper.lacksClass()) {
+      return made();
+    }
+    long nowMs = clock.nowMs();
+    long waitMs = Math.min(deadlineMs, awaitsClassUntilMs.accumulateAndGet(nowMs + CLASS_WAIT_MS, Math::min)) - nowMs;
+    return waitMs <= 0 ? made() : clock.atMost(waitMs, made.future())
+        .compose(over -> made.future().isComplete() ? made.future() : made());
   }
 
   /** The state for a snapshot; empty if the object is gone or was never created. */

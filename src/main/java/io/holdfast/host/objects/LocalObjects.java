@@ -312,7 +312,8 @@ public final class LocalObjects {
       loaded.verticle().owned();
       entry.verticle = loaded.verticle();
       entry.revived = true;
-      entry.wake.set(() -> deploy(entry, loaded.verticle(), 0).onComplete(entry.made));
+      entry.wake.set(() -> deploy(entry, loaded.verticle(), 0).onSuccess(entry.made::tryComplete)
+          .onFailure(entry.made::tryFail));
     }
     entry.dormant = object instanceof Dormant sleeper ? sleeper : null; // last: others see the object now
   }
@@ -320,9 +321,13 @@ public final class LocalObjects {
   /** Tries again to load the dormant objects. */
   void reload(int partition, Function<Dormant, RestoredObject> loader) {
     for (LocalObject entry : entries.values()) {
-      Dormant sleeper = entry.dormant;
-      if (sleeper != null && entry.partition == partition) {
-        restore(entry, loader.apply(sleeper));
+      if (entry.dormant != null && entry.partition == partition) {
+        synchronized (entry) {
+          if (entry.dormant != null) {
+            restore(entry, loader.apply(entry.dormant));
+          }
+        }
+        entry.made(); // calls may wait for it, and its timers must run
       }
     }
   }
@@ -446,7 +451,9 @@ public final class LocalObjects {
     ended = reason;
     List<Future<Void>> all = new ArrayList<>();
     for (LocalObject entry : entries.values()) {
-      if (entry.wake.get() == null) {
+      if (entry.dormant != null) {
+        entry.made.tryFail(reason);
+      } else if (entry.wake.get() == null) {
         Future<Void> made = entry.made().<Void>mapEmpty().otherwiseEmpty();
         all.add(Future.any(made, entry.deployed.future()) // it may wait for a full disk
             .compose(there -> end(running.get(entry.name), reason)));

@@ -27,7 +27,6 @@ import io.holdfast.journal.format.TypeSchemas;
 import io.holdfast.journal.write.ReplicatedLog;
 import io.holdfast.model.call.Sender;
 import io.holdfast.object.NeededAnswers;
-import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -179,6 +178,9 @@ public final class Partition implements Replica {
     state.latest().values().forEach(object -> objects.restore(object, index));
     dormantTypes = state.latest().values().stream().filter(RestoredObject.Dormant.class::isInstance)
         .map(object -> object.made().type()).collect(Collectors.toSet());
+    if (!dormantTypes.isEmpty()) {
+      loadDormant(); // a class may have come while the objects were in neither place
+    }
     if (index == 0) {
       actors.schemas().lead(services.journal().current(), schemas);
     }
@@ -246,10 +248,9 @@ public final class Partition implements Replica {
     return now == null ? Future.succeededFuture() : now.close();
   }
 
-  /** Loads the dormant objects of a class that was registered now. */
-  void typeHasCome(ObjectType type) {
-    objects.reload(index, dormant -> dormant.made().type().equals(type.name())
-        ? empty().load(dormant.made(), dormant.stored()) : dormant);
+  /** At the leader: loads the dormant objects whose classes have come. A follower does so as it replays. */
+  void loadDormant() {
+    objects.reload(index, dormant -> empty().withLateClass(dormant));
   }
 
   // ---------------------------------------------------------------- snapshots
@@ -319,7 +320,7 @@ public final class Partition implements Replica {
   /** The other objects, and then these actors. */
   private Capture before(Capture ofActors) {
     if (replayed != null) { // nothing is replayed meanwhile
-      Iterator<RestoredObject> all = replayed.objects().iterator();
+      Iterator<RestoredObject> all = replayed.withLateClasses().iterator();
       return () -> all.hasNext() ? Future.succeededFuture(Optional.of(all.next().capture())) : ofActors.next();
     }
     Iterator<LocalObject> entries = objects.lasting(index);

@@ -6,7 +6,6 @@ import io.holdfast.journal.Journal;
 import io.holdfast.journal.JournalLoad;
 import io.holdfast.journal.Scratch;
 import io.holdfast.journal.format.PartitionLayout;
-import io.holdfast.object.ObjectType;
 import io.holdfast.object.ObjectVerticle.ObjectServices;
 import io.holdfast.object.SessionLedger;
 import io.holdfast.system.StopSteps;
@@ -124,7 +123,7 @@ public final class Partitions {
   }
 
   /** Loads the dormant objects of a class that was registered now. */
-  public void typeHasCome(ObjectType type) {
-    copies.values().forEach(copy -> copy.typeHasCome(type));
+  public void loadDormant() {
+    copies.values().forEach(Partition::loadDormant);
   }
 }

@@ -51,6 +51,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -127,6 +128,10 @@ public final class ReplayedState {
     return restored.values();
   }
 
+  public Set<String> typesOfObjects() {
+    return objects().stream().map(object -> object.made().type()).collect(Collectors.toSet());
+  }
+
   long facts() {
     return facts.get();
   }
@@ -188,6 +193,9 @@ public final class ReplayedState {
 
   private void replay(long incarnation, StoredRecord record) {
     RestoredObject object = restored.get(incarnation);
+    if (object instanceof Dormant) {
+      object = restored.computeIfPresent(incarnation, (same, dormant) -> withLateClass(dormant));
+    }
     if (object != null) {
       object.replay(record);
       for (Answer answer : record instanceof Turn turn ? turn.answers()
@@ -217,7 +225,7 @@ public final class ReplayedState {
   /** If there are two objects of one name, the end of the earlier one is missing. The later one is the object. */
   Map<String, RestoredObject> latest() {
     Map<String, RestoredObject> latest = new HashMap<>();
-    restored.values().forEach(object -> latest.merge(object.made().object(), object,
+    withLateClasses().forEach(object -> latest.merge(object.made().object(), object,
         (one, other) -> one.made().incarnation() > other.made().incarnation() ? one : other));
     Map<String, Long> incarnations = new HashMap<>();
     latest.forEach((name, object) -> incarnations.put(name, object.made().incarnation()));
@@ -235,22 +243,35 @@ public final class ReplayedState {
     }
   }
 
+  /** As {@link #objects}, on the thread that replays. */
+  Collection<RestoredObject> withLateClasses() {
+    restored.replaceAll((incarnation, object) -> withLateClass(object));
+    return objects();
+  }
+
+  /** Loads a dormant object whose class has been registered since its first record was read. */
+  RestoredObject withLateClass(RestoredObject object) {
+    return object instanceof Dormant dormant && dormant.lacksClass() && types.find(dormant.made().type()) != null
+        ? load(dormant.made(), dormant.stored()) : object;
+  }
+
   /** Makes the object of its records. It stays dormant if there is no class that can be made. */
-  RestoredObject load(Made made, StoredObject stored) {
+  private RestoredObject load(Made made, StoredObject stored) {
     ObjectType type = types.find(made.type());
     boolean isStandIn = HostNotes.isStandIn(made);
     if (!isStandIn && type == null) {
-      return new Dormant(made, stored, "no class of the type '" + made.type() + "' is deployed here");
+      return new Dormant(made, stored, "no class of the type '" + made.type() + "' is deployed here", true);
     } else if (!isStandIn && !type.isReplicated()) {
       return new Dormant(made, stored, "its class has no state form, but the class that wrote it had; implement "
-          + "StateForm");
+          + "StateForm", false);
     }
     try {
       Loaded object = new Loaded(made, isStandIn ? standIns.restore(made, services) : make(made, type));
       stored.read(object::replay);
       return object;
     } catch (RuntimeException | Error e) { // a user's constructor
-      return new Dormant(made, stored, "its class '" + made.type() + "' could not be made: " + e.getMessage());
+      return new Dormant(made, stored, "its class '" + made.type() + "' could not be made: " + e.getMessage(),
+          false);
     }
   }
 

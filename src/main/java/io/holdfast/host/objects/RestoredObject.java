@@ -54,8 +54,9 @@ sealed interface RestoredObject {
    * registered, or until a host with the class reads the journal.
    *
    * @param why what is wrong with its class
+   * @param lacksClass false if the host has a class of its type, which could not load it
    */
-  record Dormant(Made made, StoredObject stored, String why) implements RestoredObject {
+  record Dormant(Made made, StoredObject stored, String why, boolean lacksClass) implements RestoredObject {
     @Override
     public void replay(StoredRecord record) {
       stored.add(record);

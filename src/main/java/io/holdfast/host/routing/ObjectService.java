@@ -5,6 +5,7 @@ import io.holdfast.error.HoldfastException;
 import io.holdfast.error.HoldfastException.BadArguments;
 import io.holdfast.error.HoldfastException.NoSuchObject;
 import io.holdfast.error.HoldfastException.ObjectGone;
+import io.holdfast.error.HoldfastException.Unavailable;
 import io.holdfast.error.HoldfastException.Unknown;
 import io.holdfast.error.HoldfastException.WrongType;
 import io.holdfast.host.HostOperations.Created;
@@ -13,6 +14,7 @@ import io.holdfast.host.HostOperations.TypeInfo;
 import io.holdfast.host.HostOperations.TypeOption;
 import io.holdfast.host.HostOptions;
 import io.holdfast.host.link.NodeLink;
+import io.holdfast.host.link.Scheduler;
 import io.holdfast.host.monitor.HostOverview;
 import io.holdfast.host.objects.CreateOptions;
 import io.holdfast.host.objects.Directory;
@@ -30,7 +32,6 @@ import io.holdfast.model.Names;
 import io.holdfast.model.OperationModel;
 import io.holdfast.model.TypeModel;
 import io.holdfast.model.call.ActorNames;
-import io.holdfast.object.Clock;
 import io.holdfast.object.HostNotes;
 import io.holdfast.object.ObjectRuntime;
 import io.holdfast.object.ObjectType;
@@ -39,6 +40,7 @@ import io.holdfast.object.SharedObject;
 import io.holdfast.types.pool.SharedPool;
 import io.holdfast.value.DictValue;
 import io.holdfast.value.Value;
+import io.holdfast.wire.OlderHost;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -50,15 +52,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates, finds and lists objects. Thread-safe; atomicity is left to {@link LocalObjects} and the directory. */
 @ApiStatus.Internal
 public final class ObjectService {
+  private static final Logger log = LoggerFactory.getLogger(ObjectService.class);
   /** It also stands for creating an anonymous object, which a permission covers with {@code ~*}. */
   private static final String ANONYMOUS_PREFIX = "~";
   /** Classes of every Python worker whose objects run functions that callers send. */
   private static final Set<String> RUN_CODE = Set.of("Pool", "Barrier");
   private static final int TRIES = 5;
+  /** The programs of a cluster start at different speeds. A call waits as long for a leader. */
+  private static final long LEADERS_CLASS_WAIT_MS = 30_000;
+  private static final long LEADERS_CLASS_POLL_MS = 100;
 
   private final HostOptions settings;
   private final KnownTypes types;
@@ -70,10 +78,12 @@ public final class ObjectService {
   private final HostOverview overview;
   private final Listing listing;
   private final HostCall ofHost;
+  private final Scheduler clock;
 
   /** @param ids makes unguessable ids */
   public ObjectService(HostOptions settings, KnownTypes types, LocalObjects objects, HostedActors actors,
-      Directory directory, Supplier<String> ids, StandIns standIns, HostOverview overview, Clock clock) {
+      Directory directory, Supplier<String> ids, StandIns standIns, HostOverview overview, Scheduler clock) {
+    this.clock = clock;
     this.settings = settings;
     this.types = types;
     this.objects = objects;
@@ -106,11 +116,12 @@ public final class ObjectService {
   @Needs(Right.OWN_CHECK)
   Future<Created> create(HostCall asked, String type, Optional<String> name, DictValue options) {
     DictValue signed = asked.isTrusted() ? options : permitted(asked, type, name.orElse(ANONYMOUS_PREFIX), options);
-    return directory.inAnyTerm(name.orElse(""), () -> createNow(asked, type, name, signed, null)).onSuccess(made -> {
-      if (name.isEmpty() && asked.session() != null) {
-        asked.session().made(made.name());
-      }
-    });
+    return directory.inAnyTerm(name.orElse(""), () -> createNow(asked, type, name, signed, null, classWaitEnd()))
+        .onSuccess(made -> {
+          if (name.isEmpty() && asked.session() != null) {
+            asked.session().made(made.name());
+          }
+        });
   }
 
   /** Returns the options with the user as the creator, if the user may create the object. */
@@ -127,17 +138,26 @@ public final class ObjectService {
 
   /** For the host itself. If the object is made here, it runs on that loop, or with null on the next one. */
   public Future<Created> create(String type, Optional<String> name, DictValue options, EventLoop loop) {
-    return directory.inAnyTerm(name.orElse(""), () -> createNow(ofHost, type, name, options, loop));
+    return directory.inAnyTerm(name.orElse(""), () -> createNow(ofHost, type, name, options, loop, classWaitEnd()));
+  }
+
+  /** As above, but fails with {@code Unavailable} at once if the leader lacks the class. */
+  public Future<Created> tryCreate(String type, String name, DictValue options) {
+    return directory.inAnyTerm(name, () -> createNow(ofHost, type, Optional.of(name), options, null, clock.nowMs()));
+  }
+
+  private long classWaitEnd() {
+    return clock.nowMs() + LEADERS_CLASS_WAIT_MS;
   }
 
   private Future<Created> createNow(HostCall asked, String type, Optional<String> name, DictValue options,
-      EventLoop loop) {
+      EventLoop loop, long classWaitEndMs) {
     try {
       name.ifPresent(Names::requireValid);
       ObjectType known = types.find(type);
       boolean isOwners = name.isPresent() && !directory.spreadsObjects();
       if (!directory.decides(name.orElse("")) && (isOwners || settings.isCallsOnly() || known == null)) {
-        return retry(TRIES, () -> createElsewhere(asked, type, name, options, known));
+        return retry(TRIES, () -> createElsewhere(asked, type, name, options, known, classWaitEndMs));
       }
       boolean isFree = name.isEmpty() || !objects.has(name.get()) && directory.placeOf(name.get()).isEmpty();
       boolean isReserved = isFree && name.isPresent() && actors.reserves(name.get());
@@ -172,7 +192,7 @@ public final class ObjectService {
   private Future<Created> findOrMake(HostCall asked, String name, String type, CreateOptions wanted,
       Supplier<LocalObjects.Registered> maker) {
     LocalObject local = objects.entry(name);
-    return local != null ? existing(local, name, type, wanted)
+    return local != null ? existing(asked, local, name, type, wanted)
         : claim(name, maker, at -> at.equals(directory.nodeId()) // another call of this node made it meanwhile
             ? Future.failedFuture(Missing.gone(name))
             : asked.ask(at, "create", type, Optional.of(name), wanted.given()));
@@ -180,28 +200,55 @@ public final class ObjectService {
 
   /**
    * The owner of the cluster's objects makes those with a name, and has the workers. If it does not have the class, the
-   * object lives in the memory of this node.
+   * object lives in the memory of this node, unless this is a voter and the object has a state to store.
    */
   private Future<Created> createElsewhere(HostCall asked, String type, Optional<String> name, DictValue options,
-      ObjectType known) {
+      ObjectType known, long classWaitEndMs) {
     LocalObject local = name.isEmpty() ? null : objects.entry(name.get());
     if (local != null && !local.lasts) {
-      return existing(local, name.get(), type, CreateOptions.of(type, options));
+      return existing(asked, local, name.get(), type, CreateOptions.of(type, options));
     } else if (asked.alone()) {
       return Future.failedFuture(NodeLink.ELSEWHERE);
     }
     Future<Created> made = asked.askOwner(name.orElse(""), "create", type, name, options);
-    return known == null || name.isEmpty() || settings.isCallsOnly() ? made
-        : made.recover(e -> e instanceof BadArguments ? createHere(name.get(), type, options, known, e)
-            : Future.failedFuture(e));
+    return known == null || name.isEmpty() || settings.isCallsOnly() ? made : made.recover(e -> {
+      if (!(e instanceof BadArguments refusal)) {
+        return Future.failedFuture(e);
+      }
+      CreateOptions wanted = CreateOptions.of(type, options);
+      if (!settings.getJournal().durable() || !wanted.lasts(known, true, true)) {
+        return createHere(name.get(), type, options, known, e);
+      }
+      known.completeOptions(wanted.own()); // no leader would take wrong options
+      return !OlderHost.isAbout(refusal, type) ? Future.failedFuture(e)
+          : awaitLeadersClass(asked, type, name, options, classWaitEndMs);
+    });
+  }
+
+  private Future<Created> awaitLeadersClass(HostCall asked, String type, Optional<String> name, DictValue options,
+      long endMs) {
+    if (clock.nowMs() + 2 * LEADERS_CLASS_POLL_MS > Math.min(endMs, asked.deadlineMs())) {
+      return Future.failedFuture(HoldfastException.about(type, false, new Unavailable("'" + name.orElseThrow()
+          + "' was not made: the leader has no class of the type '" + type + "'. Register the class on every voter, "
+          + "or give the option durability=memory for an object that ends with this node")));
+    }
+    return Future.future(paused -> clock.after(LEADERS_CLASS_POLL_MS, paused::complete)).compose(paused ->
+        directory.inAnyTerm(name.orElseThrow(), () -> createNow(asked, type, name, options, null, endMs)));
   }
 
   private Future<Created> createHere(String name, String type, DictValue options, ObjectType known, Throwable refusal) {
     CreateOptions wanted = CreateOptions.of(type, options);
     DictValue complete = wanted.withCreator(known.completeOptions(wanted.own()));
-    return wanted.durable().orElse(false) ? Future.failedFuture(refusal)
-        : claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
-            null), at -> Future.failedFuture(Missing.gone(name)));
+    if (wanted.durable().orElse(false)) {
+      return Future.failedFuture(refusal);
+    }
+    return claim(name, () -> objects.make(name, known, complete, wanted.ttlMs(), false, () -> known.create(complete),
+        null), at -> Future.failedFuture(Missing.gone(name))).onSuccess(made -> {
+          if (known.canLast() && wanted.durable().isEmpty() && !directory.spreadsObjects()) {
+            log.warn("'{}' lives only in the memory of this node, because the leader has no class of the type '{}'. "
+                + "Register the class on every voter, or say that you want this with durability=memory", name, type);
+          }
+        });
   }
 
   /** Makes a named object of an instance that the caller has; the name must be free. */
@@ -243,7 +290,7 @@ public final class ObjectService {
     LocalObject local = name.isEmpty() ? null : objects.entry(name.get());
     Optional<String> at = name.isEmpty() ? Optional.empty() : directory.placeOf(name.get());
     if (local != null) {
-      return existing(local, name.get(), type, wanted);
+      return existing(asked, local, name.get(), type, wanted);
     } else if (at.isPresent()) {
       return asked.ask(at.get(), "create", type, name, wanted.given());
     } else if (name.isPresent() && directory.layout().keyOf(name.get()) != null) {
@@ -284,14 +331,18 @@ public final class ObjectService {
   // ---------------------------------------------------------------- find
 
   /** The object that is under the name; fails with {@code ObjectGone} when its time is over. */
-  private static Future<ObjectRuntime> there(LocalObject entry, String name) {
-    return entry.made().compose(verticle -> verticle.isThere().compose(there -> there
+  private Future<ObjectRuntime> there(HostCall asked, LocalObject entry, String name) {
+    return madeForCall(entry, asked.deadlineMs()).compose(verticle -> verticle.isThere().compose(there -> there
         ? Future.succeededFuture(verticle.runtime()) : Future.failedFuture(Missing.gone(name))));
   }
 
+  Future<ObjectVerticle> madeForCall(LocalObject entry, long deadlineMs) {
+    return entry.madeForCall(clock, deadlineMs);
+  }
+
   /** The object that is under the name, if it is what the caller wants. */
-  private static Future<Created> existing(LocalObject entry, String name, String type, CreateOptions wanted) {
-    return there(entry, name).map(object -> {
+  private Future<Created> existing(HostCall asked, LocalObject entry, String name, String type, CreateOptions wanted) {
+    return there(asked, entry, name).map(object -> {
       String other = "'" + name + "' ";
       if (!object.type().name().equals(type)) {
         throw new WrongType(other + "is a " + object.type().name() + ", not a " + type);
@@ -332,7 +383,7 @@ public final class ObjectService {
     boolean led = directory.decides(name); // before the lookup: a term that begins after it brings objects with it
     LocalObject local = objects.entry(name);
     return local == null || local.lasts && !led ? findElsewhere(asked, name, led)
-        : there(local, name).map(object -> described(object, false))
+        : there(asked, local, name).map(object -> described(object, false))
             .recover(e -> e instanceof ObjectGone ? findElsewhere(asked, name, led) : Future.failedFuture(e));
   }
 

@@ -261,7 +261,8 @@ public final class Router implements Routes {
     } else if (beingMade.lasts && !directory.tryTake(call)) {
       return false;
     }
-    beingMade.made().onSuccess(made -> made.sessions().admit(call, () -> dispatch(call, made)))
+    host.madeForCall(beingMade, call.deadlineMs())
+        .onSuccess(made -> made.sessions().admit(call, () -> dispatch(call, made)))
         .onFailure(e -> call.fail(HoldfastException.ofCallNotMade(e)));
     return true;
   }

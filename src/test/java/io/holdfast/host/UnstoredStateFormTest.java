@@ -1,0 +1,72 @@
+package io.holdfast.host;
+
+import static io.holdfast.kit.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.kit.HostPerTest;
+import io.holdfast.kit.LogLines;
+import io.holdfast.model.StateForm;
+import io.holdfast.model.StateVersion;
+import io.holdfast.object.ObjectType;
+import io.holdfast.value.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A class with a state form, in the places where its state was not kept. */
+class UnstoredStateFormTest extends HostPerTest {
+  public static class Tally implements StateForm<Tally.State> {
+    record State(int count) {
+    }
+
+    private int count;
+
+    public int add() {
+      return ++count;
+    }
+
+    @Override
+    public State state() {
+      return new State(count);
+    }
+
+    @Override
+    public void restore(State state) {
+      count = state.count();
+    }
+  }
+
+  @StateVersion(1)
+  public static class Versioned extends Tally {
+  }
+
+  @Test
+  void aDeployedInstanceNeedsNoVersionAndIsSaidToBeInMemory() {
+    try (LogLines log = new LogLines(Host.class).quiet()) {
+      await(vertx.deployVerticle(SharedVerticle.ofPlain("a", new Tally())));
+      await(vertx.deployVerticle(SharedVerticle.ofPlain("b", new Versioned())));
+      await(host.deployPlain("c", new Tally()));
+      for (String name : List.of("a", "b", "c")) {
+        assertThat(await(objects.call(name, "add"))).isEqualTo(Value.of(1));
+        assertThat(log.messages()).anyMatch(line -> line.startsWith("'" + name + "' is not stored")
+            && line.contains("To store it"));
+      }
+    }
+  }
+
+  @Test
+  void anExportWithAClassThatWasRegisteredLateImportsWithoutIt(@TempDir Path data) throws Exception {
+    ObjectType type = ObjectType.ofPlainClass("tally", Versioned.class, Set.of());
+    try (KeptHost first = KeptHost.start(data.resolve("first"))) {
+      first.host().register(type);
+      first.make("tally", "late").call("late", "add");
+    }
+    JournalExportTest.importInto(data.resolve("second"), JournalExportTest.export(data.resolve("first"), false));
+    try (KeptHost second = KeptHost.start(data.resolve("second"))) {
+      second.host().register(type);
+      assertThat(second.call("late", "add")).isEqualTo(Value.of(2));
+    }
+  }
+}
